@@ -80,8 +80,8 @@ def _own_features(block: Block, size: float, left: float) -> Features:
         "person": starts_with_person(text),
         "attendance": attendance_label(text) is not None,
         "pages": find_page_range(text) is not None,
-        "starts with a decision cue": opening_cue(text, set_apart=block.emphasised) is not None,
-        "has a decision cue": bool(find_cues(text, set_apart=block.emphasised)),
+        "starts with a decision cue": opening_cue(text, emphasised=block.emphasised) is not None,
+        "has a decision cue": bool(find_cues(text, emphasised=block.emphasised)),
     }
     flags |= {f"up to {most} words": block.word_count <= most for most in LENGTHS} | dict.fromkeys(cues_in(text), True)
     return {name: 1.0 for name, is_set in flags.items() if is_set}

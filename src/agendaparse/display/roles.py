@@ -243,7 +243,7 @@ def _vocabulary_matches(block: Block) -> Iterator[str]:
     emphasised = block.kind == "heading" or block.bold
     if (label := attendance_label(block.text)) is not None:
         yield f"attendance label ({label[0]})"
-    if (cue := opening_cue(block.text, set_apart=emphasised)) is not None:
+    if (cue := opening_cue(block.text, emphasised=emphasised)) is not None:
         yield f"decision cue ({block.text[: cue.end].strip()!r})"
     if (heading := read_heading(block.text.partition(":")[0])) is not None:
         yield f"report heading ({heading.kind.replace('_', ' ')})"

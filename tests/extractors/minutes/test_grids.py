@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
-from agendaparse.roles.minutes.flatten.layout_tables import Grid, visual_rows
+from agendaparse.roles.minutes.flatten.layout_tables import TableLayout, visual_rows
 from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import run
@@ -89,7 +89,7 @@ def test_initials_belong_to_the_action_level_with_them() -> None:
     text = Cell(0, 1, [block(said, 72, 100 + 40 * at) for at, said in enumerate(texts)], page=1, box=box)
     actions = Cell(0, 2, [block("AA", 400, 140), block("BE", 400, 180)], page=1, box=box)
     number = Cell(0, 0, [block("1.", 40, 100)], page=1, box=box)
-    found = blocks_of_table(Table([number, text, actions], "ruled"), Grid(actions=2))
+    found = blocks_of_table(Table([number, text, actions], "ruled"), TableLayout(actions=2))
     assert [[one.text for one in passage.attached("action")] for passage in found] == [[], ["AA"], ["BE"]]
 
 

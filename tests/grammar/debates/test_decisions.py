@@ -80,7 +80,7 @@ NO_OPENINGS = [
 def test_a_cue_starts_a_decision(text, decision):
     cues = find_cues(text)
     assert len(cues) == 1
-    assert cues[0].opens
+    assert cues[0].starts_paragraph
     assert text[cues[0].end : decision_end(text, cues[0])] == decision
 
 
@@ -99,7 +99,7 @@ def test_a_cue_may_stand_alone(text):
 
 
 def test_a_heading_makes_a_bare_word_a_cue():
-    assert opening_cue("Resolved", set_apart=True) is not None
+    assert opening_cue("Resolved", emphasised=True) is not None
     assert opening_cue("Resolved") is None
 
 
@@ -121,7 +121,7 @@ def test_a_heading_makes_a_bare_word_a_cue():
 )  # fmt: skip
 def test_a_formal_cue_within_a_paragraph(text, decision):
     (cue,) = find_cues(text)
-    assert not cue.opens
+    assert not cue.starts_paragraph
     assert text[cue.end : decision_end(text, cue)] == decision
 
 

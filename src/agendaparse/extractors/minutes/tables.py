@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.document import Table as Grid
+from agendaparse.document import Table as SourceTable
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.citations import cite
@@ -24,17 +24,17 @@ def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
     return tuple(record for record in found if record is not None)
 
 
-def table_record(grid: Grid, caption: Block | None, ctx: Context) -> Table | None:
+def table_record(table: SourceTable, caption: Block | None, ctx: Context) -> Table | None:
     """Build one table. Its title is the caption above it, or else its own title row."""
-    printed = read_printed(grid)
-    if printed is None:
+    contents = read_printed(table)
+    if contents is None:
         return None
     return Table(
-        title=caption.text.rstrip(" :") if caption else printed.title,
-        columns=printed.columns,
-        rows=printed.rows,
-        notes=" ".join(printed.notes) or None,
-        where=ctx.where(caption.sources if caption else [], grid),
+        title=caption.text.rstrip(" :") if caption else contents.title,
+        columns=contents.columns,
+        rows=contents.rows,
+        notes=" ".join(contents.notes) or None,
+        where=ctx.where(caption.sources if caption else [], table),
     )
 
 

@@ -7,7 +7,7 @@ from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 
-Outcome = Literal["granted", "refused", "deferred", "withdrawn"]
+ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _SENTENCE_END = regex.compile(
@@ -91,33 +91,33 @@ _VOTE_RESULT = regex.compile(r"\b(?:(?P<lost>lost|fell|defeated|failed|not carri
 _ABOUT_APPLICATION = regex.compile(r"\b(?:applications?|permission|consent|licen[cs]e|notices?|variation)\b", regex.I)
 
 
-class Verdict(NamedTuple):
+class StatedOutcome(NamedTuple):
     """An outcome with the sentence that states it. The outcome is None for a comment or another kind of decision."""
 
-    outcome: Outcome | None
+    outcome: ApplicationOutcome | None
     raw: str
 
 
-def sentences(text: str) -> Iterator[str]:
+def decision_sentences(text: str) -> Iterator[str]:
     """The sentences and numbered clauses of a text, without their labels and a leading "That"."""
     return filter(None, (_OPENING.sub("", part).strip(" .;:-–") for part in _SENTENCE_END.split(text)))
 
 
-def read_outcome(sentence: str) -> Outcome | None:
+def read_outcome(sentence: str) -> ApplicationOutcome | None:
     """The first outcome that a sentence names."""
     match = _OUTCOMES.search(_NOT_THE_OUTCOME.sub(" ", sentence))
-    outcomes: tuple[Outcome, ...] = ("refused", "granted", "deferred", "withdrawn")
+    outcomes: tuple[ApplicationOutcome, ...] = ("refused", "granted", "deferred", "withdrawn")
     return next((outcome for outcome in outcomes if match[outcome]), None) if match else None
 
 
-def read_decision(text: str, *, recommending: bool = False) -> Verdict | None:
+def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | None:
     """The verdict of the first sentence of a decision that gives an outcome or a consultee's comment.
 
     Args:
         text: A resolution, or the value of a "Decision" or "Recommendation" field.
         recommending: Whether it is an officer's recommendation, in which "recommend refusal" is the outcome.
     """
-    for sentence in sentences(text):
+    for sentence in decision_sentences(text):
         outcome, advice = read_outcome(sentence), _ADVISORY.search(sentence)
         if (
             advice is not None
@@ -126,17 +126,17 @@ def read_decision(text: str, *, recommending: bool = False) -> Verdict | None:
         ):
             later = read_outcome(sentence[advice.end() :])
             if later is None or advice.group().lower().startswith(("recommend", "would")):
-                return Verdict(None, sentence)
+                return StatedOutcome(None, sentence)
         if outcome is not None:
-            return Verdict(outcome, sentence)
+            return StatedOutcome(outcome, sentence)
     return None
 
 
-def read_narrative(text: str) -> Verdict | None:
+def read_narrative(text: str) -> StatedOutcome | None:
     """The verdict of the last sentence that reports this meeting's decision, or of the last motion carried."""
-    found: Verdict | None = None
-    moved: Verdict | None = None
-    for sentence in sentences(text):
+    found: StatedOutcome | None = None
+    moved: StatedOutcome | None = None
+    for sentence in decision_sentences(text):
         if _MOVED.search(sentence):
             moved = read_decision(sentence) or moved
         if (result := _VOTE_RESULT.search(sentence)) is not None and moved is not None:
@@ -148,12 +148,14 @@ def read_narrative(text: str) -> Verdict | None:
 
 def read_comment(text: str) -> str | None:
     """The first sentence with a consultee's comment, or with the decision that it was notified of."""
-    return next((one for one in sentences(text) if _ADVISORY.search(one) or read_outcome(one)), None)
+    return next((one for one in decision_sentences(text) if _ADVISORY.search(one) or read_outcome(one)), None)
 
 
-def recommended_outcome(text: str) -> Outcome | None:
+def recommended_outcome(text: str) -> ApplicationOutcome | None:
     """The outcome that a narrative says officers recommended: "The application was recommended for approval"."""
-    advised = (sentence[match.end() :] for sentence in sentences(text) if (match := _RECOMMENDED.search(sentence)))
+    advised = (
+        sentence[match.end() :] for sentence in decision_sentences(text) if (match := _RECOMMENDED.search(sentence))
+    )
     return next(filter(None, map(read_outcome, advised)), None)
 
 

@@ -48,7 +48,7 @@ _LINK = regex.compile(r"(?:\s*\(\w+\))?\s*(?:,|&|\+|;|/|and|, and)?\s*", regex.I
 CONTEXT_CHARS = 50  # characters before a reference in which its label is looked for
 
 
-class Reference(NamedTuple):
+class ApplicationNumber(NamedTuple):
     """An application number in a text.
 
     Attributes:
@@ -79,9 +79,9 @@ class Reference(NamedTuple):
         return _LISTED_BUILDING.search(self.text) is not None
 
 
-def find_references(text: str) -> list[Reference]:
+def find_references(text: str) -> list[ApplicationNumber]:
     """Every possible application number in a text; dates, financial years, report and minute numbers are left out."""
-    found: list[Reference] = []
+    found: list[ApplicationNumber] = []
     for match in _TOKEN.finditer(text) if _DIGITS.search(text) else ():
         token = match.group()
         numbers = _DIGITS.findall(token)
@@ -95,7 +95,7 @@ def find_references(text: str) -> list[Reference]:
             continue
         serial = max(map(len, numbers)) >= 4 and (len(numbers) > 1 or _TYPED.search(token) is not None)
         certain = label is not None or (serial and ("/" in token or _TYPED.search(token) is not None))
-        found.append(Reference(token, label.start() if label else match.start(), match.end(), certain))
+        found.append(ApplicationNumber(token, label.start() if label else match.start(), match.end(), certain))
     return found
 
 
@@ -104,7 +104,7 @@ def has_type_code(text: str) -> bool:
     return any(_TYPED.search(word) for word in _WORD_WITH_DIGIT.findall(text))
 
 
-def linked_references(text: str, references: list[Reference]) -> list[Reference]:
+def linked_references(text: str, references: list[ApplicationNumber]) -> list[ApplicationNumber]:
     """The first reference with those that directly follow it: "31/0412/FUL and 31/0413/LBC"."""
     linked = references[:1]
     for reference in references[1:]:

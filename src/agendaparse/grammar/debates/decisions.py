@@ -63,10 +63,10 @@ class Cue:
         verb: What the meeting did.
         start: Offset of the cue in its paragraph.
         end: Offset of the decision's own text.
-        opens: Whether the cue starts the paragraph.
+        starts_paragraph: Whether the cue starts the paragraph.
         unanimous: Whether the cue says that the decision was unanimous.
         capitals: Whether the verb is in capitals.
-        whole: Whether the cue is part of the decision's text ("The Committee noted the report.").
+        in_text: Whether the cue is part of the decision's text ("The Committee noted the report.").
         punctuated: Whether a colon or dash follows the verb.
         present_tense: Whether the verb is in the present tense, as in the text of a motion ("Council resolves to").
     """
@@ -74,62 +74,64 @@ class Cue:
     verb: Verb
     start: int
     end: int
-    opens: bool = True
+    starts_paragraph: bool = True
     unanimous: bool = False
     capitals: bool = False
-    whole: bool = False
+    in_text: bool = False
     punctuated: bool = False
     present_tense: bool = False
 
     @property
     def formal(self) -> bool:
         """Whether the cue cannot be read as narrative, as "It was agreed that" can."""
-        return not self.whole and (self.capitals or self.punctuated or self.verb == "resolved")
+        return not self.in_text and (self.capitals or self.punctuated or self.verb == "resolved")
 
 
 @cached(maxsize=1024)  # the outline, the paragraphs and the decisions all ask for the same text
-def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
+def opening_cue(text: str, *, emphasised: bool = False) -> Cue | None:
     """Return the cue that a paragraph starts with, if any.
 
     Args:
         text: A paragraph without its number.
-        set_apart: Whether it is a heading or bold, which makes a bare "Resolved" a cue.
+        emphasised: Whether it is a heading or bold, which makes a bare "Resolved" a cue.
     """
     if not contains_any(text[:CUE_WINDOW].lower(), _STEMS) and not VERBS.added:
         return None
     if (match := VERBS.extend(patterns.IMPERSONAL).match(text)) is not None:
-        accepted = _is_impersonal_cue(match, set_apart=set_apart)
+        accepted = _is_impersonal_cue(match, emphasised=emphasised)
     elif (match := VERBS.extend(patterns.WITH_SUBJECT).match(text)) is None:
         return None
     elif _verb(match) == "noted" and not (match["verb"].isupper() and ":" in match["after"]):
-        return Cue("noted", 0, 0, whole=True) if _notes_a_paper(match) else None
+        return Cue("noted", 0, 0, in_text=True) if _notes_a_paper(match) else None
     else:
         accepted = _is_cue_with_subject(match)
-    return _cue(match, match.start("verb"), _decision_start(match), opens=True) if accepted else None
+    return _cue(match, match.start("verb"), _decision_start(match), starts_paragraph=True) if accepted else None
 
 
 @cached(maxsize=1024)
-def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
+def find_cues(text: str, *, emphasised: bool = False) -> tuple[Cue, ...]:
     """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
-    first = opening_cue(text, set_apart=set_apart)
+    first = opening_cue(text, emphasised=emphasised)
     found = [first] if first is not None else []
     start, lower = first.end if first is not None else 0, text.lower()
     verbs = [index for word in _FORMAL_WORDS if (index := lower.find(word, start)) >= 0]
     if verbs:
         inside = patterns.INSIDE.finditer(text, max(start, min(verbs) - MAX_CHARS_BEFORE_VERB))
         found += [
-            _cue(match, match.start(), _inner_start(match), opens=False) for match in inside if _is_inner_cue(match)
+            _cue(match, match.start(), _inner_start(match), starts_paragraph=False)
+            for match in inside
+            if _is_inner_cue(match)
         ]
     if VERBS.added:
         found = sorted([*found, *_added_inner_cues(text, found)], key=lambda cue: cue.start)
-    return tuple(found[1:] if found[1:] and found[0].whole else found)
+    return tuple(found[1:] if found[1:] and found[0].in_text else found)
 
 
 def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
     """Return the cues of a profile inside a paragraph, except where a cue has been found already."""
     matches = VERBS.extend(patterns.ANY_VERB_INSIDE).finditer(text)
     added = (match for match in matches if VERBS.is_added(match["verb"]) and _is_inner_cue(match))
-    cues = (_cue(match, match.start(), match.end(), opens=False) for match in added)
+    cues = (_cue(match, match.start(), match.end(), starts_paragraph=False) for match in added)
     return [cue for cue in cues if not any(one.start < cue.end and cue.start < one.end for one in found)]
 
 
@@ -144,7 +146,7 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     A cue that starts the paragraph or is in capitals governs the rest of the paragraph, any other only its sentence.
     """
     limit = trailer_start(text[: following.start] if following is not None else text, cue.end)
-    return limit if cue.opens or cue.capitals else min(limit, sentence_end(text, cue.end))
+    return limit if cue.starts_paragraph or cue.capitals else min(limit, sentence_end(text, cue.end))
 
 
 def trailer_start(text: str, start: int = 0) -> int:
@@ -169,12 +171,12 @@ def _is_punctuated(match: regex.Match[str]) -> bool:
     return _PUNCTUATION.search(match["after"]) is not None
 
 
-def _cue(match: regex.Match[str], start: int, end: int, *, opens: bool) -> Cue:
+def _cue(match: regex.Match[str], start: int, end: int, *, starts_paragraph: bool) -> Cue:
     return Cue(
         "recommended" if patterns.TO_RECOMMEND.match(match.string, match.end()) else _verb(match),
         start,
         end,
-        opens=opens,
+        starts_paragraph=starts_paragraph,
         unanimous=_UNANIMOUS.search(match.group()) is not None,
         capitals=match["verb"].isupper(),
         punctuated=_is_punctuated(match),
@@ -182,7 +184,7 @@ def _cue(match: regex.Match[str], start: int, end: int, *, opens: bool) -> Cue:
     )
 
 
-def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
+def _is_impersonal_cue(match: regex.Match[str], *, emphasised: bool) -> bool:
     """Check a paragraph that starts with the verb ("RESOLVED that") or with "It was"."""
     printed, verb, punctuated = _printed(match), _verb(match), _is_punctuated(match)
     rest = _rest(match) if verb == "recommended" else match.string[_decision_start(match) :]
@@ -200,7 +202,7 @@ def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
             rest.lower().startswith("that") or bool(patterns.ADDRESSEE.match(rest))
         )
     if not rest:
-        return _announces_text_below(match, set_apart=set_apart)
+        return _announces_text_below(match, emphasised=emphasised)
     if printed in _NOUNS:  # "Decision notices were sent"
         return punctuated
     if verb == "noted":
@@ -210,14 +212,14 @@ def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
     return match["verb"].isupper() and (verb == "resolved" or (verb == "agreed" and _OBJECT.match(rest) is not None))
 
 
-def _announces_text_below(match: regex.Match[str], *, set_apart: bool) -> bool:
+def _announces_text_below(match: regex.Match[str], *, emphasised: bool) -> bool:
     """Check a verb with nothing after it: "RESOLVED:" announces a decision, "Agreed." is the result of a vote."""
     verb, capitals = _verb(match), match["verb"].isupper()
     if verb == "noted":
         return False
     if verb in ("agreed", "approved") and ":" not in match["after"]:
-        return capitals and set_apart
-    return _is_punctuated(match) or (capitals and set_apart) or (verb == "resolved" and (capitals or set_apart))
+        return capitals and emphasised
+    return _is_punctuated(match) or (capitals and emphasised) or (verb == "resolved" and (capitals or emphasised))
 
 
 def _notes_a_paper(match: regex.Match[str]) -> bool:

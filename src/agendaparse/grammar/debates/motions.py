@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_patterns import MOVES, UNSECONDED_FORMS, Form, placeholder
+from agendaparse.grammar.debates.move_patterns import MOVES, UNSECONDED_FORMS, MoveSyntax, placeholder
 from agendaparse.grammar.debates.movers import people_in
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.names.parse import PersonText
@@ -175,7 +175,7 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
     if _NOTICE.match(text):
         return []
     masked = _MaskedText(text, people)
-    found: list[tuple[Form, regex.Match[str]]] = []
+    found: list[tuple[MoveSyntax, regex.Match[str]]] = []
     is_seconded = contains_any(masked.text.lower(), _SECONDER_STEMS)
     for form, pattern in MOVES.items():
         if not is_seconded and form not in UNSECONDED_FORMS:
@@ -263,7 +263,7 @@ class _MaskedText:
         return self._people[int(index)] if index else None
 
 
-def _move(text: str, form: Form, match: regex.Match[str], masked: _MaskedText) -> Move:
+def _move(text: str, form: MoveSyntax, match: regex.Match[str], masked: _MaskedText) -> Move:
     groups = match.groupdict()
     start, end = masked.original(match.start()), masked.original(match.end())
     proposer, seconder = masked.person(groups.get("mover")), masked.person(groups.get("seconder"))
@@ -300,7 +300,7 @@ def _kind(named: QuestionKind | None, before: str, wording: str) -> MotionKind:
     return "substantive" if named == "substantive" else "original"
 
 
-def _wording(form: Form, between: str, rest: str, tail: str) -> tuple[str | None, bool]:
+def _wording(form: MoveSyntax, between: str, rest: str, tail: str) -> tuple[str | None, bool]:
     """Return the wording of a motion in the sentence of its movers, and whether it is announced to follow instead.
 
     Args:
@@ -325,7 +325,7 @@ def _wording(form: Form, between: str, rest: str, tail: str) -> tuple[str | None
     return wording, announced and wording is None
 
 
-def _wording_after_movers(form: Form, rest: str) -> str | None:
+def _wording_after_movers(form: MoveSyntax, rest: str) -> str | None:
     if (decided := _WORDING_AFTER_OUTCOME.match(rest)) is not None:
         return decided["wording"]
     match = _WORDING.match(rest)

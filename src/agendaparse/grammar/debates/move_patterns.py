@@ -9,7 +9,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 
-Form = Literal[
+MoveSyntax = Literal[
     "active", "seconder_first", "around", "passive", "both", "motion_of", "noun", "caption", "mover", "informal",
     "by", "seconded_by", "seconds",
 ]  # fmt: skip
@@ -29,7 +29,7 @@ _APPOSITION = r"(?:\s*,\s*(?:the\s+)?[\p{L}&’'\ -]{3,70}?,|\s*\([^()\x00]{2,80
 _SUBMITTED = r"(?:put\s+forward|submitted|tabled)"
 _SECONDED = r"(?:duly\s+|formally\s+)?(?:seconded|supported(?=\s+by))"
 
-_PATTERNS: dict[Form, str] = {
+_PATTERNS: dict[MoveSyntax, str] = {
     # Mr A proposed, and Mr B seconded ...; Cllr A moved the report, seconded by Cllr B
     "active": rf"""
         {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,90}}?\band\s+)?{_ADVERBS}
@@ -102,12 +102,12 @@ _PATTERNS: dict[Form, str] = {
         | {_SECONDER}\s*,?\s*(?:in\s+)?seconding\s+(?P<subject>{_QUESTION})""",
 }
 
-MOVES: dict[Form, regex.Pattern[str]] = {
+MOVES: dict[MoveSyntax, regex.Pattern[str]] = {
     form: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for form, pattern in _PATTERNS.items()
 }
 """The pattern of each form, in order of precedence. Groups `mover` and `seconder` hold the index of a person."""
 
-UNSECONDED_FORMS: tuple[Form, ...] = ("caption", "mover", "informal", "by")
+UNSECONDED_FORMS: tuple[MoveSyntax, ...] = ("caption", "mover", "informal", "by")
 """The forms that need no word for seconding."""
 
 

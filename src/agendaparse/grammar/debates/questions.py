@@ -77,7 +77,7 @@ _CONTRARY = regex.compile(r"\b(?:contrary\s+to|notwithstanding|against)\s+[^,]{0
 
 
 @dataclass(frozen=True, slots=True)
-class Reference:
+class QuestionReference:
     """What a sentence says about the question that it reports on. Every field is None if it does not say.
 
     Attributes:
@@ -101,10 +101,10 @@ class Reference:
     every: bool = False
 
 
-def reference_in(text: str) -> Reference:
+def reference_in(text: str) -> QuestionReference:
     """Read which question a clause is about. The first one named counts: "the amendment to the motion"."""
     paragraph, mover, purpose = (pattern.search(text) for pattern in (_PARAGRAPH, _MOVER, _PURPOSE))
-    return Reference(
+    return QuestionReference(
         kind=_kind(text),
         paragraph=paragraph["label"] if paragraph else None,
         mover=mover["name"].strip(" .") if mover else None,

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.questions import Aim, Reference, aim_of, part_in, reference_in
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, part_in, reference_in
 from agendaparse.grammar.debates.votes import Outcome, VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
@@ -145,7 +145,7 @@ _APPROVAL_BEFORE = regex.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class VoteResult:
     """A clause about the vote on a question.
 
     Attributes:
@@ -161,7 +161,7 @@ class Result:
 
     start: int
     end: int
-    reference: Reference = field(default_factory=Reference)
+    reference: QuestionReference = field(default_factory=QuestionReference)
     outcome: Outcome | None = None
     vote: VoteText | None = None
     put: bool = False
@@ -171,7 +171,7 @@ class Result:
 
 
 @lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
-def find_results(text: str) -> tuple[Result, ...]:
+def find_results(text: str) -> tuple[VoteResult, ...]:
     """Return the clauses of a paragraph that put a question, count its votes or declare its outcome."""
     if not contains_any(text.lower(), _STEMS):
         return ()
@@ -207,11 +207,11 @@ def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
     yield start, sentence[start:]
 
 
-def _result(clause: str, start: int) -> Result | None:
+def _result(clause: str, start: int) -> VoteResult | None:
     end = start + len(clause)
     if "amendment" in clause.lower():
         if _ACCEPTED.search(clause):
-            return Result(start, end, Reference("amendment"), accepted=True)
+            return VoteResult(start, end, QuestionReference("amendment"), accepted=True)
         if _DECLINED.search(clause):
             return None
     lower = clause.lower()
@@ -220,7 +220,7 @@ def _result(clause: str, start: int) -> Result | None:
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
     if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
         return None
-    result = Result(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
+    result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
     result = _with_outcome(result, clause)
     if counted or (result.outcome is not None and _AFTER_SECONDER.search(clause)):
         return result
@@ -229,7 +229,7 @@ def _result(clause: str, start: int) -> Result | None:
     return result if voted or _stands_without_vote(result, clause) else None
 
 
-def _with_quoted_part(result: Result, text: str) -> Result:
+def _with_quoted_part(result: VoteResult, text: str) -> VoteResult:
     """Read the name of a part again from the text with its quotations."""
     if result.reference.part is None:
         return result
@@ -244,7 +244,7 @@ def _vote_in(clause: str) -> VoteText | None:
     return vote
 
 
-def _with_outcome(result: Result, clause: str) -> Result:
+def _with_outcome(result: VoteResult, clause: str) -> VoteResult:
     if not _PLAIN_OUTCOME.search(clause):
         if (casting := _CASTING_VOTE.search(clause)) is not None:
             reference = reference_in(clause[casting.end() :]) if not result.vote else result.reference
@@ -259,7 +259,7 @@ def _with_outcome(result: Result, clause: str) -> Result:
     return replace(result, outcome=outcome)
 
 
-def _stands_without_vote(result: Result, clause: str) -> bool:
+def _stands_without_vote(result: VoteResult, clause: str) -> bool:
     """Return whether a clause that mentions no vote is a result: it names its question, or is very short."""
     if result.outcome is None:
         abstained = result.vote is not None and "abstentions" in result.vote.counts

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.questions import Reference, reference_in
+from agendaparse.grammar.debates.questions import QuestionReference, reference_in
 from agendaparse.grammar.debates.voters import is_name_list, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
 from agendaparse.grammar.names.titles import ANY_CLLR
@@ -103,7 +103,7 @@ class SideText:
     side: Side | None
     count: int | None = None
     names: str = ""
-    reference: Reference = field(default_factory=Reference)
+    reference: QuestionReference = field(default_factory=QuestionReference)
     may_be_survey: bool = False
 
 

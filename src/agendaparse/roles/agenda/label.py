@@ -34,7 +34,7 @@ from agendaparse.roles.agenda.listing import ListedItem, list_items
 from agendaparse.roles.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.roles.agenda.readings import choose_items
 from agendaparse.roles.agenda.subitems import mark_sub_items
-from agendaparse.roles.outlines import Choice
+from agendaparse.roles.outlines import OutlineChoice
 from agendaparse.roles.series import Numbered, missing_between
 
 MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
@@ -60,7 +60,7 @@ class Agenda:
     supplement: bool = False
     printed: Sequence[Item] = ()
     outline: Sequence[ListedItem | Block] = ()
-    choice: Choice | None = None
+    choice: OutlineChoice | None = None
 
     @property
     def listed(self) -> list[ListedItem]:

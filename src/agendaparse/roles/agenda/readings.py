@@ -19,7 +19,7 @@ from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.roles.agenda.entries import has_page_range
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
-from agendaparse.roles.outlines import Choice, Proposal, describe_heading, propose_by_style, score_outline
+from agendaparse.roles.outlines import OutlineChoice, Proposal, describe_heading, propose_by_style, score_outline
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
 from agendaparse.roles.series import Numbered
 
@@ -50,7 +50,7 @@ def choose_items(
     names_part: Callable[[Block], bool],
     *,
     supplement: bool,
-) -> tuple[Sequence[Numbered], Choice]:
+) -> tuple[Sequence[Numbered], OutlineChoice]:
     """Choose the entries that are the titles of items.
 
     Args:
@@ -89,7 +89,7 @@ def _best_reading(
     lead = MIN_LEAD_OF_SUPERSET if rules.series and rules.indices < readings[ranked[0]].indices else MIN_LEAD
     best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
     runner_up = next((proposals[index] for index in ranked if index != best), None)
-    return readings[best].series, Choice(proposals[best], runner_up, proposals[0])
+    return readings[best].series, OutlineChoice(proposals[best], runner_up, proposals[0])
 
 
 def _without_other_lists(

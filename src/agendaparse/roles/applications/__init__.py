@@ -2,15 +2,15 @@
 
 from agendaparse.roles.applications.annex import annexed_schedules, refers_to_annex
 from agendaparse.roles.applications.drafts import ApplicationText
-from agendaparse.roles.applications.minutes import Body, body_of, label_applications
+from agendaparse.roles.applications.minutes import BodyPowers, label_applications, powers_of
 from agendaparse.roles.applications.reports import label_report_applications
 
 __all__ = [
     "ApplicationText",
-    "Body",
+    "BodyPowers",
     "annexed_schedules",
-    "body_of",
     "label_applications",
     "label_report_applications",
+    "powers_of",
     "refers_to_annex",
 ]

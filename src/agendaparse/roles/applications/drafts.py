@@ -8,11 +8,16 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Cell
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.outcomes import Outcome, Verdict, read_decision, sentences
-from agendaparse.grammar.applications.references import Reference, find_references, linked_references
+from agendaparse.grammar.applications.outcomes import (
+    ApplicationOutcome,
+    StatedOutcome,
+    decision_sentences,
+    read_decision,
+)
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
 from agendaparse.grammar.applications.subjects import Subject, address_score, clean, split_subject, starts_proposal
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.roles.applications.lines import Line
+from agendaparse.roles.applications.lines import FieldLine
 
 _BEFORE_REFERENCE = regex.compile(
     r"\W*(?:(?:agenda )?item(?: no\.?)? \w{1,4}\W*|\w{1,3}[.)] |\d[\d.]* \W*)?(?:to (?:consider|discuss|note) )?",
@@ -55,12 +60,12 @@ class ApplicationText(NamedTuple):
     reference: str | None
     site: str | None
     proposal: str | None
-    outcome: Outcome | None
+    outcome: ApplicationOutcome | None
     outcome_raw: str | None
     sources: list[Block | Cell]
 
 
-def heading_references(line: Line, *, is_title: bool = False) -> list[Reference]:
+def heading_references(line: FieldLine, *, is_title: bool = False) -> list[ApplicationNumber]:
     """The references that a line introduces, as opposed to those that a sentence or a proposal mentions."""
     found = find_references(line.text) if line.field not in ("decision", "recommendation") else []
     if not found:
@@ -84,14 +89,14 @@ def heading_references(line: Line, *, is_title: bool = False) -> list[Reference]
 class Draft:
     """The lines of one application, or of linked applications that share a site and a debate."""
 
-    references: list[Reference] = field(default_factory=list)
-    lines: list[Line] = field(default_factory=list)
+    references: list[ApplicationNumber] = field(default_factory=list)
+    lines: list[FieldLine] = field(default_factory=list)
     labelled: dict[str, str] = field(default_factory=dict)
     site: str | None = None
     proposal: str | None = None
-    remarks: list[Line] = field(default_factory=list)  # the lines, or parts of them, that give no detail
+    remarks: list[FieldLine] = field(default_factory=list)  # the lines, or parts of them, that give no detail
 
-    def add(self, line: Line, references: list[Reference], *, is_title: bool = False) -> None:
+    def add(self, line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> None:
         """Add a line and take the details that it gives."""
         known = {one.text for one in self.references}
         self.references += [one for one in references if one.text not in known]
@@ -109,14 +114,14 @@ class Draft:
         elif line.field != "other":
             self.remarks.append(line)
 
-    def _may_be_detail(self, line: Line) -> bool:
+    def _may_be_detail(self, line: FieldLine) -> bool:
         if line.decision is not None or len(self.lines) > HEADING_LINES or (self.site and self.proposal):
             return False
         if any(_NARRATIVE.search(remark.text) for remark in self.remarks):
             return False
         return starts_proposal(line.text) or not _NARRATIVE.search(line.text.partition(". ")[0])
 
-    def _take_subject(self, line: Line, text: str, *, named: bool) -> bool:
+    def _take_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
         """Take a site, a proposal and any decision after them from a heading; return whether it had any of these."""
         heading, remark = _split_remark(text)
         subject = split_subject(heading, named=named)
@@ -147,15 +152,15 @@ class Draft:
         return Subject(site, proposal)
 
     @staticmethod
-    def _applied_for(line: Line) -> str | None:
+    def _applied_for(line: FieldLine) -> str | None:
         match = _APPLIED_FOR.search(line.text) if line.decision is None else None
         return match["proposal"] if match else None
 
-    def applications(self, verdict: Verdict | None, decisions: str) -> list[ApplicationText]:
+    def applications(self, verdict: StatedOutcome | None, decisions: str) -> list[ApplicationText]:
         """One application for each reference. A clause of the decisions that names one of several decides that one."""
         site, proposal = self.subject
         sources = [line.source for line in self.lines]
-        references: Sequence[Reference | None] = self.references or [None]
+        references: Sequence[ApplicationNumber | None] = self.references or [None]
         found = []
         for reference in references:
             own = _own_verdict(reference, decisions) if reference and len(self.references) > 1 else None
@@ -174,9 +179,11 @@ def _split_remark(text: str) -> tuple[str, str]:
     return (text[: match.start()], text[match.end() :]) if match else (text, "")
 
 
-def _own_verdict(reference: Reference, decisions: str) -> Verdict | None:
+def _own_verdict(reference: ApplicationNumber, decisions: str) -> StatedOutcome | None:
     clauses = [
-        clause for sentence in sentences(decisions) for clause in regex.split(r"(?<=ed),? and (?=\S+ )", sentence)
+        clause
+        for sentence in decision_sentences(decisions)
+        for clause in regex.split(r"(?<=ed),? and (?=\S+ )", sentence)
     ]
     own = [clause for clause in clauses if reference.text in clause]
     own = own or [one for one in clauses if bool(_LISTED_BUILDING.search(one)) == reference.is_listed_building]

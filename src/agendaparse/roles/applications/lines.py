@@ -21,7 +21,7 @@ EDGE_TOLERANCE = 4.0  # points
 MAX_STREET_CHARS = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
-class Line(NamedTuple):
+class FieldLine(NamedTuple):
     """A paragraph, a cell, or the part of one that follows a label.
 
     Attributes:
@@ -39,7 +39,7 @@ class Line(NamedTuple):
     decision: int | None = None
 
 
-def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
+def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
     """The lines of a paragraph, or of the table that a block represents."""
     if block.table is not None:
         yield from table_lines(block.table)
@@ -50,7 +50,7 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
         text = block.full_text if is_house_number or is_reference else block.text
     text = _ITEM_LETTER.sub("", text) if block.emphasised else text
     for field, value in (pair for entry in _entries(block, text) for pair in split_labelled(entry)):
-        yield Line(value, field, block, block.emphasised)
+        yield FieldLine(value, field, block, block.emphasised)
 
 
 def _entries(block: Block, text: str) -> Iterator[str]:
@@ -68,22 +68,22 @@ def _entries(block: Block, text: str) -> Iterator[str]:
     yield text
 
 
-def table_lines(table: Table) -> Iterator[Line]:
+def table_lines(table: Table) -> Iterator[FieldLine]:
     """The lines of a schedule with a row for each application, or of a form with a label beside each value."""
     columns = schedule_columns(table)
     for row in table.rows[1:] if columns else table.rows:
         cells = [cell for cell in row if cell.text]
         first = next((cell for cell in cells if _reference_in(cell)), None)
         if first is not None and (columns or not any(field_of(cell.text) for cell in cells)):
-            yield Line(_reference_in(first) or "", "reference", first, emphasised=True)
+            yield FieldLine(_reference_in(first) or "", "reference", first, emphasised=True)
             cells.remove(first)
         for cell in cells:
             if columns.get(cell.column) == "proposal" and "site" not in columns.values():
                 yield from _proposal_and_site(cell)
             elif cell.column in columns:
-                yield Line(cell.text, columns[cell.column], cell)
+                yield FieldLine(cell.text, columns[cell.column], cell)
             elif first is not None and len(cell.blocks) > 1 and not any(map(_ends_line, cell.blocks[:-1])):
-                yield Line(cell.text, None, cell, cell.bold)  # one description, typed with line breaks
+                yield FieldLine(cell.text, None, cell, cell.bold)  # one description, typed with line breaks
             else:
                 yield from (line for block in cell.blocks for line in block_lines(block))
 
@@ -93,15 +93,15 @@ def _ends_line(block: Block) -> bool:
     return block.text.endswith(".") or ":" in block.text or address_score(block.text) > 0
 
 
-def _proposal_and_site(cell: Cell) -> Iterator[Line]:
+def _proposal_and_site(cell: Cell) -> Iterator[FieldLine]:
     """Split a cell in which the site starts on a line of its own below the proposal."""
     texts = [text for block in cell.blocks for text in [line.text for line in block.lines] or [block.full_text]]
     start = next((index for index, text in enumerate(texts) if index and starts_site(text)), None)
     if start is None:
-        yield Line(cell.text, "proposal", cell)
+        yield FieldLine(cell.text, "proposal", cell)
     else:
-        yield Line(join_lines(texts[:start]), "proposal", cell)
-        yield Line(join_lines(texts[start:]), "site", cell)
+        yield FieldLine(join_lines(texts[:start]), "proposal", cell)
+        yield FieldLine(join_lines(texts[start:]), "site", cell)
 
 
 def schedule_columns(table: Table) -> dict[int, Field]:
@@ -123,9 +123,9 @@ def _reference_in(cell: Cell) -> str | None:
     return None
 
 
-def with_values(lines: Iterable[Line]) -> list[Line]:
+def with_values(lines: Iterable[FieldLine]) -> list[FieldLine]:
     """Join each label that is alone on its line to the line after it."""
-    joined: list[Line] = []
+    joined: list[FieldLine] = []
     for line in _under_column_headers(list(lines)):
         if joined and joined[-1].field and not joined[-1].text and line.field is None:
             joined[-1] = line._replace(field=joined[-1].field)
@@ -134,7 +134,7 @@ def with_values(lines: Iterable[Line]) -> list[Line]:
     return [line for line in joined if line.text]
 
 
-def _under_column_headers(lines: list[Line]) -> list[Line]:
+def _under_column_headers(lines: list[FieldLine]) -> list[FieldLine]:
     """Give the field of a label in a row of headers to the text below it, where no table was recognised."""
     for index, (label, beside) in enumerate(pairwise(lines)):
         header, neighbour = label.source, beside.source
@@ -148,11 +148,11 @@ def _under_column_headers(lines: list[Line]) -> list[Line]:
     return lines
 
 
-def _is_aligned(line: Line, header: Block) -> bool:
+def _is_aligned(line: FieldLine, header: Block) -> bool:
     return isinstance(line.source, Block) and abs(line.source.left - header.left) <= EDGE_TOLERANCE
 
 
-def text_of(lines: Sequence[Line]) -> str:
+def text_of(lines: Sequence[FieldLine]) -> str:
     """The lines as running text, in which each ends a sentence unless the next one continues it."""
     text = ""
     for line in lines:

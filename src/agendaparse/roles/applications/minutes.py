@@ -10,7 +10,8 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, SUBJECT_MATTER
 from agendaparse.grammar.applications.outcomes import (
-    Verdict,
+    StatedOutcome,
+    decision_sentences,
     follows_officers,
     is_about_application,
     read_comment,
@@ -18,14 +19,13 @@ from agendaparse.grammar.applications.outcomes import (
     read_narrative,
     read_outcome,
     recommended_outcome,
-    sentences,
 )
-from agendaparse.grammar.applications.references import Reference, find_references, has_type_code
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import contains_any
 from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
-from agendaparse.roles.applications.lines import Line, block_lines, text_of, with_values
+from agendaparse.roles.applications.lines import FieldLine, block_lines, text_of, with_values
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
@@ -33,14 +33,14 @@ _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 
 
-class Body(NamedTuple):
+class BodyPowers(NamedTuple):
     """The body that met: whether it is a planning or licensing committee, and whether its council only comments."""
 
     regulatory: bool
     consultee: bool
 
 
-class Resolution(Protocol):
+class DecisionSpan(Protocol):
     """A resolution: its range of indexes in the body of its minute, and its text."""
 
     start: int
@@ -51,23 +51,23 @@ class Resolution(Protocol):
         """The decision without its cue."""
 
 
-def body_of(council: str | None, committee: str | None, preamble: Sequence[Block]) -> Body:
+def powers_of(council: str | None, committee: str | None, preamble: Sequence[Block]) -> BodyPowers:
     """Classify the body that met by its name, or by the lines before the first minute."""
     opening = " ".join(block.text for block in preamble[:HEADING_BLOCKS])
     heading = _ATTENDANCE.split(opening)[0]  # job titles in the attendance list name other bodies
     regulatory = REGULATORY_BODY.search(committee or heading) is not None
     if CONSULTEE.search(f"{council or heading} {committee or ''}"):
-        return Body(regulatory, consultee=True)
+        return BodyPowers(regulatory, consultee=True)
     clerk = any(contains_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
-    return Body(regulatory, consultee=clerk and council is None)
+    return BodyPowers(regulatory, consultee=clerk and council is None)
 
 
 def label_applications(
     heading: Block | None,
     title: str,
     blocks: Sequence[Block],
-    resolutions: Sequence[Resolution],
-    body: Body,
+    resolutions: Sequence[DecisionSpan],
+    body: BodyPowers,
     carried: Sequence[str] = (),
 ) -> list[ApplicationText]:
     """Find the applications of one minute.
@@ -104,7 +104,7 @@ def label_applications(
     return _once_each(found)
 
 
-def _lines(blocks: Sequence[Block], resolutions: Sequence[Resolution]) -> Iterator[Line]:
+def _lines(blocks: Sequence[Block], resolutions: Sequence[DecisionSpan]) -> Iterator[FieldLine]:
     inside = {
         index: number
         for number, one in enumerate(resolutions)
@@ -131,7 +131,7 @@ def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
     return is_near and bool(find_references(first.full_text.partition(" ")[0]))
 
 
-def _split(title: Sequence[Line], lines: Sequence[Line]) -> list[Draft]:
+def _split(title: Sequence[FieldLine], lines: Sequence[FieldLine]) -> list[Draft]:
     """Divide the lines of a minute among its applications. The title starts the first."""
     drafts = [Draft()]
     for line in title:
@@ -146,7 +146,7 @@ def _split(title: Sequence[Line], lines: Sequence[Line]) -> list[Draft]:
     return drafts
 
 
-def _introduced(line: Line, draft: Draft, *, titled: bool) -> list[Reference]:
+def _introduced(line: FieldLine, draft: Draft, *, titled: bool) -> list[ApplicationNumber]:
     """The references that a line introduces. Under a title with its own, the rest are mostly the site's history."""
     references = heading_references(line)
     if not references or {one.text for one in references} <= {one.text for one in draft.references}:
@@ -157,7 +157,7 @@ def _introduced(line: Line, draft: Draft, *, titled: bool) -> list[Reference]:
     return [] if is_condition else references
 
 
-def _starts_another(line: Line, references: Sequence[Reference], draft: Draft) -> bool:
+def _starts_another(line: FieldLine, references: Sequence[ApplicationNumber], draft: Draft) -> bool:
     if references:
         if {one.text for one in references} <= {one.text for one in draft.references}:
             return False
@@ -176,7 +176,7 @@ def _is_decided(draft: Draft) -> bool:
     return any(line.decision is not None or line.field == "decision" for line in draft.lines)
 
 
-def _decisions(draft: Draft, resolutions: Sequence[Resolution], *, whole: bool) -> list[str]:
+def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, whole: bool) -> list[str]:
     """The text of each decision on an application. With several applications, one resolution may cover them all."""
     decisions = []
     for number, group in groupby(draft.remarks, key=lambda line: line.decision):
@@ -188,13 +188,13 @@ def _decisions(draft: Draft, resolutions: Sequence[Resolution], *, whole: bool) 
     return decisions
 
 
-def _without_cue(lines: Sequence[Line], resolution: Resolution) -> str:
+def _without_cue(lines: Sequence[FieldLine], resolution: DecisionSpan) -> str:
     """The part of a resolution that some lines hold, from where the resolution's own text starts."""
     text = text_of(lines)
     return text[max(text.find(resolution.text[:20]), 0) :]
 
 
-def _verdict(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> Verdict | None:
+def _verdict(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> StatedOutcome | None:
     """The last decision with an outcome; else an accepted recommendation, a carried motion or the narrative."""
     cued = [
         line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
@@ -206,12 +206,18 @@ def _verdict(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> 
     accepted = next((text for text in decisions if follows_officers(text)), None)
     if accepted is not None:
         advised = (read_outcome(line.text) for line in draft.remarks if line.field == "recommendation")
-        return Verdict(next(filter(None, advised), None) or recommended_outcome(narrative), _first_sentence(accepted))
+        return StatedOutcome(
+            next(filter(None, advised), None) or recommended_outcome(narrative), _first_sentence(accepted)
+        )
     moved = next((one for one in map(read_decision, reversed(carried)) if one is not None and one.outcome), None)
-    return moved or read_narrative(narrative) or (Verdict(None, _first_sentence(decisions[-1])) if decisions else None)
+    return (
+        moved
+        or read_narrative(narrative)
+        or (StatedOutcome(None, _first_sentence(decisions[-1])) if decisions else None)
+    )
 
 
-def _comment(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
+def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
     """A consultee's comment. Some boroughs call an area committee a community council; that grants permission."""
     for text in decisions:
         verdict = read_decision(text)
@@ -219,14 +225,14 @@ def _comment(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
             return verdict
     comment = next(filter(None, map(read_comment, (*decisions, text_of(draft.remarks)))), None)
     comment = comment or (_first_sentence(decisions[0]) if decisions else None)
-    return Verdict(None, comment) if comment else None
+    return StatedOutcome(None, comment) if comment else None
 
 
 def _first_sentence(text: str) -> str:
-    return next(sentences(text), text)
+    return next(decision_sentences(text), text)
 
 
-def _mentioned_reference(draft: Draft, verdict: Verdict | None) -> list[Reference]:
+def _mentioned_reference(draft: Draft, verdict: StatedOutcome | None) -> list[ApplicationNumber]:
     """For an application headed without its number, the only one in its decision or, failing that, its narrative."""
     if verdict is None:
         return []
@@ -237,7 +243,7 @@ def _mentioned_reference(draft: Draft, verdict: Verdict | None) -> list[Referenc
     return candidates[:1] if len({one.text for one in candidates}) == 1 else []
 
 
-def _is_application(draft: Draft, verdict: Verdict | None, body: Body, *, on_topic: bool) -> bool:
+def _is_application(draft: Draft, verdict: StatedOutcome | None, body: BodyPowers, *, on_topic: bool) -> bool:
     """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
     if draft.references:
         reference = draft.references[0]
@@ -246,7 +252,7 @@ def _is_application(draft: Draft, verdict: Verdict | None, body: Body, *, on_top
     return on_topic and verdict is not None and _decides_application(draft, verdict, body)
 
 
-def _is_described(draft: Draft, verdict: Verdict | None, body: Body) -> bool:
+def _is_described(draft: Draft, verdict: StatedOutcome | None, body: BodyPowers) -> bool:
     """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
     reference, (site, proposal) = draft.references[0], draft.subject
     may_number_decision = not (body.regulatory or body.consultee or reference.is_planning)  # as a cabinet's do
@@ -255,7 +261,7 @@ def _is_described(draft: Draft, verdict: Verdict | None, body: Body) -> bool:
     return bool(site or proposal or verdict) if reference.certain else bool(site and (proposal or verdict))
 
 
-def _decides_application(draft: Draft, verdict: Verdict, body: Body) -> bool:
+def _decides_application(draft: Draft, verdict: StatedOutcome, body: BodyPowers) -> bool:
     """Whether a decision without any reference is about an application."""
     site, proposal = draft.subject
     address = address_score(site) if site else 0

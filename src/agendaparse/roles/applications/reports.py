@@ -8,10 +8,10 @@ from itertools import islice, takewhile
 from agendaparse.document import Block, Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import OTHER_BUSINESS, SUBJECT_MATTER, field_of
-from agendaparse.grammar.applications.outcomes import Verdict, read_decision, sentences
+from agendaparse.grammar.applications.outcomes import StatedOutcome, decision_sentences, read_decision
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
-from agendaparse.roles.applications.lines import Line, block_lines, schedule_columns, table_lines, with_values
+from agendaparse.roles.applications.lines import FieldLine, block_lines, schedule_columns, table_lines, with_values
 
 OPENING_LINES = 40  # at the start of a report, among which an application's details are printed
 _BODY_HEADING = regex.compile(
@@ -47,24 +47,26 @@ def label_report_applications(
         return []
     advice = " ".join([*(line.text for line in opening if line.field == "recommendation"), *recommendations])
     advice = " ".join(recommendations) if read_decision(" ".join(recommendations), recommending=True) else advice
-    verdict = read_decision(advice, recommending=True) or next((Verdict(None, one) for one in sentences(advice)), None)
+    verdict = read_decision(advice, recommending=True) or next(
+        (StatedOutcome(None, one) for one in decision_sentences(advice)), None
+    )
     proposals = _own_proposals(opening) if len(details.references) > 1 else {}
     found = details.applications(verdict, advice)
     return [one._replace(proposal=proposals.get(one.reference) or one.proposal) for one in found]
 
 
-def _lines(item: Item) -> Iterator[Line]:
+def _lines(item: Item) -> Iterator[FieldLine]:
     return block_lines(item) if isinstance(item, Block) else table_lines(item)
 
 
-def _details(opening: Sequence[Line], title: str | None, header: Mapping[str, str]) -> Draft:
+def _details(opening: Sequence[FieldLine], title: str | None, header: Mapping[str, str]) -> Draft:
     """The references, site and proposal in the title block, and in the title if no label gives them."""
     draft = Draft()
     source = opening[0].source
     for label, value in header.items():
         field = field_of(label)
         if field in ("site", "proposal") and value:
-            line = Line(value, field, source)
+            line = FieldLine(value, field, source)
             draft.add(line, [one for one in heading_references(line) if one.certain and not draft.references])
     for line in opening:
         references = [one for one in heading_references(line) if one.certain]
@@ -72,13 +74,13 @@ def _details(opening: Sequence[Line], title: str | None, header: Mapping[str, st
             is_list = line.field is None and references and references[0].start == 0 and not line.text[0].isalpha()
             draft.add(line, references if not draft.references or is_list else [])
     if title:
-        line = Line(title, None, source)
+        line = FieldLine(title, None, source)
         references = [one for one in heading_references(line, is_title=True) if one.certain]
         draft.add(line, [] if draft.references else references, is_title=True)
     return draft
 
 
-def _is_application(draft: Draft, opening: Sequence[Line], title: str) -> bool:
+def _is_application(draft: Draft, opening: Sequence[FieldLine], title: str) -> bool:
     site, proposal = draft.subject
     if not draft.references:
         return bool(site and address_score(site) > 1 and _LICENSING.search(title))
@@ -86,7 +88,7 @@ def _is_application(draft: Draft, opening: Sequence[Line], title: str) -> bool:
     return bool(site or proposal) and (on_topic or len(draft.labelled) == 2)
 
 
-def _own_proposals(opening: Sequence[Line]) -> dict[str | None, str | None]:
+def _own_proposals(opening: Sequence[FieldLine]) -> dict[str | None, str | None]:
     """The proposal printed after each reference, where a report lists several."""
     proposals: dict[str | None, str | None] = {}
     for line in opening:

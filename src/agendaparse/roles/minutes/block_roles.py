@@ -29,7 +29,7 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import contains_any
-from agendaparse.roles.minutes.blocks import ACTION, LABEL, NAMES, VALUE, cues_in, is_bare_cue
+from agendaparse.roles.minutes.blocks import ACTION, LABEL, NAMES, VALUE, cues_in, is_standalone_cue
 from agendaparse.roles.minutes.headings.rules import mark_headings
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 
@@ -155,7 +155,7 @@ def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | 
 
 def _numbered_role(block: Block, number: Label, above: Block | None) -> Role | None:
     """The role of a numbered block that cannot be a heading; None if it can."""
-    if above is not None and above.table is None and is_bare_cue(above):
+    if above is not None and above.table is None and is_standalone_cue(above):
         return Role("clause", "a numbered block under a decision cue")
     declares = number.raw[:1].isalpha() and starts_with_person(block.text)  # "Item 6 - Councillor Ash"
     return Role("paragraph", "names an item and a person") if declares else None
@@ -241,5 +241,7 @@ def _is_group_heading(blocks: Sequence[Block], index: int, *, started: bool) -> 
         return False
     is_above_item = any(below.has_role("item heading") for below in blocks[index + 1 : index + 2])
     if GROUP_HEADING.match(block.text.strip(" :")):
-        return is_above_item or (not is_bare_cue(block) and (not started or block.capitals or block.kind == "heading"))
+        return is_above_item or (
+            not is_standalone_cue(block) and (not started or block.capitals or block.kind == "heading")
+        )
     return is_above_item and started and block.capitals and block.centred

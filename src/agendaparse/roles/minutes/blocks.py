@@ -47,15 +47,15 @@ def pair(first: Block, second: Block) -> None:
 
 def cues_in(block: Block) -> tuple[Cue, ...]:
     """The decision cues in a block."""
-    return find_cues(block.text, set_apart=block.emphasised)
+    return find_cues(block.text, emphasised=block.emphasised)
 
 
 def opening_cue_of(block: Block) -> Cue | None:
     """The decision cue that a block starts with, or None."""
-    return opening_cue(block.text, set_apart=block.emphasised)
+    return opening_cue(block.text, emphasised=block.emphasised)
 
 
-def is_bare_cue(block: Block) -> bool:
+def is_standalone_cue(block: Block) -> bool:
     """Whether a block is only a decision cue, such as "It was APPROVED:", with the decision below it."""
     return (cue := opening_cue_of(block)) is not None and not block.text[cue.end :].strip()
 

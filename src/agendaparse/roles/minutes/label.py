@@ -8,7 +8,7 @@ from agendaparse.document import Item, PageLayout
 from agendaparse.grammar.debates.movers import movers_alone
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.roles.applications import Body, annexed_schedules, body_of, label_applications, refers_to_annex
+from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_applications, powers_of, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.body.decisions import find_decisions
 from agendaparse.roles.minutes.body.paragraphs import group_paragraphs
@@ -36,7 +36,7 @@ def label_minutes(
     outline.attendance = label_attendance(outline, items)
     names = outline.attendance.people
     council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
-    body = body_of(council, committee, outline.preamble)
+    body = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:
             _label_item(heading, names, body)
@@ -47,7 +47,7 @@ def label_minutes(
     return outline
 
 
-def _label_item(heading: Heading, names: list[PersonText], body: Body) -> None:
+def _label_item(heading: Heading, names: list[PersonText], body: BodyPowers) -> None:
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
     heading.decisions = find_decisions(heading.body, heading.paragraphs)
@@ -61,7 +61,7 @@ def _label_item(heading: Heading, names: list[PersonText], body: Body) -> None:
         heading.title = None
 
 
-def _assign_annex(outline: Outline, body: Body) -> None:
+def _assign_annex(outline: Outline, body: BodyPowers) -> None:
     """Give the applications in a schedule after the last item to the item whose decision refers to it."""
     owner = next(
         (item for item in outline.items[:-1] if any(refers_to_annex(one.text) for one in item.decisions)), None

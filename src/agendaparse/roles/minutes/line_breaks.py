@@ -29,7 +29,7 @@ EDGE_TOLERANCE = 4.0  # points two left edges may differ
 
 
 @dataclass(frozen=True, slots=True)
-class Margins:
+class PaperMargins:
     """The margins of a paper, and the furthest right edge of the lines that start at each left edge."""
 
     left: float
@@ -43,17 +43,17 @@ class Margins:
         return self.right if line.box.x0 - self.left < EDGE_TOLERANCE else right_edge
 
 
-def margins_of(blocks: Sequence[Block]) -> Margins:
+def margins_of(blocks: Sequence[Block]) -> PaperMargins:
     """Measure the margins of a paper."""
     boxes = [line.box for block in blocks for line in block.lines]
     by_edge: dict[int, float] = {}
     for box in boxes:
         edge = round(box.x0 / EDGE_TOLERANCE)
         by_edge[edge] = max(by_edge.get(edge, 0.0), box.x1)
-    return Margins(min((b.x0 for b in boxes), default=0.0), max((b.x1 for b in boxes), default=0.0), by_edge)
+    return PaperMargins(min((b.x0 for b in boxes), default=0.0), max((b.x1 for b in boxes), default=0.0), by_edge)
 
 
-def split_lines(blocks: Sequence[Block], margins: Margins) -> list[Block]:
+def split_lines(blocks: Sequence[Block], margins: PaperMargins) -> list[Block]:
     """Split blocks at manual line breaks."""
     return [part for block in blocks for part in _split(block, margins)]
 
@@ -78,7 +78,7 @@ def _is_plain(block: Block) -> bool:
     return bool(block.lines) and block.label is None and block.table is None and len(block.sources) == 1
 
 
-def _split(block: Block, margins: Margins) -> list[Block]:
+def _split(block: Block, margins: PaperMargins) -> list[Block]:
     lines = block.lines
     if len(lines) < 2 or block.struck or not _is_plain(block):
         return [block]
@@ -101,7 +101,7 @@ def _split(block: Block, margins: Margins) -> list[Block]:
     return parts
 
 
-def _is_manual_break(above: Line, below: Line, margins: Margins, *, centred: bool) -> bool:
+def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred: bool) -> bool:
     """Whether a line break is manual: the next word would have fitted, or the next line is another person."""
     before, after = above.text.rstrip(), below.text.lstrip()
     if not before or not after or above.page != below.page or ends_mid_phrase(before) or _NEEDS_NAME.search(before):

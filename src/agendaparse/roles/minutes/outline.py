@@ -17,7 +17,7 @@ from agendaparse.roles.minutes.block_roles import assign_roles, business_role
 from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 from agendaparse.roles.minutes.body.action_owners import take_owners
 from agendaparse.roles.minutes.body.decisions import Decision
-from agendaparse.roles.minutes.body.paragraphs import Paragraph
+from agendaparse.roles.minutes.body.paragraphs import ItemParagraph
 from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.declarations import DeclaredInterest
 from agendaparse.roles.minutes.flatten.paper import flatten_minutes
@@ -26,7 +26,7 @@ from agendaparse.roles.minutes.headings.readings import choose_reading
 from agendaparse.roles.minutes.headings.titles import title_end
 from agendaparse.roles.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.title_block import MinutesHeading
-from agendaparse.roles.outlines import Choice
+from agendaparse.roles.outlines import OutlineChoice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
 MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
@@ -59,7 +59,7 @@ class Heading:
     group: str | None = None
     sources: list[Block] = field(default_factory=list)
     body: list[Block] = field(default_factory=list)
-    paragraphs: list[Paragraph] = field(default_factory=list)
+    paragraphs: list[ItemParagraph] = field(default_factory=list)
     decisions: list[Decision] = field(default_factory=list)
     motions: list[Question] = field(default_factory=list)
     declarations: list[DeclaredInterest] = field(default_factory=list)
@@ -87,7 +87,7 @@ class Outline:
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
     meeting: MinutesHeading = field(default_factory=MinutesHeading)
-    choice: Choice | None = None
+    choice: OutlineChoice | None = None
     attendance: Roster = field(default_factory=Roster)
 
 

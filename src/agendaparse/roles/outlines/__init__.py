@@ -13,23 +13,23 @@ layout left in several blocks, `proposals` groups headings by style, and `scorin
 
 from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
 from agendaparse.roles.outlines.proposals import (
-    Candidate,
+    HeadingCandidate,
     Proposal,
     best_sequence,
     continuity,
     describe_heading,
     propose_by_style,
 )
-from agendaparse.roles.outlines.scoring import Choice, choose_outline, score_outline
-from agendaparse.roles.outlines.styles import TextStyle, body_style, style_of
+from agendaparse.roles.outlines.scoring import OutlineChoice, choose_outline, score_outline
+from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
 
 __all__ = [
-    "Candidate",
-    "Choice",
+    "BlockStyle",
+    "HeadingCandidate",
     "HeadingNumber",
+    "OutlineChoice",
     "Proposal",
-    "TextStyle",
     "attach_numbers",
     "best_sequence",
     "body_style",

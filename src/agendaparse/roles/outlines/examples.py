@@ -14,19 +14,19 @@ from agendaparse.roles.outlines.proposals import (
     EDGE_TOLERANCE,
     MAX_TITLE_CHARS,
     MAX_UNNUMBERED_CHARS,
-    Candidate,
+    HeadingCandidate,
     Proposal,
     best_sequence,
     describe_heading,
 )
-from agendaparse.roles.outlines.styles import TextStyle, body_style
+from agendaparse.roles.outlines.styles import BlockStyle, body_style
 
 BY_EXAMPLE = "headings like the profile's example"  # the source of these proposals
 LIKE_EXAMPLE = 4.0  # added to the score of an outline whose headings all resemble an example
 
 
 def propose_by_example(
-    blocks: Sequence[Block], exclude: Callable[[Candidate], bool] = lambda _: False
+    blocks: Sequence[Block], exclude: Callable[[HeadingCandidate], bool] = lambda _: False
 ) -> list[Proposal]:
     """Propose the headings that are numbered like an example, and those that are styled like one without a number."""
     if not active().item_examples:
@@ -36,7 +36,7 @@ def propose_by_example(
     return [Proposal(BY_EXAMPLE, one) for one in dict.fromkeys(outlines) if one]
 
 
-def example_bonus(headings: Sequence[Candidate], by_example: Sequence[Proposal]) -> float:
+def example_bonus(headings: Sequence[HeadingCandidate], by_example: Sequence[Proposal]) -> float:
     """The score that an outline gains by agreeing with one that the examples proposed."""
     indices = {one.index for one in headings} if by_example else set()
     others = ({one.index for one in proposal.headings} for proposal in by_example)
@@ -44,8 +44,8 @@ def example_bonus(headings: Sequence[Candidate], by_example: Sequence[Proposal])
 
 
 def _numbered_like_example(
-    blocks: Sequence[Block], indices: Sequence[int], exclude: Callable[[Candidate], bool]
-) -> Iterator[tuple[Candidate, ...]]:
+    blocks: Sequence[Block], indices: Sequence[int], exclude: Callable[[HeadingCandidate], bool]
+) -> Iterator[tuple[HeadingCandidate, ...]]:
     """The best sequence in each style, or only in the example's own style if its title is printed too."""
     found = (describe_heading(blocks, index) for index in indices if match_example_number(blocks[index].full_text))
     numbered = [one for one in found if one.number and _is_title(one.title) and not exclude(one)]
@@ -55,12 +55,12 @@ def _numbered_like_example(
 
 
 def _styled_like_example(
-    blocks: Sequence[Block], indices: Sequence[int], exclude: Callable[[Candidate], bool]
-) -> Iterator[tuple[Candidate, ...]]:
+    blocks: Sequence[Block], indices: Sequence[int], exclude: Callable[[HeadingCandidate], bool]
+) -> Iterator[tuple[HeadingCandidate, ...]]:
     """For each unnumbered example that is printed, the blocks in its style at its left edge."""
     candidates = (describe_heading(blocks, index, numbered=False) for index in indices)
     short = [one for one in candidates if 0 < len(one.title) <= MAX_UNNUMBERED_CHARS]
-    examples: dict[TextStyle, Candidate] = {}
+    examples: dict[BlockStyle, HeadingCandidate] = {}
     for one in short:
         if is_example_title(one.title):
             examples.setdefault(one.style, one)

@@ -11,7 +11,7 @@ from operator import attrgetter
 
 from agendaparse.document import Block
 from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
-from agendaparse.roles.outlines.styles import TextStyle, body_style, style_of, title_of
+from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of, title_of
 
 MIN_HEADINGS = 2
 MAX_TITLE_CHARS = 600  # the title of a planning application includes its whole description
@@ -25,7 +25,7 @@ CENTRE_TOLERANCE = 8.0  # the same for the centres of centred headings
 
 
 @dataclass(frozen=True, slots=True)
-class Candidate:
+class HeadingCandidate:
     """A block read as a heading.
 
     Attributes:
@@ -40,7 +40,7 @@ class Candidate:
     index: int
     number: HeadingNumber | None
     title: str
-    style: TextStyle
+    style: BlockStyle
     left: float
     centre: float = 0.0
 
@@ -56,11 +56,11 @@ class Proposal:
     """
 
     source: str
-    headings: tuple[Candidate, ...]
+    headings: tuple[HeadingCandidate, ...]
     score: float = 0.0
 
 
-def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = True) -> Candidate:
+def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = True) -> HeadingCandidate:
     """Read a block as a heading; with `numbered` false, digits at its start are part of the title."""
     block = blocks[index]
     title = title_of(block)
@@ -71,10 +71,12 @@ def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = Tr
         number = own  # "VIII" before "20 mph Zones" is not "VIII 20"
     title = title[number.end :] if number else title
     centre = block.lines[0].box.mid_x if block.lines else 0.0
-    return Candidate(index, number, title.strip(), style_of(block), block.number_left or 0.0, centre)
+    return HeadingCandidate(index, number, title.strip(), style_of(block), block.number_left or 0.0, centre)
 
 
-def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], bool] = lambda _: False) -> list[Proposal]:
+def propose_by_style(
+    blocks: Sequence[Block], exclude: Callable[[HeadingCandidate], bool] = lambda _: False
+) -> list[Proposal]:
     """Propose an outline for each style of emphasised block.
 
     Args:
@@ -91,7 +93,7 @@ def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], boo
         if block.table is None and block.text and style_of(block).stands_out_from(body) and not _runs_on(block)
     )
     candidates = [one for one in emphasised if _can_be_title(one.title) and not exclude(one)]
-    distinct: dict[tuple[Candidate, ...], Proposal] = {}
+    distinct: dict[tuple[HeadingCandidate, ...], Proposal] = {}
     for proposal in (*_numbered_outlines(candidates), *_unnumbered_outlines(candidates, blocks)):
         if len(proposal.headings) >= MIN_HEADINGS:
             distinct.setdefault(proposal.headings, proposal)
@@ -107,10 +109,10 @@ def _can_be_title(title: str) -> bool:
     return len(title) <= MAX_TITLE_CHARS and not title[:2].islower() and any(map(str.isalpha, title))
 
 
-def _numbered_outlines(candidates: Sequence[Candidate]) -> Iterator[Proposal]:
+def _numbered_outlines(candidates: Sequence[HeadingCandidate]) -> Iterator[Proposal]:
     """The best sequence of each number shape and style, in one case and in any, at each left edge and at any."""
     numbered = [one for one in candidates if one.number is not None]
-    groups: dict[tuple[str, TextStyle, bool], list[Candidate]] = defaultdict(list)
+    groups: dict[tuple[str, BlockStyle, bool], list[HeadingCandidate]] = defaultdict(list)
     for one in candidates:
         if one.number is not None:
             groups[one.number.shape, one.style, True].append(one)
@@ -121,7 +123,9 @@ def _numbered_outlines(candidates: Sequence[Candidate]) -> Iterator[Proposal]:
             yield Proposal("numbered headings of one style", _with_gaps_filled(sequence, numbered))
 
 
-def _with_gaps_filled(sequence: Sequence[Candidate], numbered: Sequence[Candidate]) -> tuple[Candidate, ...]:
+def _with_gaps_filled(
+    sequence: Sequence[HeadingCandidate], numbered: Sequence[HeadingCandidate]
+) -> tuple[HeadingCandidate, ...]:
     """Add the headings in another style, at the same edge, that have a number which the sequence skips."""
     filled = [sequence[0]]
     for following in sequence[1:]:
@@ -136,8 +140,8 @@ def _with_gaps_filled(sequence: Sequence[Candidate], numbered: Sequence[Candidat
     return tuple(filled)
 
 
-def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block]) -> Iterator[Proposal]:
-    groups: dict[TextStyle, list[Candidate]] = defaultdict(list)
+def _unnumbered_outlines(candidates: Sequence[HeadingCandidate], blocks: Sequence[Block]) -> Iterator[Proposal]:
+    groups: dict[BlockStyle, list[HeadingCandidate]] = defaultdict(list)
     for one in candidates:
         block = blocks[one.index]
         has_list_label = block.label is not None and (block.position.hanging or not block.label[-1].isalnum())
@@ -150,7 +154,7 @@ def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block
                 yield Proposal("unnumbered headings of one style", group)
 
 
-def _by_alignment(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]]:
+def _by_alignment(candidates: Sequence[HeadingCandidate]) -> list[tuple[HeadingCandidate, ...]]:
     """Cluster candidates by their left edge, and add the clusters of those that are centred on one line."""
     centred = (
         cluster
@@ -161,10 +165,10 @@ def _by_alignment(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]
 
 
 def _clusters(
-    candidates: Sequence[Candidate], position: Callable[[Candidate], float], tolerance: float
-) -> list[tuple[Candidate, ...]]:
+    candidates: Sequence[HeadingCandidate], position: Callable[[HeadingCandidate], float], tolerance: float
+) -> list[tuple[HeadingCandidate, ...]]:
     """Cluster candidates by a horizontal position; each cluster is in reading order."""
-    clusters: list[list[Candidate]] = []
+    clusters: list[list[HeadingCandidate]] = []
     for one in sorted(candidates, key=position):
         if not clusters or position(one) - position(clusters[-1][0]) > tolerance:
             clusters.append([])
@@ -172,7 +176,7 @@ def _clusters(
     return [tuple(sorted(cluster, key=attrgetter("index"))) for cluster in clusters]
 
 
-def best_sequence(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
+def best_sequence(candidates: Sequence[HeadingCandidate]) -> tuple[HeadingCandidate, ...]:
     """The subsequence whose numbers count up best and never go back, by dynamic programming."""
     totals: list[float] = []
     previous: list[int | None] = []
@@ -184,7 +188,7 @@ def best_sequence(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
                 best, link = totals[earlier] + gain, earlier
         totals.append(best)
         previous.append(link)
-    sequence: list[Candidate] = []
+    sequence: list[HeadingCandidate] = []
     last: int | None = max(range(len(totals)), key=totals.__getitem__)
     while last is not None:
         sequence.append(candidates[last])

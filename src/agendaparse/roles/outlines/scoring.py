@@ -13,8 +13,14 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus
 from agendaparse.roles.outlines.numbers import HeadingNumber
-from agendaparse.roles.outlines.proposals import CENTRE_TOLERANCE, EDGE_TOLERANCE, Candidate, Proposal, continuity
-from agendaparse.roles.outlines.styles import TextStyle, body_style
+from agendaparse.roles.outlines.proposals import (
+    CENTRE_TOLERANCE,
+    EDGE_TOLERANCE,
+    HeadingCandidate,
+    Proposal,
+    continuity,
+)
+from agendaparse.roles.outlines.styles import BlockStyle, body_style
 
 # The evidence that one heading adds to its outline.
 IN_SEQUENCE = 1.5  # times the continuity of its number
@@ -36,7 +42,7 @@ TitleTest = Callable[[str], object]
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class OutlineChoice:
     """The outcome of comparing outlines.
 
     Attributes:
@@ -67,7 +73,7 @@ def choose_outline(
     *,
     is_usual_title: TitleTest,
     min_margin: float = MIN_MARGIN,
-) -> Choice:
+) -> OutlineChoice:
     """Keep the outline of the rules unless another scores clearly higher.
 
     Args:
@@ -90,11 +96,11 @@ def choose_outline(
     distinct.pop(_key(by_rules), None)
     ranked = sorted(map(with_score, distinct.values()), key=lambda one: -one.score)
     if not ranked or ranked[0].score < max(MIN_SCORE, by_rules.score + _lead_needed(ranked[0], by_rules, min_margin)):
-        return Choice(by_rules, next(iter(ranked), None), by_rules)
-    return Choice(ranked[0], max([by_rules, *ranked[1:2]], key=lambda one: one.score), by_rules)
+        return OutlineChoice(by_rules, next(iter(ranked), None), by_rules)
+    return OutlineChoice(ranked[0], max([by_rules, *ranked[1:2]], key=lambda one: one.score), by_rules)
 
 
-def score_outline(blocks: Sequence[Block], headings: Sequence[Candidate], *, is_usual_title: TitleTest) -> float:
+def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], *, is_usual_title: TitleTest) -> float:
     """Score one outline; 0 means no evidence, and ten numbered bold headings of a whole paper score about 7."""
     return _Scorer(blocks, is_usual_title).score(headings)
 
@@ -149,7 +155,7 @@ def _completed(challenger: Proposal, by_rules: Proposal) -> Proposal:
     return replace(challenger, headings=tuple(sorted([*own, *added], key=lambda one: one.index)))
 
 
-def _fits(before: Candidate | None, one: Candidate, after: Candidate | None) -> bool:
+def _fits(before: HeadingCandidate | None, one: HeadingCandidate, after: HeadingCandidate | None) -> bool:
     """Whether a heading's number lies between those of its neighbours; without a number it must be at either end."""
     if one.number is None:
         return before is None or after is None
@@ -165,7 +171,7 @@ class _Scorer:
         self._offsets = [0, *accumulate(len(block.text) for block in blocks)]
         self._is_usual_title = is_usual_title
 
-    def score(self, headings: Sequence[Candidate]) -> float:
+    def score(self, headings: Sequence[HeadingCandidate]) -> float:
         """The summed evidence over the square root of the number of headings, scaled by how much they span.
 
         The square root lets a further good heading raise the score, while many weak ones cannot outweigh a few strong.
@@ -176,7 +182,7 @@ class _Scorer:
         evidence += NOTHING_UNDER * sum(not a.number and b.index == a.index + 1 for a, b in pairwise(headings))
         return evidence / math.sqrt(len(headings)) * (1 + self._span(headings)) / 2
 
-    def _title_evidence(self, headings: Sequence[Candidate]) -> float:
+    def _title_evidence(self, headings: Sequence[HeadingCandidate]) -> float:
         counts = Counter(one.title for one in headings if one.title)
         evidence = REPEATED_TITLE * (counts.total() - len(counts))
         for title in counts:
@@ -186,16 +192,16 @@ class _Scorer:
                 evidence += USUAL_TITLE
         return evidence
 
-    def _style_evidence(self, headings: Sequence[Candidate]) -> float:
+    def _style_evidence(self, headings: Sequence[HeadingCandidate]) -> float:
         emphasised = sum(one.style.stands_out_from(self._body) for one in headings)
-        styles: Counter[TextStyle] = Counter(one.style.ignoring_case() for one in headings)
+        styles: Counter[BlockStyle] = Counter(one.style.ignoring_case() for one in headings)
         misaligned = min(
             _count_outliers([one.left for one in headings], EDGE_TOLERANCE),
             _count_outliers([one.centre for one in headings], CENTRE_TOLERANCE) if headings[0].centre else math.inf,
         )
         return EMPHASISED * emphasised + ODD_ONE_OUT * (len(headings) - max(styles.values()) + misaligned)
 
-    def _span(self, headings: Sequence[Candidate]) -> float:
+    def _span(self, headings: Sequence[HeadingCandidate]) -> float:
         """The share of the text that lies under the headings, taking the last section to be of average length."""
         between = self._offsets[headings[-1].index] - self._offsets[headings[0].index]
         return min(1.0, between * len(headings) / max(1, len(headings) - 1) / max(1, self._offsets[-1]))
@@ -206,7 +212,7 @@ def _count_outliers(positions: Sequence[float], tolerance: float) -> int:
     return sum(abs(position - median) > tolerance for position in positions)
 
 
-def _sequence_evidence(headings: Sequence[Candidate]) -> float:
+def _sequence_evidence(headings: Sequence[HeadingCandidate]) -> float:
     numbers = [one.number for one in headings if one.number is not None]
     unnumbered = len(headings) - len(numbers)
     in_sequence = sum(continuity(before, after) for before, after in pairwise(_without_misprints(numbers)))

@@ -12,7 +12,7 @@ MIN_LEAD_CHARS = 3  # an emphasised opening shorter than this is a mark, not a t
 MIN_CAPITALS_CHARS = 4  # shorter text in capitals is an abbreviation
 
 
-class TextStyle(NamedTuple):
+class BlockStyle(NamedTuple):
     """The style of a block, or of the emphasised words it starts with.
 
     Attributes:
@@ -30,7 +30,7 @@ class TextStyle(NamedTuple):
     colour: int = 0
     marked: bool = False
 
-    def stands_out_from(self, body: TextStyle) -> bool:
+    def stands_out_from(self, body: BlockStyle) -> bool:
         """Whether text in this style is emphasised among text in the style `body`."""
         return (
             (self.bold and not body.bold)
@@ -42,17 +42,17 @@ class TextStyle(NamedTuple):
             or self.marked
         )
 
-    def ignoring_case(self) -> TextStyle:
+    def ignoring_case(self) -> BlockStyle:
         """The same style without capitals: typists are less consistent about case than templates are about weight."""
         return self._replace(capitals=False) if self.bold or self.underlined else self
 
 
-def style_of(block: Block) -> TextStyle:
+def style_of(block: Block) -> BlockStyle:
     """The style of a block's title: its emphasised opening if it has one, otherwise the whole block."""
     title = title_of(block)
     run_in = len(title) < len(block.text)
     style = block.style
-    found = TextStyle(
+    found = BlockStyle(
         size=block.size,
         bold=block.bold or (run_in and bool(block.bold_spans or not block.lines)),
         italic=block.italic,
@@ -69,7 +69,7 @@ def title_of(block: Block) -> str:
     return block.lead if len(block.lead) >= MIN_LEAD_CHARS else block.text
 
 
-def body_style(blocks: Iterable[Block]) -> TextStyle:
+def body_style(blocks: Iterable[Block]) -> BlockStyle:
     """The size, colour and slope that most characters have.
 
     The body is never taken to be bold or in capitals, although in short minutes most of the text may be headings.
@@ -79,4 +79,4 @@ def body_style(blocks: Iterable[Block]) -> TextStyle:
         if block.style is not None:
             characters[block.size, block.italic, block.style.colour] += len(block.text)
     size, italic, colour = max(characters, key=characters.__getitem__, default=(0, False, 0))
-    return TextStyle(size=size, italic=italic, colour=colour)
+    return BlockStyle(size=size, italic=italic, colour=colour)

@@ -16,7 +16,7 @@ from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.roles.outlines.numbers import parse_heading_number, step_between
 from agendaparse.roles.outlines.proposals import MAX_SMALL_STEP
-from agendaparse.roles.outlines.styles import TextStyle, body_style, style_of
+from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 
 ALIGNMENT = 4.0  # points by which two left edges may differ
 MAX_HANGING_INDENT = 75.0  # points from the left edge of a number to the further lines of its title
@@ -171,7 +171,7 @@ def _is_surely_number(blocks: Sequence[Block], index: int) -> bool:
     return number.emphasised and is_marked and not (index and blocks[index - 1].emphasised)
 
 
-def _is_title_for(number: Block, title: Block, body: TextStyle) -> bool:
+def _is_title_for(number: Block, title: Block, body: BlockStyle) -> bool:
     if (
         number.table is not None
         or title.table is not None

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
-from agendaparse.roles.outlines import Candidate, Proposal, choose_outline, describe_heading, propose_by_style
+from agendaparse.roles.outlines import HeadingCandidate, Proposal, choose_outline, describe_heading, propose_by_style
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, number_stem
 from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
@@ -55,7 +55,7 @@ def _has_top_level_number(block: Block) -> bool:
     return is_numbered(block) and "." not in number_stem(block.numeral)
 
 
-def _is_not_heading(candidate: Candidate, block: Block) -> bool:
+def _is_not_heading(candidate: HeadingCandidate, block: Block) -> bool:
     """Whether an emphasised block is a clause, a sentence or part of a form."""
     if block.position.grid in ("form", "contacts", "labels") or block.bullet or block.word_count > _MAX_TITLE_WORDS:
         return True

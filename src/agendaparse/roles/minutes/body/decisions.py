@@ -21,7 +21,7 @@ from agendaparse.roles.minutes.block_roles import DECIDED
 from agendaparse.roles.minutes.blocks import cues_in, opening_cue_of, text_of_blocks
 from agendaparse.roles.minutes.body.clauses import DecisionClause, find_clauses
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.body.paragraphs import Paragraph, paragraph_starts
+from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.roles.minutes.body.quotations import inside_quotations
 
 _LEAD_IN_ALONE = regex.compile(
@@ -89,13 +89,13 @@ class Decision:
         below = text_of_blocks(self.members)
         if self.members and self.members[-1].table is None and "eason" not in text_of_blocks(self.members[:-1]):
             below = below[: trailer_start(below, len(below) - len(self.members[-1].text) + 1)]
-        doubled = below[:5].lower() == "that " or not self.cue.opens  # "It was agreed that;" / "That ..."
+        doubled = below[:5].lower() == "that " or not self.cue.starts_paragraph  # "It was agreed that;" / "That ..."
         head = "" if below and doubled and _BARE_THAT.fullmatch(self.head) else self.head
         text = f"{head} {below}".strip()
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 
-def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> list[Decision]:
+def find_decisions(body: Sequence[Block], paragraphs: Sequence[ItemParagraph]) -> list[Decision]:
     """Return the decisions of a minute in printed order."""
     starts = paragraph_starts(paragraphs)
     quoted = inside_quotations(body)
@@ -130,7 +130,7 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
         stop = decision_end(block.text, cue, following)
         head = block.text[cue.end : stop].strip()
         decision = Decision(cue, block, _LINK_TO_NEXT_CUE.sub("", head) if following else head, index, index + 1)
-        if following is None and not cue.whole and (stop >= len(block.text.rstrip()) or head.endswith(":")):
+        if following is None and not cue.in_text and (stop >= len(block.text.rstrip()) or head.endswith(":")):
             _continue_below(decision, body, starts)
         found.append(decision)
     return found
@@ -222,7 +222,7 @@ def _interrupts(block: Block) -> bool:
         return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
     if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
         is_clause = block.label is not None and not cue.capitals and _DECIDED_CLAUSE.match(block.text)
-        return not (is_clause and not cue.punctuated) and not (cue.whole and block.label is not None)
+        return not (is_clause and not cue.punctuated) and not (cue.in_text and block.label is not None)
     if block.label is not None or block.bullet or is_operative(block.text):
         return False
     return bool(find_moves(block.text) or find_results(block.text) or parse_side(block.text))
@@ -278,10 +278,10 @@ def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
     """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
     formal = [one for one in decisions if one.cue.verb == "resolved" and _is_conspicuous(one)]
-    last_decided = max((one.start for one in decisions if not one.cue.whole), default=-1)
+    last_decided = max((one.start for one in decisions if not one.cue.in_text), default=-1)
 
     def is_narrative(one: Decision) -> bool:
-        if one.cue.whole:
+        if one.cue.in_text:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.head
             return one.start < last_decided or introduces
         if _is_formal(one) or not formal or mentions_move(one.first.text):
@@ -308,7 +308,7 @@ def _without_advice(decisions: Sequence[Decision]) -> list[Decision]:
 
 
 def _is_conspicuous(decision: Decision) -> bool:
-    return decision.cue.capitals or (decision.cue.opens and (decision.cue.punctuated or not decision.head))
+    return decision.cue.capitals or (decision.cue.starts_paragraph and (decision.cue.punctuated or not decision.head))
 
 
 def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:

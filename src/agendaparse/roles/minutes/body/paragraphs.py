@@ -9,7 +9,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import announces_decision
 from agendaparse.grammar.numbers.labels import Label, follows
-from agendaparse.roles.minutes.blocks import is_bare_cue, opening_cue_of, text_of_blocks
+from agendaparse.roles.minutes.blocks import is_standalone_cue, opening_cue_of, text_of_blocks
 
 FIRST_NUMBER_WINDOW = 4  # blocks at the start of a minute in which numbered paragraphs must begin
 
@@ -17,7 +17,7 @@ _LEAD_IN = regex.compile(r"(?:[:;,]|\b(?:that|to|as\s+follows))[\s\"“]*[-–�
 
 
 @dataclass(slots=True)
-class Paragraph:
+class ItemParagraph:
     """A top-level paragraph: its number and its blocks."""
 
     label: str | None
@@ -31,14 +31,14 @@ class Paragraph:
         return " ".join(part for part in (head, text_of_blocks(rest)) if part)
 
 
-def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragraph]:
+def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemParagraph]:
     """Return the top-level paragraphs of a minute.
 
     Args:
         body: The blocks under its heading. Tables are skipped.
         number: The minute's own number: "12.1" is a paragraph of minute 12.
     """
-    paragraphs: list[Paragraph] = []
+    paragraphs: list[ItemParagraph] = []
     numbered = _has_numbered_paragraphs(body, number)
     last: Label | None = None
     above: Block | None = None
@@ -48,17 +48,17 @@ def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragrap
             continue
         label = block.number
         if numbered and label is not None and _is_paragraph_number(label, last, above, number):
-            paragraphs.append(Paragraph(label.value, [block]))
+            paragraphs.append(ItemParagraph(label.value, [block]))
             last = label
         elif not paragraphs or _starts_unnumbered_paragraph(block, last, above):
-            paragraphs.append(Paragraph(None, [block]))
+            paragraphs.append(ItemParagraph(None, [block]))
         else:
             paragraphs[-1].blocks.append(block)
         above = block
     return paragraphs
 
 
-def paragraph_starts(paragraphs: Sequence[Paragraph]) -> set[int]:
+def paragraph_starts(paragraphs: Sequence[ItemParagraph]) -> set[int]:
     """Return the ids of the blocks that start a numbered paragraph."""
     return {id(paragraph.blocks[0]) for paragraph in paragraphs if paragraph.label is not None}
 
@@ -78,7 +78,7 @@ def _is_paragraph_number(label: Label, last: Label | None, above: Block | None, 
     if label.kind == "decimal" and number is not None and label.value.startswith(f"{number}."):
         return True
     if last is not None:
-        if above is not None and is_bare_cue(above):
+        if above is not None and is_standalone_cue(above):
             return False
         return label.kind == last.kind and label.style == last.style and follows(last, label)
     if label.style == "(" or (above is not None and _introduces_list(above)):
@@ -87,7 +87,7 @@ def _is_paragraph_number(label: Label, last: Label | None, above: Block | None, 
 
 
 def _introduces_list(block: Block) -> bool:
-    return _LEAD_IN.search(block.text) is not None or announces_decision(block.text) or is_bare_cue(block)
+    return _LEAD_IN.search(block.text) is not None or announces_decision(block.text) or is_standalone_cue(block)
 
 
 def _starts_unnumbered_paragraph(block: Block, last: Label | None, above: Block | None) -> bool:

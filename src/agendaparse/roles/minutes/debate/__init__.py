@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.body.decisions import Decision
-from agendaparse.roles.minutes.body.paragraphs import Paragraph
+from agendaparse.roles.minutes.body.paragraphs import ItemParagraph
 from agendaparse.roles.minutes.debate.ballots import join_ballots
 from agendaparse.roles.minutes.debate.events import Question
 from agendaparse.roles.minutes.debate.machine import Debate
@@ -26,7 +26,7 @@ __all__ = ["Question", "Tally", "TallySide", "label_debate"]
 def label_debate(
     heading: Block | None,
     body: Sequence[Block],
-    paragraphs: Sequence[Paragraph],
+    paragraphs: Sequence[ItemParagraph],
     decisions: Sequence[Decision],
     attending: Sequence[PersonText],
 ) -> list[Question]:

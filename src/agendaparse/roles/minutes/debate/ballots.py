@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from agendaparse.grammar.debates.questions import Reference
+from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.roles.minutes.debate.events import Ballot, Division, Event
 
 
@@ -107,7 +107,7 @@ def _absorb(first: Ballot, second: Ballot) -> None:
     first.sources += second.sources
 
 
-def _most_specific(a: Reference, b: Reference) -> Reference:
+def _most_specific(a: QuestionReference, b: QuestionReference) -> QuestionReference:
     return replace(
         a,
         kind=b.kind or a.kind if a.kind in (None, "motion") else a.kind,

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block
 from agendaparse.grammar.debates.motions import MotionKind
-from agendaparse.grammar.debates.questions import Aim, Reference, aim_of
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
@@ -91,7 +91,7 @@ class Ballot:
         may_be_survey: Whether its counts could be the answers to a survey, and so do not show that there was a motion.
     """
 
-    reference: Reference = field(default_factory=Reference)
+    reference: QuestionReference = field(default_factory=QuestionReference)
     put: bool = False
     tally: Tally = field(default_factory=Tally)
     outcome: Outcome | None = None
@@ -107,7 +107,7 @@ class Ballot:
 class Division:
     """Members voted for the motion or for an amendment in a single vote, as in Scotland."""
 
-    supporters: list[tuple[Reference, TallySide]]
+    supporters: list[tuple[QuestionReference, TallySide]]
     abstentions: TallySide | None
     sources: list[Block]
 

@@ -12,7 +12,7 @@ from functools import reduce
 from operator import add
 
 from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural, rejects_motion
-from agendaparse.grammar.debates.questions import Aim, Reference, aim_of
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.grammar.text import fold
@@ -59,7 +59,10 @@ class Debate:
                 self._on_accepted(event)
             case Ballot() if self._decides_between_rivals(event):
                 sides = event.tally.sides
-                supporters = [(Reference("motion"), sides["ayes"]), (Reference("amendment"), sides["noes"])]
+                supporters = [
+                    (QuestionReference("motion"), sides["ayes"]),
+                    (QuestionReference("amendment"), sides["noes"]),
+                ]
                 self._on_division(Division(supporters, sides.get("abstentions"), event.sources))
             case Ballot() if event.reference.every and event.outcome is not None:
                 for amendment in [one for one in self._pending if one.kind == "amendment"]:
@@ -256,7 +259,7 @@ class Debate:
             rivals[0].kind = "amendment"  # a second motion that only the vote calls an amendment
             yield rivals[0]
 
-    def _named(self, reference: Reference) -> list[Question]:
+    def _named(self, reference: QuestionReference) -> list[Question]:
         """Return the questions that a reference identifies by paragraph, mover, group or number, the latest first."""
         questions = [one for one in reversed(self._questions) if _fits(one, reference) or reference.kind == "motion"]
         if reference.paragraph is not None:
@@ -272,7 +275,7 @@ class Debate:
             return [one for one in numbered if one in self._pending or one is self._last_put]
         return []
 
-    def _question_in_division(self, reference: Reference, taken: list[Question]) -> Question:
+    def _question_in_division(self, reference: QuestionReference, taken: list[Question]) -> Question:
         """Return one question of a division. The winner of one division takes part in the next."""
         standing = [*self._pending, *([self._last_put] if self._last_put else [])]
         if reference.kind == "amendment":
@@ -304,7 +307,7 @@ class Debate:
         return None
 
 
-def _fits(question: Question, reference: Reference) -> bool:
+def _fits(question: Question, reference: QuestionReference) -> bool:
     """Return whether the minutes can call a question what the reference calls it."""
     if reference.kind == "motion":
         return question.kind != "amendment"

@@ -11,15 +11,15 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import Move, find_moves, find_unnamed_move, is_procedural, strip_quotes
 from agendaparse.grammar.debates.movers import movers_alone
 from agendaparse.grammar.debates.narrative import is_operative
-from agendaparse.grammar.debates.questions import Reference
-from agendaparse.grammar.debates.results import Result, approved_before, find_results, outcome_after
+from agendaparse.grammar.debates.questions import QuestionReference
+from agendaparse.grammar.debates.results import VoteResult, approved_before, find_results, outcome_after
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentences
 from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.body.decisions import Decision
-from agendaparse.roles.minutes.body.paragraphs import Paragraph, paragraph_starts
+from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.roles.minutes.body.quotations import opens_quotation, quotation_end
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
@@ -55,7 +55,7 @@ class EventReader:
     def __init__(
         self,
         body: Sequence[Block],
-        paragraphs: Sequence[Paragraph],
+        paragraphs: Sequence[ItemParagraph],
         decisions: Sequence[Decision],
         attending: Sequence[PersonText],
     ) -> None:
@@ -142,7 +142,7 @@ class EventReader:
     def _read_decision(self, index: int, *, with_movers: bool) -> None:
         if (decision := self._decision_at.get(index)) is not None:
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
-            self._events.append(Resolved(decision.text, runs_in and not decision.cue.whole))
+            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text))
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""
@@ -164,7 +164,7 @@ class EventReader:
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
         return end
 
-    def _add_unnamed_move(self, move: Move, results: Sequence[Result], text: str, index: int) -> int:
+    def _add_unnamed_move(self, move: Move, results: Sequence[VoteResult], text: str, index: int) -> int:
         """Add a motion whose movers are not named, between the results before and after it."""
         block = self._body[index]
         self._add_results([one for one in results if one.end <= move.start], text[: move.start], block)
@@ -239,7 +239,7 @@ class EventReader:
         approved = above.table is None and approved_before(f"{above.text} ", len(above.text) + 1)
         return "carried" if approved and not about_another else None
 
-    def _add_results(self, results: Sequence[Result], text: str, block: Block, move: Move | None = None) -> None:
+    def _add_results(self, results: Sequence[VoteResult], text: str, block: Block, move: Move | None = None) -> None:
         sources = list(block.sources)
         stated = text if move is None else " ".join(text[one.start : one.end] for one in results)
         if (results or "vot" in stated.lower()) and (divisions := _divisions(stated, sources)):
@@ -252,7 +252,7 @@ class EventReader:
             with_movers = move is not None and result.start < move.end
             self._events.append(
                 Ballot(
-                    Reference() if with_movers else result.reference,
+                    QuestionReference() if with_movers else result.reference,
                     put=result.put,
                     tally=Tally.from_text(result.vote, sources),
                     outcome=result.outcome,
@@ -286,7 +286,7 @@ def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
         question.sources += sources_of(blocks)
 
 
-def _is_wording(result: Result, moves: Sequence[Move], text: str) -> bool:
+def _is_wording(result: VoteResult, moves: Sequence[Move], text: str) -> bool:
     """Return whether a result is only part of what is moved: "moved that the plan is adopted"."""
     if result.vote is not None:
         return False

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.questions import Reference
+from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column
 from agendaparse.grammar.debates.voters import find_voters, is_known, split_count
@@ -16,7 +16,7 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.values import parse_int
 from agendaparse.roles.minutes.debate.events import Ballot, Division
-from agendaparse.roles.minutes.debate.tally import Source, Tally, TallySide
+from agendaparse.roles.minutes.debate.tally import Tally, TallySide, VoteSource
 
 SAME_ROW = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
@@ -70,7 +70,7 @@ class Roll:
         kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
         tally = Tally(sides, sources=list(sources))
         may_be_survey = any(one.heading.may_be_survey for one in known) and "abstentions" not in sides
-        return Ballot(Reference(kind), tally=tally, sources=sources, may_be_survey=may_be_survey)
+        return Ballot(QuestionReference(kind), tally=tally, sources=sources, may_be_survey=may_be_survey)
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,7 +122,7 @@ def _is_left_to_results(roll: Roll, block: Block) -> bool:
     return counted or not {"ayes", "noes"} <= {side.heading.side for side in roll.sides}
 
 
-def add_voters(side: TallySide, text: str, sources: Sequence[Source], attending: Sequence[PersonText]) -> bool:
+def add_voters(side: TallySide, text: str, sources: Sequence[VoteSource], attending: Sequence[PersonText]) -> bool:
     """Add the names in a text to a side, and return whether there were any."""
     voters = find_voters(text, None if side.voters else side.count, attending) if text else []
     if voters:
@@ -143,7 +143,7 @@ def _headings_in(block: Block) -> tuple[str, Sequence[SideText], str]:
     return "", (column,) if column is not None and column.count is not None else (), ""
 
 
-def _are_rivals(a: Reference, b: Reference) -> bool:
+def _are_rivals(a: QuestionReference, b: QuestionReference) -> bool:
     return a != b and a.kind is not None and b.kind is not None and "amendment" in (a.kind, b.kind)
 
 

@@ -9,7 +9,7 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.debates.votes import Outcome, Side, VoteText, outcome_by_majority
 from agendaparse.grammar.names.parse import PersonText
 
-Source = Block | Cell | Table
+VoteSource = Block | Cell | Table
 
 
 @dataclass(slots=True)
@@ -17,15 +17,15 @@ class TallySide:
     """One side of a vote: the printed count, and each voter with the place of the name."""
 
     count: int | None = None
-    voters: list[tuple[PersonText, Sequence[Source]]] = field(default_factory=list)
-    sources: list[Source] = field(default_factory=list)
+    voters: list[tuple[PersonText, Sequence[VoteSource]]] = field(default_factory=list)
+    sources: list[VoteSource] = field(default_factory=list)
 
     @property
     def size(self) -> int:
         """The printed count, or else the number of names."""
         return self.count if self.count is not None else len(self.voters)
 
-    def add(self, sources: Sequence[Source], count: int | None = None, voters: Iterable[PersonText] = ()) -> None:
+    def add(self, sources: Sequence[VoteSource], count: int | None = None, voters: Iterable[PersonText] = ()) -> None:
         """Add names, and a count unless one is known already."""
         self.count = count if self.count is None else self.count
         self.voters += [(voter, sources) for voter in voters]
@@ -43,10 +43,10 @@ class Tally:
 
     sides: dict[Side, TallySide] = field(default_factory=dict)
     unanimous: bool = False
-    sources: list[Source] = field(default_factory=list)
+    sources: list[VoteSource] = field(default_factory=list)
 
     @classmethod
-    def from_text(cls, vote: VoteText | None, sources: Sequence[Source]) -> Tally:
+    def from_text(cls, vote: VoteText | None, sources: Sequence[VoteSource]) -> Tally:
         """Return the tally for the counts in a sentence."""
         if vote is None:
             return cls()

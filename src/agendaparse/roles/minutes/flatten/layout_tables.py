@@ -14,7 +14,7 @@ from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
 from agendaparse.roles.applications.lines import schedule_columns
-from agendaparse.roles.outlines import HeadingNumber, TextStyle, parse_heading_number, step_between, style_of
+from agendaparse.roles.outlines import BlockStyle, HeadingNumber, parse_heading_number, step_between, style_of
 from agendaparse.roles.series import running_integers
 
 MIN_GRID_SHARE = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
@@ -34,7 +34,7 @@ _NUMBERS_ITEMS = regex.compile(r"\S*|.*\b(?:agenda|minutes?|items?|eitem|cofnod)
 
 
 @dataclass(frozen=True, slots=True)
-class Grid:
+class TableLayout:
     """The layout of a table that holds minutes.
 
     Attributes:
@@ -46,7 +46,7 @@ class Grid:
     titled: bool = False
 
 
-def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
+def find_layout_tables(tables: Sequence[Table], total: int) -> dict[int, TableLayout]:
     """Find the ruled tables that hold the minutes themselves: much of the text, and a number at the start of most rows.
 
     Args:
@@ -57,12 +57,12 @@ def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
         The layout of each such table, by its identity.
     """
     tables = [table for table in tables if not _lists_others(table)]
-    found: dict[int, Grid] = {}
+    found: dict[int, TableLayout] = {}
     for width in {table.width for table in tables if 1 < table.width <= MAX_COLUMNS}:
         same = [table for table in tables if table.width == width]
         characters = sum(len(table.text) for table in same)
         if characters >= MIN_GRID_SHARE * total and names_items([row for table in same for row in table.rows]):
-            found |= {id(table): Grid(_actions_of(same), titled=True) for table in same}
+            found |= {id(table): TableLayout(_actions_of(same), titled=True) for table in same}
             continue
         alike = [table for table in tables if table.width == width and _may_hold_minutes(table)]
         first_cells = [row[0].text for table in alike for row in table.rows if row and row[0].text]
@@ -73,7 +73,7 @@ def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
             {index: first_cell for index, first_cell in enumerate(first_cells) if is_minute_number(first_cell)}
         )
         if max(plain, len(counting), _count_in_sequence(first_cells)) >= 0.5 * len(first_cells):
-            found |= {id(table): Grid(_actions_of(alike)) for table in alike}
+            found |= {id(table): TableLayout(_actions_of(alike)) for table in alike}
     return found
 
 
@@ -83,7 +83,7 @@ def _count_in_sequence(texts: Sequence[str]) -> int:
     return sum(step_between(before, after) == 1 for before, after in pairwise(numbers))
 
 
-def heading_boxes(tables: Sequence[Table], body: TextStyle) -> set[int]:
+def heading_boxes(tables: Sequence[Table], body: BlockStyle) -> set[int]:
     """Find the tables that only frame the heading of an item, and sometimes its text.
 
     Such a table starts with a number beside an emphasised title, and at least two of them have numbers of one shape.
@@ -120,7 +120,7 @@ def tables_in_sequence(items: Sequence[Item]) -> set[int]:
     }
 
 
-def _boxed_number(table: Table, body: TextStyle) -> HeadingNumber | None:
+def _boxed_number(table: Table, body: BlockStyle) -> HeadingNumber | None:
     """The first number of a table whose first column holds only the numbers of emphasised titles or of paragraphs."""
     rows = [cells for row in table.rows if (cells := [cell for cell in row if cell.text])]
     if not rows or len(rows[0]) < 2 or any(len(cells) > 2 for cells in rows):

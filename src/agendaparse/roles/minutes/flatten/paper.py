@@ -16,12 +16,12 @@ from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, ha
 from agendaparse.roles.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
     ROW_TOLERANCE,
-    Grid,
+    TableLayout,
     action_column,
+    find_layout_tables,
     heading_boxes,
     is_action_header,
     is_header_row,
-    minutes_grids,
     names_items,
     owners_by_height,
     separate_lines,
@@ -33,7 +33,7 @@ from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
 from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import ignore_reference_style
-from agendaparse.roles.outlines import TextStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
+from agendaparse.roles.outlines import BlockStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
 
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
 
@@ -56,10 +56,10 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     return blocks
 
 
-def _flattened(items: Sequence[Item], body: TextStyle) -> Iterator[Block]:
+def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
     tables = [item for item in items if isinstance(item, Table)]
     total = sum(len(block.text) for block in blocks_in(items)) or 1
-    grids = minutes_grids([table for table in tables if table.ruled], total)
+    grids = find_layout_tables([table for table in tables if table.ruled], total)
     frames = heading_boxes(tables, body) | (tables_in_sequence(items) if tables else set())
     is_notice = _is_notice(tables, total)
     among_forms = has_forms(tables)
@@ -94,7 +94,7 @@ def _mark_titles(blocks: Sequence[Block], body_size: int) -> None:
             block.kind = "heading"
 
 
-def blocks_of_table(table: Table, grid: Grid | None = None) -> list[Block]:
+def blocks_of_table(table: Table, grid: TableLayout | None = None) -> list[Block]:
     """Read a table row by row; a cell that is only a number becomes the label of the text beside it.
 
     Args:
@@ -102,12 +102,12 @@ def blocks_of_table(table: Table, grid: Grid | None = None) -> list[Block]:
         grid: Its layout, if it is part of a larger table.
     """
     rows = visual_rows(table)
-    grid = grid or Grid(action_column(table), names_items(rows))
+    grid = grid or TableLayout(action_column(table), names_items(rows))
     has_header = grid.actions is not None
     return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, grid, table)]
 
 
-def _read_row(row: Sequence[Cell], grid: Grid, table: Table) -> list[Block]:
+def _read_row(row: Sequence[Cell], grid: TableLayout, table: Table) -> list[Block]:
     """The blocks of one row, with its number as the label of the first and its action cell attached to them."""
     cells = [cell for cell in row if cell.text and cell.column != grid.actions]
     number = cells.pop(0) if cells and len(cells[0].text) <= MAX_NUMBER_CHARS and _is_number(cells[0].text) else None
@@ -135,7 +135,7 @@ def _standalone_number(cell: Cell) -> Block:
     return Block(label=cell.text, sources=tuple(cell.blocks), number=parse_label(f"{cell.text} X"), position=HANGING)
 
 
-def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], grid: Grid) -> None:
+def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], grid: TableLayout) -> None:
     """Attach the action cell of a row to the blocks of the cells to its left."""
     for action in (cell for cell in row if cell.text and cell.column == grid.actions and not is_action_header(cell)):
         if count := sum(len(cell.blocks) for cell in cells if cell.column < action.column):

@@ -14,7 +14,7 @@ from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
 from agendaparse.grammar.sentences import continues_sentence
-from agendaparse.roles.minutes.blocks import is_bare_cue, unlabel_title
+from agendaparse.roles.minutes.blocks import is_standalone_cue, unlabel_title
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
@@ -118,7 +118,7 @@ def _was_split(before: Block, block: Block) -> bool:
         return before.text[-1:].isalpha()
     counted = before.number is not None and before.number.count is not None
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
-        return continues_sentence(before.text, block.text) and not is_bare_cue(before)
+        return continues_sentence(before.text, block.text) and not is_standalone_cue(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
     ends_in_title = _ENDS_IN_TITLE.search(before.text, max(0, len(before.text) - TITLE_WINDOW)) is not None
     return initial and ends_in_title and block.full_text[:1].isupper()

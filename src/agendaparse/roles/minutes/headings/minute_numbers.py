@@ -17,9 +17,9 @@ from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
 from agendaparse.roles.minutes.blocks import unlabel_title
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.outlines import (
-    Candidate,
+    BlockStyle,
+    HeadingCandidate,
     HeadingNumber,
-    TextStyle,
     best_sequence,
     continuity,
     parse_heading_number,
@@ -71,7 +71,7 @@ def number_titles(blocks: Sequence[Block]) -> None:
 
     The titles must share a style and the numbers must count up one by one.
     """
-    by_style: dict[TextStyle, list[Candidate]] = defaultdict(list)
+    by_style: dict[BlockStyle, list[HeadingCandidate]] = defaultdict(list)
     for index, (title, below) in enumerate(pairwise(blocks)):
         if not title.emphasised or title.table is not None or below.table is not None or title.position.hanging:
             continue
@@ -79,7 +79,7 @@ def number_titles(blocks: Sequence[Block]) -> None:
         if number is None or (title.label or "0")[-1] in ".):" or states_decision(title.text):
             continue
         if not _is_subdivision(below) and (not below.emphasised or states_decision(below.text)):
-            by_style[style_of(title)].append(Candidate(index, number, title.text, style_of(title), title.indent))
+            by_style[style_of(title)].append(HeadingCandidate(index, number, title.text, style_of(title), title.indent))
     for sequence in map(best_sequence, by_style.values()):
         steps = [continuity(before.number, after.number) for before, after in pairwise(sequence)]
         if (
@@ -126,7 +126,7 @@ def _is_subdivision(block: Block) -> bool:
     return block.number is not None and block.number.kind not in ("number", "reference")
 
 
-def _are_unnumbered(titles: Sequence[Candidate], blocks: Sequence[Block]) -> bool:
+def _are_unnumbered(titles: Sequence[HeadingCandidate], blocks: Sequence[Block]) -> bool:
     """Whether most of some titles have no number of their own; "14 Orchard Way" only seems to have one."""
     return 2 * sum(blocks[one.index].label is None for one in titles) > len(titles)
 

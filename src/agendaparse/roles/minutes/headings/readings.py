@@ -13,15 +13,15 @@ from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFER
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.block_roles import ACTION_LINE, ITEM_HEADING, is_closing
-from agendaparse.roles.minutes.blocks import LABEL, is_bare_cue
+from agendaparse.roles.minutes.blocks import LABEL, is_standalone_cue
 from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
 from agendaparse.roles.minutes.headings.unnumbered import find_unnumbered_items
 from agendaparse.roles.outlines import (
-    Candidate,
-    Choice,
+    HeadingCandidate,
     HeadingNumber,
+    OutlineChoice,
     Proposal,
     choose_outline,
     describe_heading,
@@ -35,7 +35,7 @@ AssignRoles = Callable[[list[Block]], None]
 _values_of = attrgetter(*(one.name for one in fields(Block)))
 
 
-def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[list[Block], Choice]:
+def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[list[Block], OutlineChoice]:
     """Label the blocks of minutes according to the best outline.
 
     Args:
@@ -83,7 +83,10 @@ def _labelled(blocks: Sequence[Block], outlines: Iterable[Proposal], assign_role
 
 
 def _around_forms(
-    blocks: Sequence[Block], subjects: Sequence[Candidate], by_style: Iterable[Proposal], assign_roles: AssignRoles
+    blocks: Sequence[Block],
+    subjects: Sequence[HeadingCandidate],
+    by_style: Iterable[Proposal],
+    assign_roles: AssignRoles,
 ) -> list[Proposal]:
     """Outlines that add other headings to the subjects of forms, because only some items may be set as forms."""
     unmarked = [replace(block, role=None) if block.has_role(ITEM_HEADING) else _copy(block) for block in blocks]
@@ -115,11 +118,11 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
     attendance = next((index for index, block in enumerate(labelled) if block.has_role(LABEL)), -1)
     within_items = blocks_within_items(blocks)
 
-    def is_excluded(candidate: Candidate) -> bool:
+    def is_excluded(candidate: HeadingCandidate) -> bool:
         index = candidate.index
         if blocks[index].role is not None or index in within_items or states_decision(candidate.title):
             return True
-        follows_cue = index > 0 and blocks[index - 1].table is None and is_bare_cue(blocks[index - 1])
+        follows_cue = index > 0 and blocks[index - 1].table is None and is_standalone_cue(blocks[index - 1])
         if candidate.number is not None:
             return follows_cue and candidate.number.parts[-1] == 1  # the first clause of a decision
         lists_people = labelled[index].has_role(LABEL) and not _has_sentence(blocks[index : index + 2])
@@ -136,7 +139,7 @@ def _needs_number(title: str) -> bool:
     """Whether emphasised text is something other than an item's title, unless it has an item's number."""
     return (
         (title[-1] in ".;," and not title.lower().startswith("to "))  # "To approve the minutes."
-        or opening_cue(title, set_apart=True) is not None
+        or opening_cue(title, emphasised=True) is not None
         or labels_decision(title)
         or is_closing(title)
         or ACTION_LINE.match(title) is not None
@@ -147,7 +150,7 @@ def _needs_number(title: str) -> bool:
     )
 
 
-def _mark_heading(block: Block, heading: Candidate, source: str) -> None:
+def _mark_heading(block: Block, heading: HeadingCandidate, source: str) -> None:
     """Make a block an item heading, with the number as its label and the rest as its text."""
     printed = block.full_text
     start = heading.number.end if heading.number else 0

@@ -205,7 +205,7 @@ def _can_be_unnumbered_title(title: str, text: str) -> bool:
     if not 3 <= len(title) <= MAX_TITLE_CHARS or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
         return False
     is_payment = _ENDS_IN_AMOUNT.search(text) is not None and not SENTENCE_WORD.search(text)
-    return not is_payment and opening_cue(title, set_apart=True) is None
+    return not is_payment and opening_cue(title, emphasised=True) is None
 
 
 def _heads_something_else(title: str, blocks: Sequence[Block]) -> bool:

@@ -51,7 +51,7 @@ def states_decision(text: str) -> bool:
 
     A title may start with a cue too, as "Agreed Syllabus" does.
     """
-    cue = opening_cue(text, set_apart=True)
+    cue = opening_cue(text, emphasised=True)
     if cue is not None and (":" in text[: cue.end] or _CLAUSE_START.match(text, cue.end)):
         return True
     return _THAT_CLAUSE.match(text) is not None

@@ -12,7 +12,7 @@ from agendaparse.grammar.debates.narrative import is_afterword, is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
-from agendaparse.roles.outlines import Candidate, Proposal, describe_heading, style_of
+from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading, style_of
 from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE
 
 _PROCEDURAL_TITLE = regex.compile(
@@ -29,7 +29,7 @@ _PROCEDURAL_TITLE = regex.compile(
 )
 
 
-def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[Candidate], start: int) -> Proposal:
+def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], start: int) -> Proposal:
     """Find the unnumbered headings that are set like the numbered ones and head items too.
 
     Between numbered items a procedural title is needed, because subheadings are often set like titles.
@@ -40,7 +40,7 @@ def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[Candidate]
         start: The index after the attendance.
     """
     numbered = [one for one in headings if one.number is not None]
-    found: list[Candidate] = []
+    found: list[HeadingCandidate] = []
     for index in _set_alike(blocks, numbered, start) if numbered else ():
         if any(one.index in (index, index + 1) for one in headings):
             continue
@@ -53,7 +53,7 @@ def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[Candidate]
     return Proposal("unnumbered headings set like the numbered ones", tuple(found))
 
 
-def _set_alike(blocks: Sequence[Block], numbered: Sequence[Candidate], start: int) -> Iterator[int]:
+def _set_alike(blocks: Sequence[Block], numbered: Sequence[HeadingCandidate], start: int) -> Iterator[int]:
     """The indexes of the unnumbered blocks before the last heading that have the style and indent of the headings."""
     style = Counter(one.style for one in numbered).most_common(1)[0][0]
     indent = max(blocks[one.index].indent for one in numbered)
@@ -72,7 +72,7 @@ def _is_opening_business(title: Block, below: Block) -> bool:
     return is_title and not below.emphasised and is_narrative(below.text)
 
 
-def _is_new_business(title: str, headings: Sequence[Candidate]) -> bool:
+def _is_new_business(title: str, headings: Sequence[HeadingCandidate]) -> bool:
     """Whether a title is procedural, and no item deals with that business already."""
     kind = _kind_of(title)
     if kind == "interests" and not title.isupper():  # Scottish minutes have this subheading in any item
