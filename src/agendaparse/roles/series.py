@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.labels import Label, roman_value
+from agendaparse.grammar.numbers.labels import Label, letter_rank, roman_value
 from agendaparse.grammar.values import parse_int
 
 MAX_STEP = 25  # by which a number may exceed the one before it in a series
@@ -25,6 +25,7 @@ MIN_CERTAIN_LENGTH = 3  # lines that make a series, whatever follows them
 MIN_EVEN_SHARE = 0.8  # of the steps of an even series that are 1
 LOOK_BACK = 80  # candidates that may lie between two lines of a series
 INDENT_TOLERANCE = 14.0  # points
+SIZE_TOLERANCE = 1.0  # points
 MAX_FIRST_COUNT = 1.01  # a series starts with "1" or "1a"
 STRONG_EVIDENCE = 1.0  # a line with a greater weight is a heading by its wording or style
 
@@ -78,13 +79,13 @@ class Numbered:
 def pattern_and_count(label: Label) -> tuple[str, float]:
     """The pattern of a number and its running part; a final letter counts as a fraction."""
     if label.kind in ("letter", "roman"):  # "I." may be either: both readings are tried
-        return "letter", float(ord(label.value[0].lower()) - 96) if len(label.value) == 1 else 0.0
+        return "letter", float(letter_rank(label.value)) if len(label.value) == 1 else 0.0
     value = label.value.removesuffix(".0") if label.kind == "decimal" else label.value
     if label.count is None and (subdivided := _SUBDIVIDED.fullmatch(value)) is not None:  # "5.1", "A1"
         main, part = subdivided["main"], parse_int(subdivided["part"]) or 0
         if main.isdecimal():
             return "#", (parse_int(main) or 0) + part / 100
-        return "A#", ord(main) - 64 + part / 100
+        return "A#", letter_rank(main) + part / 100
     pattern = _DIGITS.sub("#", value)
     if label.count is not None:  # part of a series, so ignore misprinted punctuation
         return "#".join(_PUNCTUATION.split(pattern)), float(label.count)
@@ -93,10 +94,8 @@ def pattern_and_count(label: Label) -> tuple[str, float]:
     count = float(parse_int(_DIGITS.findall(value)[-1]) or 0)
     lettered = _FINAL_LETTER.search(value)
     if lettered is not None:
-        pattern, count = (
-            _DIGITS.sub("#", value[: lettered.start()]),
-            count + (ord(lettered["letter"].lower()) - 96) / 100,
-        )
+        pattern = _DIGITS.sub("#", value[: lettered.start()])
+        count += letter_rank(lettered["letter"]) / 100
     return (f"({pattern}" if label.style == "(" else pattern), count
 
 
@@ -147,7 +146,7 @@ def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[lis
 
 
 def with_gaps_filled(chain: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
-    """Add the lines that have a missing number of a series, and misprinted ones set like their neighbours."""
+    """Add the lines that have a missing number of a series, and misprinted ones styled like their neighbours."""
     found: list[Numbered] = []
     for before, after in pairwise([None, *chain, None]):
         neighbour = before or after
@@ -185,9 +184,8 @@ def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> li
             for one in lines
             if a.index < one.index < b.index and one.style in (a.style, b.style) and one.emphasis >= both
         ]
-        is_misprint = (
-            both and len(alike) == 1 and alike[0].count > MAX_FIRST_COUNT and alike[0].weight > STRONG_EVIDENCE
-        )  # 1 begins a list
+        is_single = bool(both) and len(alike) == 1 and alike[0].weight > STRONG_EVIDENCE
+        is_misprint = is_single and alike[0].count > MAX_FIRST_COUNT  # "1" starts a list
         found += [*alike, b] if is_misprint else [b]
     return found
 
@@ -208,8 +206,8 @@ def _missing_after(before: Numbered, after: Numbered | None, between: Sequence[N
     passed_over: set[tuple[tuple[str, int, int], float]] = set()
     for line in between:
         in_own_list = (line.style, line.count - 1) in passed_over  # "9" after the "8" of a list within the item
-        is_set_alike = _is_aligned(line, last) and bool(line.emphasis or not before.emphasis)
-        if (is_set_alike or not in_own_list) and _fills_gap(line, before, last, after, in_own_list=in_own_list):
+        same_style = _is_aligned(line, last) and bool(line.emphasis or not before.emphasis)
+        if (same_style or not in_own_list) and _fills_gap(line, before, last, after, in_own_list=in_own_list):
             found.append(last := line)
         else:
             passed_over.add((line.style, line.count))
@@ -220,19 +218,19 @@ def _missing_after(before: Numbered, after: Numbered | None, between: Sequence[N
 
 
 def _fills_gap(line: Numbered, model: Numbered, last: Numbered, after: Numbered | None, *, in_own_list: bool) -> bool:
-    """Whether a line has the number after `last` and resembles `model`. One set like it may repeat the number."""
+    """Whether a line has the number after `last` and resembles `model`. One styled like it may repeat the number."""
     same_style = model.indent > 0 and (line.style, line.emphasis) == (model.style, model.emphasis)
     count = line.count + (0.5 if (same_style and not in_own_list) or (line.set_off and model.set_off) else 0.0)
     if not last.count < count < int(last.count) + 2 or (after is not None and 2 * line.count - count >= after.count):
         return False
     is_only_gap = after is not None and last.count + 1 == line.count == after.count - 1 and not in_own_list
-    stands_out = bool(line.emphasis) or line.set_off or line.pattern.count("#") > 2
-    return is_only_gap or stands_out or not model.emphasis or _is_aligned(line, model)
+    is_prominent = bool(line.emphasis) or line.set_off or line.pattern.count("#") > 2
+    return is_only_gap or is_prominent or not model.emphasis or _is_aligned(line, model)
 
 
 def _is_aligned(a: Numbered, b: Numbered) -> bool:
     """Whether two numbers have the same left edge and type size."""
-    return abs(a.indent - b.indent) <= INDENT_TOLERANCE and abs(a.size - b.size) <= 1
+    return abs(a.indent - b.indent) <= INDENT_TOLERANCE and abs(a.size - b.size) <= SIZE_TOLERANCE
 
 
 def _link_weight(a: Numbered, b: Numbered, sparse: bool) -> float:
@@ -272,7 +270,7 @@ def _style_weight(a: Numbered, b: Numbered) -> float:
         weight += OTHER_STYLE
     if abs(a.indent - b.indent) > INDENT_TOLERANCE and a.count.is_integer() and b.count.is_integer():
         weight += OTHER_STYLE
-    return weight + (OTHER_STYLE if abs(a.size - b.size) > 1 else 0.0)
+    return weight + (OTHER_STYLE if abs(a.size - b.size) > SIZE_TOLERANCE else 0.0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -330,8 +328,8 @@ def missing_between(a: Numbered, b: Numbered) -> list[str]:
     """The numbers skipped between two neighbours of a series; none if it continues or restarts."""
     skipped = range(int(a.count) + 1, int(b.count)) if a.pattern == b.pattern and "#" in a.pattern else range(0)
     digits = str(int(b.count)).rjust(len(_DIGITS.findall(b.value)[-1]), "0") if skipped else ""
-    head, found, tail = b.value.rpartition(digits) if digits else ("", "", "")
-    return [f"{head}{n:0{len(digits)}}{tail}" for n in skipped] if found and len(skipped) <= MAX_MISSING else []
+    prefix, found, suffix = b.value.rpartition(digits) if digits else ("", "", "")
+    return [f"{prefix}{n:0{len(digits)}}{suffix}" for n in skipped] if found and len(skipped) <= MAX_MISSING else []
 
 
 def end_of(series: Sequence[Numbered], lines: Sequence[Numbered]) -> int:
@@ -350,5 +348,5 @@ def letter_and_roman_readings(letters: Sequence[Numbered]) -> list[list[Numbered
     for line in letters:
         inserted = line.value[-1:] in ("A", "B") and len(line.value) > 1  # "IIA" after "II"
         if value := roman_value(line.value[:-1] if inserted else line.value):
-            found.append(replace(line, count=value + (ord(line.value[-1]) - 64) / 100 if inserted else float(value)))
+            found.append(replace(line, count=value + letter_rank(line.value[-1]) / 100 if inserted else float(value)))
     return [list(letters), found]

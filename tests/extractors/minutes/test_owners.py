@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Block
 from agendaparse.roles.minutes.block_roles import assign_roles
-from agendaparse.roles.minutes.body.action_owners import take_owners
+from agendaparse.roles.minutes.body.action_owners import attach_owners
 
 
 def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None:
@@ -17,7 +17,7 @@ def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None
         Block(text="Action Jim", indent=450.0),
     ]
     assign_roles(body)
-    found = take_owners(body)
+    found = attach_owners(body)
     assert [(passage.text, [one.text for one in passage.attached("action")]) for passage in found] == [
         ("The hedges have not been cut.", ["RB/IL"]),
         ("The bill is paid.", []),

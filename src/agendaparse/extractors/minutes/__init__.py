@@ -25,8 +25,8 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
 
     Args:
         outline: The result of `label_minutes`.
-        paper: The minutes as cut out of a pack, or a whole document.
-        ctx: Cites places and collects diagnostics.
+        paper: The minutes as split from a pack, or a whole document.
+        ctx: Cites sources and collects diagnostics.
 
     Returns:
         The minutes; what was not found is empty or None.
@@ -55,11 +55,11 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
 
 def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
     """The pages of the minutes; a paper without pages gives one entry."""
-    places = (
+    pages = (
         ctx.cite_box(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None)
         for page in paper.pages
     )
-    return tuple(dict.fromkeys(places))
+    return tuple(dict.fromkeys(pages))
 
 
 def _note_struck(outline: Outline, ctx: Context) -> None:
@@ -69,9 +69,9 @@ def _note_struck(outline: Outline, ctx: Context) -> None:
         struck = [block for block in blocks if block.struck]
         if struck:
             words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for block in struck for t in block.struck))
-            place = f"In the minute “{title}”" if title else "In the minutes"
+            location = f"In the minute “{title}”" if title else "In the minutes"
             ctx.add_diagnostic(
-                "struck-text-removed", f"{place} struck-through words were left out: {words}", sources_of(struck)
+                "struck-text-removed", f"{location} struck-through words were left out: {words}", sources_of(struck)
             )
 
 

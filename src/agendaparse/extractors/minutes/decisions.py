@@ -24,7 +24,7 @@ def resolution_records(decisions: Sequence[Decision], ctx: Context) -> tuple[Res
 def _resolution(decision: Decision, ctx: Context) -> Resolution:
     text = decision.text
     kind, to = _classify(decision, text)
-    where = cite([decision.first, *decision.members], ctx)
+    where = cite([decision.first, *decision.continuation], ctx)
     return Resolution(kind=kind, to=to, text=text, clauses=_clauses(decision, text, ctx), where=where)
 
 

@@ -40,6 +40,6 @@ def _vote(tally: Tally, ctx: Context) -> Vote:
 
 
 def _side(side: TallySide, tally: Tally, ctx: Context) -> VoteSide:
-    """Build one side; it is cited with the whole vote if it has no place of its own."""
+    """Build one side; it is cited with the whole vote if it has no source of its own."""
     people = (make_person(voter, [], ctx, where=ctx.where(sources)) for voter, sources in side.voters)
     return VoteSide(count=side.count, people=tuple(people), where=ctx.where(side.sources or tally.sources))

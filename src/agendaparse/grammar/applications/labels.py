@@ -26,7 +26,7 @@ _LABELS: dict[Field, str] = {
                 | application\ type | (?:date\ (?:valid|received)|(?:valid|expiry|target)\ date)""",
 }
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
-_WHOLE_LABEL = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", _FLAGS)
+_LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", _FLAGS)
 _INLINE_LABEL = regex.compile(
     rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", _FLAGS
 )
@@ -61,7 +61,7 @@ OTHER_BUSINESS = regex.compile(
 
 def field_of(label: str) -> Field | None:
     """The field that a label or column header introduces, or None."""
-    match = _WHOLE_LABEL.fullmatch(label) if len(label) <= MAX_LABEL_CHARS else None
+    match = _LABEL_ONLY.fullmatch(label) if len(label) <= MAX_LABEL_CHARS else None
     return _field(match) if match else None
 
 

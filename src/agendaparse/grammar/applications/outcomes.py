@@ -111,7 +111,7 @@ def read_outcome(sentence: str) -> ApplicationOutcome | None:
 
 
 def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | None:
-    """The verdict of the first sentence of a decision that gives an outcome or a consultee's comment.
+    """The outcome of the first sentence of a decision that gives an outcome or a consultee's comment.
 
     Args:
         text: A resolution, or the value of a "Decision" or "Recommendation" field.
@@ -133,7 +133,7 @@ def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | N
 
 
 def read_narrative(text: str) -> StatedOutcome | None:
-    """The verdict of the last sentence that reports this meeting's decision, or of the last motion carried."""
+    """The outcome of the last sentence that reports this meeting's decision, or of the last motion carried."""
     found: StatedOutcome | None = None
     moved: StatedOutcome | None = None
     for sentence in decision_sentences(text):
@@ -165,5 +165,5 @@ def follows_officers(decision: str) -> bool:
 
 
 def is_about_application(decision: str) -> bool:
-    """Whether a decision speaks of an application, a permission or a licence."""
+    """Whether a decision mentions an application, a permission or a licence."""
     return _ABOUT_APPLICATION.search(decision) is not None

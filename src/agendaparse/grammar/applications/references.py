@@ -45,6 +45,8 @@ _OTHER_NUMBER = regex.compile(
     regex.IGNORECASE,
 )
 _LINK = regex.compile(r"(?:\s*\(\w+\))?\s*(?:,|&|\+|;|/|and|, and)?\s*", regex.IGNORECASE)
+MIN_DIGITS = 3  # of a number that has a label
+SERIAL_DIGITS = 4  # of the running part of a usual application number
 CONTEXT_CHARS = 50  # characters before a reference in which its label is looked for
 
 
@@ -85,15 +87,15 @@ def find_references(text: str) -> list[ApplicationNumber]:
     for match in _TOKEN.finditer(text) if _DIGITS.search(text) else ():
         token = match.group()
         numbers = _DIGITS.findall(token)
-        if (digits := sum(map(len, numbers))) < 3 or _NOT_A_REFERENCE.fullmatch(token):
+        if (digits := sum(map(len, numbers))) < MIN_DIGITS or _NOT_A_REFERENCE.fullmatch(token):
             continue
         start = max(match.start() - CONTEXT_CHARS, 0)
         label = _INTRODUCED.search(text, start, match.start())
-        if digits < 4 and label is None:
+        if digits < SERIAL_DIGITS and label is None:
             continue
         if _OTHER_NUMBER.search(text, start, label.start() if label else match.start()):
             continue
-        serial = max(map(len, numbers)) >= 4 and (len(numbers) > 1 or _TYPED.search(token) is not None)
+        serial = max(map(len, numbers)) >= SERIAL_DIGITS and (len(numbers) > 1 or _TYPED.search(token) is not None)
         certain = label is not None or (serial and ("/" in token or _TYPED.search(token) is not None))
         found.append(ApplicationNumber(token, label.start() if label else match.start(), match.end(), certain))
     return found

@@ -57,7 +57,11 @@ _SITE_AFTER_PROPOSAL = regex.compile(
     _FLAGS,
 )
 _AFTER_LICENCE = regex.compile(r"(?<=\b(?:licen[cs]e|consent|certificate|notice))(?:,| for) (?=[\p{L}\d])", regex.I)
-_SEPARATOR = regex.compile(r"(?<!\d) [-–—]{1,2} ?| ?[-–—]{1,2} (?!\d)|(?<=\D)[-–—] | ?[:;|] |(?<=[\p{Ll})]{3})\. ")
+_SEPARATOR = regex.compile(
+    r"""  (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)[-–—]\ # a dash, but not in "7 - 9 Ash Road"
+        | \ ?[:;|]\  | (?<=[\p{Ll})]{3})\.\                             # a colon, or a full stop after a word""",
+    regex.VERBOSE,
+)
 _ASIDE = regex.compile(
     r"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ for\ (?:Mr|Mrs|Ms|Miss|Dr|Messrs)\b.* | \ for\ (?:[\w&]+\ ){1,4}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
@@ -79,7 +83,7 @@ class Subject(NamedTuple):
 
 
 def address_score(text: str) -> int:
-    """How many signs of an address a text has: its first words, a postcode, words such as "Road"."""
+    """How many features of an address a text has: its first words, a postcode, words such as "Road"."""
     start = 2 * (_STARTS_SITE.match(text) is not None)
     return start + 2 * (_POSTCODE.search(text) is not None) + min(len(_PLACE_WORD.findall(text)), 2)
 
@@ -104,7 +108,7 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
 
     Args:
         text: "4 Mill Lane - Rear extension", "Erection of a barn at Hill Farm".
-        named: Whether the text followed a reference, so that a bare name ("Fernlea, Overton") is the site.
+        named: Whether the text followed a reference, so that a plain name ("Fernlea, Overton") is the site.
     """
     sites: list[str] = []
     proposals: list[str] = []
@@ -137,7 +141,7 @@ def _split_segment(text: str) -> Subject:
 
 
 def _is_name(text: str) -> bool:
-    """Whether a text is made like the name of a place: most words are capitalised, and none describes works."""
+    """Whether a text looks like the name of a place: most words are capitalised, and none describes works."""
     if _STARTS_LOCATION.match(text):
         return True
     words = [word for word in text.split() if word[0].isalpha() and len(word) > 3]

@@ -29,7 +29,7 @@ _STEMS = (
 )  # fmt: skip
 _FORMAL_WORDS = ("resolved", "agreed", "decided", "approved", "recommended", "ordered", "penderfynwyd")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
-_BODY_ALONE = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
+_BODY_ONLY = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
 _DECISION_START = regex.compile(
     r"""
       (?: [Tt]hat | THAT | [Tt]o | TO | not\s+to | no\s+(?:objections?|comments?|observations?) | in\s+accordance
@@ -48,9 +48,12 @@ _NO_DECISION = regex.compile(
 )
 _OBJECT = regex.compile(r"(?:and\s+\w+\s+)?(?:the|this|its|their|both|all)\b(?!\s+following)")
 _PAST_MEETING = regex.compile(  # "At its meeting on 5 May, the Council resolved to" reports an earlier decision
-    r"\b(?:(?:at|during)\s+(?:its|their|the\s+(?:last|previous))\s+(?:\w+\s+){0,3}meeting|previously|"
-    r"(?:^|\.\s)(?:in|on)\s+(?:\w+\s+){1,2}(?:19|20)\d\d)\b[^.;]{0,80}$",
-    regex.IGNORECASE,
+    r"""
+    \b(?: (?:at|during)\s+(?:its|their|the\s+(?:last|previous))\s+(?:\w+\s+){0,3}meeting
+        | previously
+        | (?:^|\.\s)(?:in|on)\s+(?:\w+\s+){1,2}(?:19|20)\d\d                        # In May 2019
+    )\b [^.;]{0,80}$""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _UNANIMOUS = regex.compile(r"unanimous|nem\.?\s*con", regex.IGNORECASE)
 
@@ -93,7 +96,7 @@ def opening_cue(text: str, *, emphasised: bool = False) -> Cue | None:
 
     Args:
         text: A paragraph without its number.
-        emphasised: Whether it is a heading or bold, which makes a bare "Resolved" a cue.
+        emphasised: Whether it is a heading or bold, which makes "Resolved" by itself a cue.
     """
     if not contains_any(text[:CUE_WINDOW].lower(), _STEMS) and not VERBS.added:
         return None
@@ -137,7 +140,7 @@ def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
 
 def announces_decision(text: str) -> bool:
     """Return whether a line only names the deciding body, before a list of what it did: "The Board:"."""
-    return len(text) < MAX_BODY_NAME_CHARS and _BODY_ALONE.fullmatch(text) is not None
+    return len(text) < MAX_BODY_NAME_CHARS and _BODY_ONLY.fullmatch(text) is not None
 
 
 def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
@@ -155,12 +158,12 @@ def trailer_start(text: str, start: int = 0) -> int:
     return len(text) if trailer is None else len(text[: trailer.start()].rstrip(" ("))
 
 
-def _printed(match: regex.Match[str]) -> str:
+def _printed_verb(match: regex.Match[str]) -> str:
     return " ".join(lower_case(match["verb"]).split())
 
 
 def _verb(match: regex.Match[str]) -> Verb:
-    return VERBS.meanings()[fold(_printed(match))]
+    return VERBS.meanings()[fold(_printed_verb(match))]
 
 
 def _rest(match: regex.Match[str]) -> str:
@@ -180,13 +183,13 @@ def _cue(match: regex.Match[str], start: int, end: int, *, starts_paragraph: boo
         unanimous=_UNANIMOUS.search(match.group()) is not None,
         capitals=match["verb"].isupper(),
         punctuated=_is_punctuated(match),
-        present_tense=_printed(match) in _PRESENT_TENSE,
+        present_tense=_printed_verb(match) in _PRESENT_TENSE,
     )
 
 
 def _is_impersonal_cue(match: regex.Match[str], *, emphasised: bool) -> bool:
     """Check a paragraph that starts with the verb ("RESOLVED that") or with "It was"."""
-    printed, verb, punctuated = _printed(match), _verb(match), _is_punctuated(match)
+    printed, verb, punctuated = _printed_verb(match), _verb(match), _is_punctuated(match)
     rest = _rest(match) if verb == "recommended" else match.string[_decision_start(match) :]
     if _NO_DECISION.match(rest):
         return False
@@ -231,7 +234,7 @@ def _notes_a_paper(match: regex.Match[str]) -> bool:
 
 def _is_cue_with_subject(match: regex.Match[str]) -> bool:
     """Check "The Committee agreed to ...". What one member agreed to is narrative, unless printed in capitals."""
-    if match["that"] or (_printed(match) in _NOUNS and ":" not in match["after"]):
+    if match["that"] or (_printed_verb(match) in _NOUNS and ":" not in match["after"]):
         return False
     if match["verb"].isupper() or VERBS.is_added(match["verb"]):
         return True

@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_patterns import MOVES, UNSECONDED_FORMS, MoveSyntax, placeholder
+from agendaparse.grammar.debates.move_patterns import MOVES, WITHOUT_SECONDER, MoveSyntax, placeholder
 from agendaparse.grammar.debates.movers import people_in
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.names.parse import PersonText
@@ -22,7 +22,7 @@ from agendaparse.grammar.text import contains_any
 MotionKind = Literal["original", "amendment", "substantive", "procedural"]
 """The kinds of motion of the data model."""
 
-MAX_ANNOUNCEMENT = 220  # characters between the movers and the "as follows:" that announces the wording
+MAX_ANNOUNCEMENT_CHARS = 220  # characters between the movers and the "as follows:" that announces the wording
 OBJECT_WINDOW = 90  # characters after the movers in which the minutes say what kind of question is moved
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
@@ -112,10 +112,12 @@ _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carrie
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(
-    r"\bthat\s+the\s+(?:words?|figures?|following\s+words?|sum)\b.{1,200}"
-    r"\b(?:added|deleted|inserted|substituted|replaced|removed|amended)\b"
-    r"|^\W*(?:to\s+amend\s+the\s+motion|that\s+the\s+motion\s+be\s+amended)",
-    regex.IGNORECASE,
+    r"""
+      \bthat\s+the\s+(?:words?|figures?|following\s+words?|sum)\b.{1,200}
+      \b(?:added|deleted|inserted|substituted|replaced|removed|amended)\b   # that the words "by June" be added
+    | ^\W*(?:to\s+amend\s+the\s+motion|that\s+the\s+motion\s+be\s+amended)
+    """,
+    _FLAGS,
 )
 _CALLED_AMENDMENT = regex.compile(
     r"(?:^\W*|\bas\s+|\bway\s+of\s+)(?:an|the\s+following|a\s+\w+)\s+(?:\w+\s+)?amendment\b"
@@ -177,13 +179,13 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
     masked = _MaskedText(text, people)
     found: list[tuple[MoveSyntax, regex.Match[str]]] = []
     is_seconded = contains_any(masked.text.lower(), _SECONDER_STEMS)
-    for form, pattern in MOVES.items():
-        if not is_seconded and form not in UNSECONDED_FORMS:
+    for syntax, pattern in MOVES.items():
+        if not is_seconded and syntax not in WITHOUT_SECONDER:
             continue
         for match in pattern.finditer(masked.text):
             if not any(match.start() < other.end() and other.start() < match.end() for _, other in found):
-                found.append((form, match))
-    return sorted((_move(text, form, match, masked) for form, match in found), key=lambda move: move.start)
+                found.append((syntax, match))
+    return sorted((_move(text, syntax, match, masked) for syntax, match in found), key=lambda move: move.start)
 
 
 def find_unnamed_move(text: str) -> Move | None:
@@ -224,17 +226,17 @@ def strip_quotes(text: str) -> str:
 
 def is_procedural(text: str) -> bool:
     """Return whether a motion is about the conduct of the meeting."""
-    return is_closure(text) or is_deferral(text) or _CONDUCT.search(text, 0, MAX_ANNOUNCEMENT) is not None
+    return is_closure(text) or is_deferral(text) or _CONDUCT.search(text, 0, MAX_ANNOUNCEMENT_CHARS) is not None
 
 
 def is_closure(text: str) -> bool:
     """Return whether a motion ends the debate: "that the question be now put"."""
-    return _CLOSURE.search(text, 0, MAX_ANNOUNCEMENT) is not None
+    return _CLOSURE.search(text, 0, MAX_ANNOUNCEMENT_CHARS) is not None
 
 
 def is_deferral(text: str) -> bool:
     """Return whether a motion puts off the business under debate."""
-    return _DEFERRAL.search(text, 0, MAX_ANNOUNCEMENT) is not None
+    return _DEFERRAL.search(text, 0, MAX_ANNOUNCEMENT_CHARS) is not None
 
 
 def rejects_motion(decision: str) -> bool:
@@ -263,7 +265,7 @@ class _MaskedText:
         return self._people[int(index)] if index else None
 
 
-def _move(text: str, form: MoveSyntax, match: regex.Match[str], masked: _MaskedText) -> Move:
+def _move(text: str, syntax: MoveSyntax, match: regex.Match[str], masked: _MaskedText) -> Move:
     groups = match.groupdict()
     start, end = masked.original(match.start()), masked.original(match.end())
     proposer, seconder = masked.person(groups.get("mover")), masked.person(groups.get("seconder"))
@@ -273,17 +275,13 @@ def _move(text: str, form: MoveSyntax, match: regex.Match[str], masked: _MaskedT
         kind: MotionKind = "amendment" if question_named(called) == "amendment" else "original"
         return Move(start, end, None, seconder, kind, follows=_ANNOUNCES.search(text, end) is not None, formal=True)
     before, rest = text[:start].rpartition(". ")[2], text[end : sentence_end(text, end)]
-    wording, follows = _wording(form, between, rest, text[end:].strip())
+    wording, follows = _wording(syntax, between, rest, text[end:].strip())
     named = question_named(_WORDING_START.split(f"{called} {rest}", maxsplit=1)[0][:OBJECT_WINDOW])
-    formal = (
-        seconder is not None
-        or form == "motion_of"
-        or (groups.get("verb") or "").lower() == "moved"
-        or bool(question_named(called))
-    )
-    recalled = form in ("motion_of", "noun") or _RECALLED.search(before) is not None
+    has_seconder = seconder is not None or _SECONDED_BY_SOMEBODY.search(text, end) is not None
+    has_formal_words = syntax == "motion_of" or (groups.get("verb") or "").lower() == "moved"
+    formal = has_seconder or has_formal_words or bool(question_named(called))
+    recalled = syntax in ("motion_of", "noun") or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
-    formal = formal or _SECONDED_BY_SOMEBODY.search(text, end) is not None
     aim = aim_of(called) if wording is None else None
     group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
     kind = "amendment" if group and not wording else kind
@@ -300,36 +298,36 @@ def _kind(named: QuestionKind | None, before: str, wording: str) -> MotionKind:
     return "substantive" if named == "substantive" else "original"
 
 
-def _wording(form: MoveSyntax, between: str, rest: str, tail: str) -> tuple[str | None, bool]:
+def _wording(syntax: MoveSyntax, between: str, rest: str, tail: str) -> tuple[str | None, bool]:
     """Return the wording of a motion in the sentence of its movers, and whether it is announced to follow instead.
 
     Args:
-        form: How the movers are named.
+        syntax: How the movers are named.
         between: The words between the verb and the seconder.
         rest: The rest of the sentence after the movers.
         tail: The rest of the paragraph after the movers.
     """
-    if form == "informal":
+    if syntax == "informal":
         return _OUTCOME_AS_CLAUSE.sub("", rest).strip() or None, False
-    if form == "around":
+    if syntax == "around":
         return between.strip(), False
-    if form == "mover" and between.lower() == "that":
+    if syntax == "mover" and between.lower() == "that":
         rest = f"that{rest}"
     announced = _ANNOUNCES.search(tail or between) is not None
     announces_another = len(tail) > len(rest.strip()) and _THAT_NEXT.match(rest) is not None
     wording = None
-    if not announced or announces_another or len(tail) > MAX_ANNOUNCEMENT or "“" in tail:
-        wording = _wording_after_movers(form, rest)
+    if not announced or announces_another or len(tail) > MAX_ANNOUNCEMENT_CHARS or "“" in tail:
+        wording = _wording_after_movers(syntax, rest)
     if wording is None and (match := _WORDING_BETWEEN_MOVERS.fullmatch(between)) is not None:
         wording = strip_quotes(match["wording"])
     return wording, announced and wording is None
 
 
-def _wording_after_movers(form: MoveSyntax, rest: str) -> str | None:
+def _wording_after_movers(syntax: MoveSyntax, rest: str) -> str | None:
     if (decided := _WORDING_AFTER_OUTCOME.match(rest)) is not None:
         return decided["wording"]
     match = _WORDING.match(rest)
     if match is None or _TO_THE_MOTION.fullmatch(match["wording"]):
         return None
-    wording = (_OUTCOME_AS_PREDICATE if form == "noun" else _OUTCOME_AS_CLAUSE).sub("", match["wording"].strip())
+    wording = (_OUTCOME_AS_PREDICATE if syntax == "noun" else _OUTCOME_AS_CLAUSE).sub("", match["wording"].strip())
     return strip_quotes(_THAT_BEFORE_QUOTE.sub("", wording)) or None

@@ -103,12 +103,12 @@ _PATTERNS: dict[MoveSyntax, str] = {
 }
 
 MOVES: dict[MoveSyntax, regex.Pattern[str]] = {
-    form: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for form, pattern in _PATTERNS.items()
+    syntax: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for syntax, pattern in _PATTERNS.items()
 }
-"""The pattern of each form, in order of precedence. Groups `mover` and `seconder` hold the index of a person."""
+"""The pattern of each syntax, in order of precedence. Groups `mover` and `seconder` hold the index of a person."""
 
-UNSECONDED_FORMS: tuple[MoveSyntax, ...] = ("caption", "mover", "informal", "by")
-"""The forms that need no word for seconding."""
+WITHOUT_SECONDER: tuple[MoveSyntax, ...] = ("caption", "mover", "informal", "by")
+"""Those that need no word for seconding."""
 
 
 def placeholder(index: int) -> str:

@@ -1,4 +1,4 @@
-"""Find the people in a sentence about a motion, including those named only by office, bare name or initials."""
+"""Find the people in a sentence about a motion, including those named only by office, by initials or without a title."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the C
     regex.VERBOSE,
 )
 _FULL_NAME = r"(?P<name>(?<![\p{L}'’-])\p{Lu}[\p{L}'’-]{1,30}(?:\s\p{Lu}[\p{L}'’-]{1,30}){1,2})"
-_BARE_MOVER = regex.compile(
+_UNTITLED_MOVER = regex.compile(
     rf"(?<![\p{{L}}.]\s){_FULL_NAME}(?=,?\s(?:then\s)?(?:proposed|moved|seconded)\b)"
     rf"|(?<=\b(?:proposed|moved|seconded)\sby\s){_FULL_NAME}"
 )
@@ -40,7 +40,7 @@ _ANY_NAME = r"""
     (?!(?:The|Chair|Vice|Deputy|Mayor|Conven|Clerk|All)\w*\b)
     (?: \p{Lu}{2,3}(?=[,;]|\.\s|\.?$)                                   # initials: "Seconded ND. ACTION: Clerk"
       | (?:\p{Lu}\.?\s?){0,3}(?<![\p{L}'’-])\p{Lu}[\p{L}'’-]{1,30}(?:\s\p{Lu}[\p{L}'’-]{1,30}){0,2} )"""
-_BARE_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the position shows that these are people
+_UNTITLED_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the position shows that these are people
     rf"""
     \b(?i:proposed|proposer|moved|mover|prop|approved)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<mover>{_ANY_NAME})
     \s*[,;/.&–-]?\s*(?:and\s)?
@@ -64,13 +64,13 @@ def people_in(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     titled = [_without_full_stop(person) for person in find_people(plain)]
     people = [_with_office(text, person) for person in find_known(text, attending, titled)]
     by_office = [holder_of(match, attending) for match in _BY_OFFICE.finditer(text)]
-    for person in [*by_office, *_bare_names(plain, attending)]:
+    for person in [*by_office, *_untitled_movers(plain, attending)]:
         if not any(other.start < person.end and person.start < other.end for other in people):
             people.append(person)
     return sorted(people, key=lambda person: person.start)
 
 
-def movers_alone(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
+def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
     """Read a heading that is only a mover and a seconder: "S. Ash, J. Elm:". One of the names may be misprinted."""
     parts = [part.strip() for part in _BETWEEN_MOVERS.split(text.strip(" :;.")) if part.strip()]
     if len(parts) != 2:
@@ -92,14 +92,14 @@ def _with_office(text: str, person: PersonText) -> PersonText:
     return replace(person, start=office.start()) if text[: office.start()].endswith("by ") else person
 
 
-def _bare_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
+def _untitled_movers(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     """Find movers without a title: "Ann Ash proposed" where "Ms A Ash" attends, and any pair of movers."""
     known = [
         match.span("name")
-        for match in _BARE_MOVER.finditer(text)
+        for match in _UNTITLED_MOVER.finditer(text)
         if any(same_person(match["name"], person) is not None for person in attending)
     ]
-    paired = [match.span(group) for match in _BARE_PAIR.finditer(text) for group in ("mover", "seconder")]
+    paired = [match.span(group) for match in _UNTITLED_PAIR.finditer(text) for group in ("mover", "seconder")]
     if (second := _SECONDER_IN_CAPTION.match(text) or _SECOND_OF_TWO_NAMES.search(text)) is not None:
         paired.append(second.span("name"))
     return [

@@ -17,7 +17,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
-MAX_BARE_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
+MAX_SHORT_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = (
@@ -113,7 +113,7 @@ _APPLICATION_DECIDED = regex.compile(
     r"(?P<verb>approved|granted|refused|rejected|deferred)\b",
     regex.IGNORECASE,
 )
-_BARE_VERDICT = regex.compile(  # "The change was not agreed and the business continued"
+_OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the business continued"
     r"(?:this|it|the\s+(?:vote|change|request))\s+was\s+(?:\w+\s+){0,4}?(?:carried|lost|defeated|not\s+agreed)\b",
     regex.IGNORECASE,
 )
@@ -176,7 +176,7 @@ def find_results(text: str) -> tuple[VoteResult, ...]:
     if not contains_any(text.lower(), _STEMS):
         return ()
     results = (
-        _result(clause, start + offset)
+        _parse_clause(clause, start + offset)
         for start, sentence in sentences(text)
         if contains_any(sentence.lower(), _STEMS)
         for offset, clause in _clauses(_NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence))
@@ -207,7 +207,7 @@ def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
     yield start, sentence[start:]
 
 
-def _result(clause: str, start: int) -> VoteResult | None:
+def _parse_clause(clause: str, start: int) -> VoteResult | None:
     end = start + len(clause)
     if "amendment" in clause.lower():
         if _ACCEPTED.search(clause):
@@ -226,7 +226,7 @@ def _result(clause: str, start: int) -> VoteResult | None:
         return result
     if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):
         return None
-    return result if voted or _stands_without_vote(result, clause) else None
+    return result if voted or _is_result_without_vote(result, clause) else None
 
 
 def _with_quoted_part(result: VoteResult, text: str) -> VoteResult:
@@ -259,13 +259,13 @@ def _with_outcome(result: VoteResult, clause: str) -> VoteResult:
     return replace(result, outcome=outcome)
 
 
-def _stands_without_vote(result: VoteResult, clause: str) -> bool:
+def _is_result_without_vote(result: VoteResult, clause: str) -> bool:
     """Return whether a clause that mentions no vote is a result: it names its question, or is very short."""
     if result.outcome is None:
         abstained = result.vote is not None and "abstentions" in result.vote.counts
         return abstained or (result.vote is not None and result.reference.kind is not None)
     if not (_DECLARED.search(clause) or _BECAME_SUBSTANTIVE.search(clause) or result.vote):
         return False
-    if result.reference.kind is not None or len(clause.split()) <= MAX_BARE_OUTCOME_WORDS:
+    if result.reference.kind is not None or len(clause.split()) <= MAX_SHORT_OUTCOME_WORDS:
         return True
-    return result.vote is not None or _BARE_VERDICT.match(clause) is not None
+    return result.vote is not None or _OUTCOME_WITHOUT_QUESTION.match(clause) is not None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
@@ -13,7 +13,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
-MAX_ROLL_LENGTH = 3000  # characters of a paragraph that lists voters
+MAX_ROLL_CHARS = 3000  # characters of a paragraph that lists voters
 
 _COUNT_NEXT = r"(?=[\s:=(–-]{1,4}\d{1,2}(?!\d|[.)]\s*\w))"  # ": 4", but not a numbered clause: ": 1. The budget"
 _SIDE = rf"""
@@ -65,18 +65,25 @@ _DIVISION_COLUMN = regex.compile(
     rf"(?:\s*[:–-]?\s*\(?(?P<count>{NUMBER})(?:\s+votes?)?\)?)?\s*[:.]?",
     regex.IGNORECASE,
 )
-_DIVIDED_QUESTION = r"(?P<question>(?:(?:first|second|third)\s+)?(?:motion|amendment(?:\s+[1-9A-H]\b(?=\s*\D))?))\b"
+_MOTION_OR_AMENDMENT = r"(?:(?:first|second|third)\s+)?(?:motion|amendment(?:\s+[1-9A-H]\b(?=\s*\D))?)"
+_DIVIDED_QUESTION = rf"(?P<question>{_MOTION_OR_AMENDMENT})\b"
 _DIVISION_COUNTS = tuple(
-    regex.compile(pattern, regex.IGNORECASE)
+    regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE)
     for pattern in (
-        # 14 Members voted for the amendment and 8 for the motion
-        rf"(?!a\b)(?P<count>{NUMBER})(?!\s+amendments)[^.;:\d]{{0,40}}?\b(?:for|in\s+favou?r\s+of|supported)\s+the\s+{_DIVIDED_QUESTION}",
-        # the motion received 32 votes and the amendment 20; for the motion: 7; Motion - 5 votes
-        rf"\b{_DIVIDED_QUESTION}\s*(?:received|(?:was\s+supported\s+)?by|[-–:(])?\s*(?!a\b)(?P<count>{NUMBER})",
-        # the amendment was carried by 3 votes to 2 for the motion
-        rf"\b{_DIVIDED_QUESTION}\s+was\s+(?:\w+\s+){{1,3}}by\s+(?P<count>{NUMBER})(?=\s+votes?\s+to\s)"
-        rf"|(?<=votes?\s+to\s)(?P<count>{NUMBER})\s+(?:votes?\s+)?for\s+the\s+{_DIVIDED_QUESTION}",
+        # Each of these two matches one side of a division.
+        rf"""  # 14 Members voted for the amendment | and 8 for the motion
+        (?!a\b) (?P<count>{NUMBER}) (?!\s+amendments) [^.;:\d]{{0,40}}?
+        \b(?:for|in\s+favou?r\s+of|supported) \s+the\s+ {_DIVIDED_QUESTION}""",
+        rf"""  # the motion received 32 votes | and the amendment 20; Motion - 5 votes
+        \b{_DIVIDED_QUESTION} \s* (?: received | (?:was\s+supported\s+)?by | [-–:(] )? \s*
+        (?!a\b) (?P<count>{NUMBER})""",
     )
+)
+_DIVISION_SCORE = regex.compile(  # both sides at once: "the amendment was carried by 3 votes to 2 for the motion"
+    rf"""
+    \b{_DIVIDED_QUESTION} \s+was\s+ (?:\w+\s+){{1,3}} by\s+ (?P<count>{NUMBER}) \s+votes?
+    \s+to\s (?P<rival_count>{NUMBER}) \s+ (?:votes?\s+)? for\s+the\s+ (?P<rival>{_MOTION_OR_AMENDMENT})\b""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _STEMS = (
     "for", "favour", "favor", "support", "aye", "yes", "blaid", "against", "no", "nay", "oppos", "erbyn", "abs",
@@ -119,41 +126,50 @@ class RollText:
 @lru_cache(maxsize=1024)
 def find_roll(text: str) -> RollText | None:
     """Find the headings of sides in a paragraph, each followed by nothing or by names."""
-    if len(text) > MAX_ROLL_LENGTH or not (_starts_like_heading(text) or _MARKED_SIDE.search(text)):
+    if len(text) > MAX_ROLL_CHARS or not (_starts_like_heading(text) or _MARKED_SIDE.search(text)):
         return None
     headings = [match for match in _HEADING.finditer(text) if _is_heading(match)]
     sides: list[SideText] = []
     start = end = 0
     for heading, limit in zip(headings, [*(match.start() for match in headings[1:]), len(text)], strict=False):
-        stop = min(limit, sentence_end(text, heading.end()))
-        if (outcome := _OUTCOME_AFTER_NAMES.search(text, heading.end(), stop)) is not None:
-            stop = outcome.start()
-        names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").strip(" ;,")
-        if (bracketed := _IN_BRACKETS.fullmatch(names)) and is_name_list(bracketed["names"]):
-            names = bracketed["names"]
-        if names.count(")") > names.count("("):  # the whole roll is in brackets
-            names = names.rstrip(".)")
+        names, stop = _names_after(heading, limit)
         if names.strip(".)") and not is_name_list(names):
             if "." not in heading["mark"]:
                 continue
             names, stop = "", heading.end()
         start, end = start if sides else heading.start(), stop
-        sides.append(_side(heading, names))
+        sides.append(_side_text(heading, names))
     headed = RollText(tuple(sides), start, end) if sides else None
     return headed if any(side.names for side in sides) else _names_first(text) or headed
+
+
+def _names_after(heading: regex.Match[str], limit: int) -> tuple[str, int]:
+    """Return the text after the heading of a side, without enclosing brackets, and the offset at which it ends.
+
+    It ends with its sentence, at the outcome of the vote, or at `limit`, where the next heading starts.
+    """
+    text = heading.string
+    stop = min(limit, sentence_end(text, heading.end()))
+    if (outcome := _OUTCOME_AFTER_NAMES.search(text, heading.end(), stop)) is not None:
+        stop = outcome.start()
+    names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").strip(" ;,")
+    if (bracketed := _IN_BRACKETS.fullmatch(names)) and is_name_list(bracketed["names"]):
+        names = bracketed["names"]
+    closes_roll = names.count(")") > names.count("(")  # all the sides are in one pair of brackets
+    return names.rstrip(".)") if closes_roll else names, stop
 
 
 def parse_side(text: str) -> SideText | None:
     """Read a text that is one side of a recorded vote and nothing else."""
     roll = find_roll(text.strip()) if _starts_like_heading(text) else None
-    whole_text = roll is not None and roll.start == 0 and roll.end >= len(text.strip())
-    return roll.sides[0] if roll is not None and whole_text and len(roll.sides) == 1 else None
+    fills_text = roll is not None and roll.start == 0 and roll.end >= len(text.strip())
+    return roll.sides[0] if roll is not None and fills_text and len(roll.sides) == 1 else None
 
 
 def parse_division_column(text: str) -> SideText | None:
     """Read the heading of the supporters of one question in a division: "Motion", "Amendment - 3 votes"."""
     match = _DIVISION_COLUMN.fullmatch(text.strip())
-    return None if match is None else SideText("ayes", _count(match), "", reference_in(match["question"]))
+    return None if match is None else _supporters(match["question"], match["count"])
 
 
 def parse_division(text: str) -> list[SideText]:
@@ -165,12 +181,26 @@ def parse_division(text: str) -> list[SideText]:
     lower = text.lower()
     if "amendment" not in lower or "against" in lower:
         return []
-    readings = [list(pattern.finditer(text)) for pattern in _DIVISION_COUNTS]
-    if not any("for the" in match.group() for match in readings[-1]):
-        readings.pop()  # "the amendment was lost by 3 votes to 2 and the motion was carried by 4 votes to 1"
-    best = max(readings, key=lambda matches: (len(matches), -matches[0].start() if matches else 0))
-    sides = [SideText("ayes", _count(match), "", reference_in(match["question"])) for match in best]
+    sides = _sides_of_score(text) or _separately_counted_sides(text)
     return sides if len(sides) == len({side.reference for side in sides}) > 1 else []
+
+
+def _sides_of_score(text: str) -> list[SideText]:
+    match = _DIVISION_SCORE.search(text)
+    if match is None:
+        return []
+    return [_supporters(match["question"], match["count"]), _supporters(match["rival"], match["rival_count"])]
+
+
+def _separately_counted_sides(text: str) -> list[SideText]:
+    """Read each count as before and as after its question. The reading with more sides wins, or else the earlier."""
+    readings = (list(pattern.finditer(text)) for pattern in _DIVISION_COUNTS)
+    best = max(readings, key=lambda matches: (len(matches), -matches[0].start() if matches else 0))
+    return [_supporters(match["question"], match["count"]) for match in best]
+
+
+def _supporters(question: str, count: str | None) -> SideText:
+    return SideText("ayes", parse_number(count) if count else None, reference=reference_in(question))
 
 
 def _starts_like_heading(text: str) -> bool:
@@ -181,21 +211,17 @@ def _is_heading(match: regex.Match[str]) -> bool:
     """Distinguish "For: ..." and "Those voting for" from "For information"."""
     if match["count"] or match["verb"] or "vot" in match["subject"].lower():
         return True
-    alone = match.start() == 0 and match.end() == len(match.string)
-    return alone or any(mark in match["mark"] for mark in ":-–—")
+    fills_text = match.start() == 0 and match.end() == len(match.string)
+    return fills_text or any(mark in match["mark"] for mark in ":-–—")
 
 
-def _side(match: regex.Match[str], names: str) -> SideText:
+def _side_text(match: regex.Match[str], names: str) -> SideText:
     side = next((side for side in SIDES if match[side]), None)
     reference = reference_in(match["question"] or "")
     may_be_survey = side is not None and match[side].lower().endswith("agree")
-    found = SideText(side, _count(match), names.strip(" .)") and names, reference, may_be_survey)
-    return found if found.count is not None else replace(found, count=split_count(names)[1])
-
-
-def _count(match: regex.Match[str]) -> int | None:
-    printed = match.groupdict().get("count")
-    return parse_number(printed) if printed else None
+    count = parse_number(match["count"]) if match["count"] else None
+    count = split_count(names)[1] if count is None else count
+    return SideText(side, count, names if names.strip(" .)") else "", reference, may_be_survey)
 
 
 def _names_first(text: str) -> RollText | None:
@@ -219,6 +245,6 @@ def _names_first_in_sentence(sentence: str) -> RollText | None:
         if title is None or not is_name_list(names := sentence[title.end() : verb.start()]):
             return None
         start, end = start if sides else title.start(), verb.end()
-        sides.append(_side(verb, names))
-    is_whole = start == 0 and end == len(sentence)
-    return RollText(tuple(sides), start, end) if len(sides) > 1 or (sides and is_whole) else None
+        sides.append(_side_text(verb, names))
+    fills_sentence = start == 0 and end == len(sentence)
+    return RollText(tuple(sides), start, end) if len(sides) > 1 or (sides and fills_sentence) else None

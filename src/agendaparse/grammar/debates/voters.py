@@ -19,7 +19,7 @@ OFFICE: str = (
     r"(?:[Tt]he\s+)?(?P<office>(?P<vice>(?:[Vv]ice|[Dd]epute|[Dd]eputy)[\s-]*)?"
     r"(?:[Cc]onven[eo]r|[Cc]hair(?:man|woman|person)?|(?:Lord\s+)?(?:[Mm]ayor|Provost)|(?P<leader>Leader)))\b"
 )
-"""An office that stands for its holder ("the Vice-Chair"), as a pattern."""
+"""An office used as the name of its holder ("the Vice-Chair"), as a pattern."""
 
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
@@ -53,7 +53,7 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
         text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
     expected = trailing if count is None else count
     first: list[PersonText] = []
-    for read in (_surnames_first, _run_together, _listed, _bare_names):
+    for read in (_surnames_first, _run_together, _listed, _untitled_names):
         reading = read(text, attending)
         if reading and (not expected or len(officers) + len(reading) == expected):
             return [*officers, *reading]
@@ -64,8 +64,8 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
 
 def is_name_list(text: str) -> bool:
     """Return whether a text can be a list of names: apart from links and brackets, it has no ordinary words."""
-    bare = _BRACKETS.sub("", split_count(text)[0])
-    return any(char.isupper() for char in bare) and _ORDINARY_WORD.search(bare) is None
+    names = _BRACKETS.sub("", split_count(text)[0])
+    return any(char.isupper() for char in names) and _ORDINARY_WORD.search(names) is None
 
 
 def split_count(text: str) -> tuple[str, int | None]:
@@ -98,14 +98,14 @@ def _parts(text: str) -> list[str]:
 
 
 def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
-    """Read an ordinary list, unless it leaves out bare surnames of people who attend."""
+    """Read an ordinary list, unless it leaves out the untitled surnames of people who attend."""
     people, parts = parse_people(text.strip(" .")), _parts(text)
     if len(people) < len(parts) and all(is_known(part, attending) for part in parts):
         return []
     return people if len(people) >= MIN_SHARE_OF_NAMES * len(parts) else []
 
 
-def _bare_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
+def _untitled_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     """Read names without titles, most of which the attendance must confirm."""
     people = _short_parts(text)
     return people if sum(is_known(person.name, attending) for person in people) > len(people) / 2 else []

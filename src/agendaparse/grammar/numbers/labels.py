@@ -180,10 +180,15 @@ def rank_of(label: Label) -> tuple[int, int]:
     """The rank of a letter or Roman numeral in its list, and that of an inserted item: "IIA" is (2, 1)."""
     if label.kind == "letter":  # a 1, z 26, aa 27, bb 28
         value = label.value.lower()
-        return (0, 26 * (len(value) - 1) + ord(value[0]) - 96 if len(set(value)) == 1 else NO_RANK)
+        return (0, 26 * (len(value) - 1) + letter_rank(value[0]) if len(set(value)) == 1 else NO_RANK)
     match = _INSERTED_ROMAN.fullmatch(label.value)
     numeral = roman_value(match[1] if match else label.value)
-    return (numeral, ord(match[2]) - 64 if match else 0) if numeral else (NO_RANK, NO_RANK)
+    return (numeral, letter_rank(match[2]) if match else 0) if numeral else (NO_RANK, NO_RANK)
+
+
+def letter_rank(letter: str) -> int:
+    """Return the position of a letter in the alphabet, from 1."""
+    return ord(letter.lower()[0]) - ord("a") + 1
 
 
 def roman_value(text: str) -> int:
@@ -197,12 +202,8 @@ def roman_value(text: str) -> int:
 def _number_rank(value: str) -> tuple[int, int]:
     """The value of a number, and the rank of a letter after it: "5a" is (5, 1)."""
     digits = value.rstrip(ascii_letters)
-    letter = value[len(digits) :].lower()
-    return (
-        (count, ord(letter[0]) - 96 if letter else 0)
-        if (count := parse_int(digits)) is not None
-        else (NO_RANK, NO_RANK)
-    )
+    count, letter = parse_int(digits), value[len(digits) :]
+    return (NO_RANK, NO_RANK) if count is None else (count, letter_rank(letter) if letter else 0)
 
 
 def _is_next_rank(a: tuple[int, int], b: tuple[int, int]) -> bool:
@@ -223,7 +224,7 @@ def _numeric(line: str, previous: Label | None) -> Label | None:
     label = Label("number", value, value + style, match.end(), 0, style)
     if _YEAR.fullmatch(value):
         return label if previous is not None and follows(previous, label) else None
-    return label if style in (".", ")") or _is_bare_number_a_label(match) else None
+    return label if style in (".", ")") or _is_unpunctuated_label(match) else None
 
 
 def _decimal(match: regex.Match[str]) -> Label | None:
@@ -236,7 +237,7 @@ def _decimal(match: regex.Match[str]) -> Label | None:
     return Label("decimal", value, match.group().strip(), match.end(), value.count("."), match["style"])
 
 
-def _is_bare_number_a_label(match: regex.Match[str]) -> bool:
+def _is_unpunctuated_label(match: regex.Match[str]) -> bool:
     """Whether a number without a stop is a label, judging by the text after it: "12 Trees", but not "12 Members"."""
     rest = match.string[match.end() :]
     if starts_with_date(match.string.lstrip()):

@@ -51,6 +51,8 @@ _REMARK = regex.compile(
 _LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
 HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
 MAX_ADDRESS_WORDS = 25
+WORDS_PER_FEATURE = 5  # by which an address may be longer for each point of its `address_score`
+OPENING_REMARKS = 3  # lines of narrative in which the proposal may be described
 MAX_HEADING_WORDS = 60
 
 
@@ -109,7 +111,7 @@ class Draft:
             self.labelled.setdefault(line.field, value)
         elif line.field in (None, "reference") and (references or is_title or self._may_be_detail(line)):
             follows_reference = bool(references) or (bool(self.references) and len(self.lines) == 2)
-            if not self._take_subject(line, text, named=follows_reference) and not references and not is_title:
+            if not self._read_subject(line, text, named=follows_reference) and not references and not is_title:
                 self.remarks.append(line)
         elif line.field != "other":
             self.remarks.append(line)
@@ -121,11 +123,13 @@ class Draft:
             return False
         return starts_proposal(line.text) or not _NARRATIVE.search(line.text.partition(". ")[0])
 
-    def _take_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
+    def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
         """Take a site, a proposal and any decision after them from a heading; return whether it had any of these."""
         heading, remark = _split_remark(text)
         subject = split_subject(heading, named=named)
-        if subject.site and len(subject.site.split()) > MAX_ADDRESS_WORDS + 5 * address_score(subject.site):
+        if subject.site and len(subject.site.split()) > MAX_ADDRESS_WORDS + WORDS_PER_FEATURE * address_score(
+            subject.site
+        ):
             subject = Subject(None, subject.proposal)
         elif subject == Subject() and self.site and self.references and not self.remarks and _is_description(heading):
             subject = Subject(None, clean(heading))
@@ -141,7 +145,11 @@ class Draft:
     def subject(self) -> Subject:
         """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
         site, proposal = self.labelled.get("site") or self.site, self.labelled.get("proposal") or self.proposal
-        match = None if site and proposal else next(filter(None, map(self._applied_for, self.remarks[:3])), None)
+        match = (
+            None
+            if site and proposal
+            else next(filter(None, map(self._applied_for, self.remarks[:OPENING_REMARKS])), None)
+        )
         narrated = split_subject(match) if match and site is None else Subject()
         if match and proposal is None:
             return Subject(site or narrated.site, narrated.proposal if narrated.site else match)
@@ -156,15 +164,15 @@ class Draft:
         match = _APPLIED_FOR.search(line.text) if line.decision is None else None
         return match["proposal"] if match else None
 
-    def applications(self, verdict: StatedOutcome | None, decisions: str) -> list[ApplicationText]:
+    def applications(self, stated: StatedOutcome | None, decisions: str) -> list[ApplicationText]:
         """One application for each reference. A clause of the decisions that names one of several decides that one."""
         site, proposal = self.subject
         sources = [line.source for line in self.lines]
         references: Sequence[ApplicationNumber | None] = self.references or [None]
         found = []
         for reference in references:
-            own = _own_verdict(reference, decisions) if reference and len(self.references) > 1 else None
-            outcome, raw = own or verdict or (None, None)
+            own = _own_outcome(reference, decisions) if reference and len(self.references) > 1 else None
+            outcome, raw = own or stated or (None, None)
             found.append(ApplicationText(reference.text if reference else None, site, proposal, outcome, raw, sources))
         return found
 
@@ -179,7 +187,7 @@ def _split_remark(text: str) -> tuple[str, str]:
     return (text[: match.start()], text[match.end() :]) if match else (text, "")
 
 
-def _own_verdict(reference: ApplicationNumber, decisions: str) -> StatedOutcome | None:
+def _own_outcome(reference: ApplicationNumber, decisions: str) -> StatedOutcome | None:
     clauses = [
         clause
         for sentence in decision_sentences(decisions)

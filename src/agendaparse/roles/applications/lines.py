@@ -17,6 +17,7 @@ from agendaparse.grammar.text import join_lines
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
 MAX_ROW_LINES = 8  # from a column header to the text below it
+MAX_REFERENCE_CELL_CHARS = 60
 EDGE_TOLERANCE = 4.0  # points
 MAX_STREET_CHARS = 25  # characters after a house number, which layout takes for the number of a paragraph
 
@@ -114,11 +115,11 @@ def schedule_columns(table: Table) -> dict[int, Field]:
 
 def _reference_in(cell: Cell) -> str | None:
     """The text of a cell that holds only references; one that a narrow column wrapped is joined."""
-    if len(cell.text) > 60:
+    if len(cell.text) > MAX_REFERENCE_CELL_CHARS:
         return None
     for text in (cell.text, cell.text.replace(" ", "")):
         found = find_references(text)
-        if found and len(text) - sum(one.end - one.start for one in found) <= 5 * (len(found) - 1):
+        if found and len(text) - sum(one.end - one.start for one in found) <= len(" and ") * (len(found) - 1):
             return text
     return None
 

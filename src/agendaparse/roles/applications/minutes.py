@@ -28,6 +28,7 @@ from agendaparse.roles.applications.drafts import ApplicationText, Draft, headin
 from agendaparse.roles.applications.lines import FieldLine, block_lines, text_of, with_values
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
+PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
@@ -67,7 +68,7 @@ def label_applications(
     title: str,
     blocks: Sequence[Block],
     resolutions: Sequence[DecisionSpan],
-    body: BodyPowers,
+    powers: BodyPowers,
     carried: Sequence[str] = (),
 ) -> list[ApplicationText]:
     """Find the applications of one minute.
@@ -77,31 +78,31 @@ def label_applications(
         title: Its title.
         blocks: The blocks under the heading.
         resolutions: The resolutions among the blocks.
-        body: The body that met.
+        powers: The body that met.
         carried: The wording of the motions that were carried.
     """
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
-    if not (body.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
+    if not (powers.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
         return []
-    on_topic = body.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
+    on_topic = powers.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
     if not (on_topic or has_type_code(text)):
         return []
     lines = with_values(_lines(blocks, resolutions))
-    drafts = _split(with_values(block_lines(heading, title)) if heading and title else [], lines)
+    drafts = _split_by_application(with_values(block_lines(heading, title)) if heading and title else [], lines)
     found: list[ApplicationText] = []
     for draft in drafts:
-        decisions = _decisions(draft, resolutions, whole=len(drafts) == 1)
-        verdict = (
+        decisions = _decisions(draft, resolutions, covers_all=len(drafts) == 1)
+        stated = (
             _comment(draft, decisions)
-            if body.consultee
-            else _verdict(draft, decisions, carried if len(drafts) == 1 else ())
+            if powers.consultee
+            else _decided_outcome(draft, decisions, carried if len(drafts) == 1 else ())
         )
-        draft.references = draft.references or _mentioned_reference(draft, verdict)
-        if _is_application(draft, verdict, body, on_topic=on_topic):
-            applications = draft.applications(verdict, " ".join(decisions))
-            only_comments = body.consultee and not (verdict and verdict.outcome)
+        draft.references = draft.references or _mentioned_reference(draft, stated)
+        if _is_application(draft, stated, powers, on_topic=on_topic):
+            applications = draft.applications(stated, " ".join(decisions))
+            only_comments = powers.consultee and not (stated and stated.outcome)
             found += [one._replace(outcome=None) if only_comments else one for one in applications]
-    return _once_each(found)
+    return _merge_duplicates(found)
 
 
 def _lines(blocks: Sequence[Block], resolutions: Sequence[DecisionSpan]) -> Iterator[FieldLine]:
@@ -131,7 +132,7 @@ def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
     return is_near and bool(find_references(first.full_text.partition(" ")[0]))
 
 
-def _split(title: Sequence[FieldLine], lines: Sequence[FieldLine]) -> list[Draft]:
+def _split_by_application(title: Sequence[FieldLine], lines: Sequence[FieldLine]) -> list[Draft]:
     """Divide the lines of a minute among its applications. The title starts the first."""
     drafts = [Draft()]
     for line in title:
@@ -176,7 +177,7 @@ def _is_decided(draft: Draft) -> bool:
     return any(line.decision is not None or line.field == "decision" for line in draft.lines)
 
 
-def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, whole: bool) -> list[str]:
+def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, covers_all: bool) -> list[str]:
     """The text of each decision on an application. With several applications, one resolution may cover them all."""
     decisions = []
     for number, group in groupby(draft.remarks, key=lambda line: line.decision):
@@ -184,24 +185,24 @@ def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, whole: bool
         if number is None:
             decisions += [line.text for line in lines if line.field == "decision"]
         else:
-            decisions.append(resolutions[number].text if whole else _without_cue(lines, resolutions[number]))
+            decisions.append(resolutions[number].text if covers_all else _without_cue(lines, resolutions[number]))
     return decisions
 
 
 def _without_cue(lines: Sequence[FieldLine], resolution: DecisionSpan) -> str:
     """The part of a resolution that some lines hold, from where the resolution's own text starts."""
     text = text_of(lines)
-    return text[max(text.find(resolution.text[:20]), 0) :]
+    return text[max(text.find(resolution.text[:PREFIX_CHARS]), 0) :]
 
 
-def _verdict(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> StatedOutcome | None:
+def _decided_outcome(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> StatedOutcome | None:
     """The last decision with an outcome; else an accepted recommendation, a carried motion or the narrative."""
     cued = [
         line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
     ]
-    verdicts = [verdict for text in (*cued, *decisions) if (verdict := read_decision(text)) is not None]
-    if verdicts:
-        return next((one for one in reversed(verdicts) if one.outcome), verdicts[-1])
+    outcomes = [stated for text in (*cued, *decisions) if (stated := read_decision(text)) is not None]
+    if outcomes:
+        return next((one for one in reversed(outcomes) if one.outcome), outcomes[-1])
     narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])
     accepted = next((text for text in decisions if follows_officers(text)), None)
     if accepted is not None:
@@ -220,9 +221,9 @@ def _verdict(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> 
 def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
     """A consultee's comment. Some boroughs call an area committee a community council; that grants permission."""
     for text in decisions:
-        verdict = read_decision(text)
-        if verdict is not None and verdict.raw.lower().startswith("planning permission be "):
-            return verdict
+        stated = read_decision(text)
+        if stated is not None and stated.raw.lower().startswith("planning permission be "):
+            return stated
     comment = next(filter(None, map(read_comment, (*decisions, text_of(draft.remarks)))), None)
     comment = comment or (_first_sentence(decisions[0]) if decisions else None)
     return StatedOutcome(None, comment) if comment else None
@@ -232,51 +233,51 @@ def _first_sentence(text: str) -> str:
     return next(decision_sentences(text), text)
 
 
-def _mentioned_reference(draft: Draft, verdict: StatedOutcome | None) -> list[ApplicationNumber]:
+def _mentioned_reference(draft: Draft, stated: StatedOutcome | None) -> list[ApplicationNumber]:
     """For an application headed without its number, the only one in its decision or, failing that, its narrative."""
-    if verdict is None:
+    if stated is None:
         return []
     mentioned = [one for line in draft.remarks for one in find_references(line.text) if one.certain]
-    candidates = [one for one in mentioned if one.text in verdict.raw] or [
-        one for one in mentioned if draft.subject.site or (verdict.outcome and one.is_planning)
+    candidates = [one for one in mentioned if one.text in stated.raw] or [
+        one for one in mentioned if draft.subject.site or (stated.outcome and one.is_planning)
     ]
     return candidates[:1] if len({one.text for one in candidates}) == 1 else []
 
 
-def _is_application(draft: Draft, verdict: StatedOutcome | None, body: BodyPowers, *, on_topic: bool) -> bool:
+def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers, *, on_topic: bool) -> bool:
     """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
     if draft.references:
         reference = draft.references[0]
         is_relevant = (on_topic or reference.is_planning) and not reference.is_other_case
-        return is_relevant and _is_described(draft, verdict, body)
-    return on_topic and verdict is not None and _decides_application(draft, verdict, body)
+        return is_relevant and _is_described(draft, stated, powers)
+    return on_topic and stated is not None and _decides_application(draft, stated, powers)
 
 
-def _is_described(draft: Draft, verdict: StatedOutcome | None, body: BodyPowers) -> bool:
+def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers) -> bool:
     """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
     reference, (site, proposal) = draft.references[0], draft.subject
-    may_number_decision = not (body.regulatory or body.consultee or reference.is_planning)  # as a cabinet's do
-    if may_number_decision and (verdict is None or not is_about_application(verdict.raw)):
+    may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
+    if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False
-    return bool(site or proposal or verdict) if reference.certain else bool(site and (proposal or verdict))
+    return bool(site or proposal or stated) if reference.certain else bool(site and (proposal or stated))
 
 
-def _decides_application(draft: Draft, verdict: StatedOutcome, body: BodyPowers) -> bool:
+def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers) -> bool:
     """Whether a decision without any reference is about an application."""
     site, proposal = draft.subject
     address = address_score(site) if site else 0
-    if body.consultee:
+    if powers.consultee:
         return bool(proposal and address)
-    names_application = is_about_application(verdict.raw) and bool(
-        body.regulatory or SUBJECT_MATTER.search(verdict.raw)
+    names_application = is_about_application(stated.raw) and bool(
+        powers.regulatory or SUBJECT_MATTER.search(stated.raw)
     )
-    is_about_one = names_application or (body.regulatory and site is not None and proposal is not None)
-    if verdict.outcome is None:
+    is_about_one = names_application or (powers.regulatory and site is not None and proposal is not None)
+    if stated.outcome is None:
         return is_about_one and address > 0
-    return is_about_one or (body.regulatory and address > 1)
+    return is_about_one or (powers.regulatory and address > 1)
 
 
-def _once_each(applications: Sequence[ApplicationText]) -> list[ApplicationText]:
+def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[ApplicationText]:
     """Merge an application that is listed first and decided later in the same minute."""
     merged: dict[object, ApplicationText] = {}
     for number, one in enumerate(applications):

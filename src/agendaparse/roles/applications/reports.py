@@ -47,11 +47,11 @@ def label_report_applications(
         return []
     advice = " ".join([*(line.text for line in opening if line.field == "recommendation"), *recommendations])
     advice = " ".join(recommendations) if read_decision(" ".join(recommendations), recommending=True) else advice
-    verdict = read_decision(advice, recommending=True) or next(
+    stated = read_decision(advice, recommending=True) or next(
         (StatedOutcome(None, one) for one in decision_sentences(advice)), None
     )
     proposals = _own_proposals(opening) if len(details.references) > 1 else {}
-    found = details.applications(verdict, advice)
+    found = details.applications(stated, advice)
     return [one._replace(proposal=proposals.get(one.reference) or one.proposal) for one in found]
 
 

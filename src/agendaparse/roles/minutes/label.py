@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from agendaparse.document import Item, PageLayout
-from agendaparse.grammar.debates.movers import movers_alone
+from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_applications, powers_of, refers_to_annex
@@ -36,18 +36,18 @@ def label_minutes(
     outline.attendance = label_attendance(outline, items)
     names = outline.attendance.people
     council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
-    body = powers_of(council, committee, outline.preamble)
+    powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:
-            _label_item(heading, names, body)
+            _label_item(heading, names, powers)
         except Exception as error:  # a defect costs one item, which the extractor reports
             heading.failure = error
-    _assign_annex(outline, body)
+    _assign_annex(outline, powers)
     _mark_exempt(outline.items)
     return outline
 
 
-def _label_item(heading: Heading, names: list[PersonText], body: BodyPowers) -> None:
+def _label_item(heading: Heading, names: list[PersonText], powers: BodyPowers) -> None:
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
     heading.decisions = find_decisions(heading.body, heading.paragraphs)
@@ -55,13 +55,13 @@ def _label_item(heading: Heading, names: list[PersonText], body: BodyPowers) -> 
     heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(
-        title, heading.title or "", heading.body, heading.decisions, body, carried
+        title, heading.title or "", heading.body, heading.decisions, powers, carried
     )
-    if movers_alone(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
+    if parse_movers_heading(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
         heading.title = None
 
 
-def _assign_annex(outline: Outline, body: BodyPowers) -> None:
+def _assign_annex(outline: Outline, powers: BodyPowers) -> None:
     """Give the applications in a schedule after the last item to the item whose decision refers to it."""
     owner = next(
         (item for item in outline.items[:-1] if any(refers_to_annex(one.text) for one in item.decisions)), None
@@ -69,7 +69,7 @@ def _assign_annex(outline: Outline, body: BodyPowers) -> None:
     if owner is None:
         return
     last = outline.items[-1]
-    annexed = label_applications(None, "", annexed_schedules([*last.body, *outline.closing]), (), body)
+    annexed = label_applications(None, "", annexed_schedules([*last.body, *outline.closing]), (), powers)
     if not annexed:
         return
     replaced = {None, *(one.reference for one in annexed)}
@@ -81,14 +81,14 @@ def _mark_exempt(items: Sequence[Heading]) -> None:
     """Mark the items that are headed as exempt, and those between excluding the public and readmitting them."""
     excluded = False
     for item in items:
-        item.exempt = excluded or _says_exempt(item.group or "") or _says_exempt(item.title or "")
+        item.exempt = excluded or _is_exempt_heading(item.group or "") or _is_exempt_heading(item.title or "")
         if any("xclu" in text.lower() and EXCLUSION.search(text) for text in (one.text for one in item.decisions)):
             excluded = True
         elif excluded and any(READMITTED.search(paragraph.text) for paragraph in item.paragraphs):
             excluded = False
 
 
-def _says_exempt(heading: str) -> bool:
-    """Whether a heading says that the public were excluded; the item that excludes them is still open."""
+def _is_exempt_heading(heading: str) -> bool:
+    """Whether a heading says that the public were excluded; the item that excludes them is still public."""
     lower = heading.lower()
     return EXEMPT.search(heading) is not None and "unrestricted" not in lower and "exclusion" not in lower

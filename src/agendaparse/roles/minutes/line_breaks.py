@@ -25,7 +25,12 @@ _NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
     regex.IGNORECASE,
 )
 _NAME_AND_POST = regex.compile(r"(?P<name>\p{Lu}\p{Ll}+(?:\s+\p{Lu}[\p{L}'’\-]*\.?){1,2}),\s+(?P<post>\p{Lu}[^;:()]*)")
-EDGE_TOLERANCE = 4.0  # points two left edges may differ
+EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
+BASELINE_TOLERANCE = 2.5  # points by which the bottoms of two blocks on one line may differ
+CENTRE_TOLERANCE = 5.0  # points by which the centres of two centred lines may differ
+MARGIN_TOLERANCE = 1.0  # points that a word must leave before the margin to have fitted
+SPACE_CHARS = 1.5  # average character widths allowed for the space before a word
+WIDE_WORD_RATIO = 1.12  # by which a word may be wider than the average characters of its line suggest
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +76,7 @@ def _on_one_line(left: Block, right: Block) -> bool:
     if not _is_plain(left) or not _is_plain(right) or left.lines[0].page != right.lines[0].page:
         return False
     one, other = left.lines[0].box, right.lines[0].box
-    return abs(one.bottom - other.bottom) < 2.5 and other.x0 > one.x1
+    return abs(one.bottom - other.bottom) < BASELINE_TOLERANCE and other.x0 > one.x1
 
 
 def _is_plain(block: Block) -> bool:
@@ -113,10 +118,10 @@ def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred
     if is_on_grid(above.segments[-1]):
         return not centred and grid_had_room(above.segments[-1], below.segments[0], margins.limit(above))
     word = after.split(" ", 1)[0]
-    needed_width = (len(word) + 1.5) * below.box.width / max(len(after), 1) * 1.12
+    needed_width = (len(word) + SPACE_CHARS) * below.box.width / max(len(after), 1) * WIDE_WORD_RATIO
     if centred or _are_centred(above, below):
-        return above.box.width + needed_width < margins.right - margins.left - 1
-    return above.box.x1 + needed_width < margins.limit(above) - 1
+        return above.box.width + needed_width < margins.right - margins.left - MARGIN_TOLERANCE
+    return above.box.x1 + needed_width < margins.limit(above) - MARGIN_TOLERANCE
 
 
 def _starts_with_name_and_post(text: str) -> bool:
@@ -128,4 +133,4 @@ def _starts_with_name_and_post(text: str) -> bool:
 def _are_centred(above: Line, below: Line) -> bool:
     """Whether two lines of different length are centred on each other."""
     a, b = above.box, below.box
-    return abs(a.x0 + a.x1 - b.x0 - b.x1) <= 10 and abs(a.x0 - b.x0) > EDGE_TOLERANCE
+    return abs(a.mid_x - b.mid_x) <= CENTRE_TOLERANCE and abs(a.x0 - b.x0) > EDGE_TOLERANCE

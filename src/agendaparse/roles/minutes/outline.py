@@ -15,7 +15,7 @@ from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import attendance_list_indexes
 from agendaparse.roles.minutes.block_roles import assign_roles, business_role
 from agendaparse.roles.minutes.blocks import ACTION, CAPTION
-from agendaparse.roles.minutes.body.action_owners import take_owners
+from agendaparse.roles.minutes.body.action_owners import attach_owners
 from agendaparse.roles.minutes.body.decisions import Decision
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph
 from agendaparse.roles.minutes.debate import Question
@@ -95,17 +95,17 @@ def find_outline(items: Sequence[Item]) -> Outline:
     """Give each block of minutes a role, and group the blocks into preamble, items and closing words."""
     blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
     number_items_from_text(blocks)
-    outline = _grouped(blocks)
+    outline = _group_blocks(blocks)
     outline.choice = choice
     if not outline.items:
-        _without_headings(outline)
+        _add_untitled_item(outline)
     if outline.items:
-        _take_closing(outline)
+        _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
     note_rows(outline.preamble)
     for heading in outline.items:
-        heading.body = take_owners(heading.body)
-        _caption_tables(heading.body)
+        heading.body = attach_owners(heading.body)
+        _attach_captions(heading.body)
     return outline
 
 
@@ -114,7 +114,7 @@ def _label_blocks(blocks: list[Block]) -> None:
     assign_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]))
 
 
-def _grouped(blocks: Sequence[Block]) -> Outline:
+def _group_blocks(blocks: Sequence[Block]) -> Outline:
     """Group the blocks by their roles."""
     outline = Outline([], [], [])
     group: str | None = None
@@ -160,7 +160,7 @@ def _start_item(block: Block, group: str | None) -> Heading:
     return heading
 
 
-def _without_headings(outline: Outline) -> None:
+def _add_untitled_item(outline: Outline) -> None:
     """In minutes without headings, make everything after the attendance one untitled item."""
     business = (
         index
@@ -173,7 +173,7 @@ def _without_headings(outline: Outline) -> None:
         del outline.preamble[start:]
 
 
-def _take_closing(outline: Outline) -> None:
+def _split_off_closing(outline: Outline) -> None:
     """Move the closing time, next meeting and signature from the last item to `outline.closing`."""
     body = outline.items[-1].body
     start = len(body)
@@ -192,7 +192,7 @@ def _take_closing(outline: Outline) -> None:
     del body[start:]
 
 
-def _caption_tables(body: Sequence[Block]) -> None:
+def _attach_captions(body: Sequence[Block]) -> None:
     """Use the heading, or the line ending in a colon, above each table as its caption."""
     for above, block in pairwise(body):
         short = above.table is None and len(above.text) < MAX_CAPTION_CHARS and not above.bullet

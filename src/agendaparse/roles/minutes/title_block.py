@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
 DRAFT_FURNITURE = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft
 
+DRAFT_LINES = 8  # at the start of the title block, in which "Draft" is about the minutes
 MAX_NAME_WORDS = 10
 OPENING_PARAGRAPHS = 3  # paragraphs of the first item that may hold the date
 
@@ -50,9 +51,13 @@ _FROM_TO = regex.compile(  # "County Hall - 10.00 am - 11.15 am"
     r"\d\s*(?:[ap]\.?m\.?)?\s*(?:[-–—]|to|until)\s*\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m|noon)\b", regex.IGNORECASE
 )
 _STARTED = regex.compile(
-    r"\b(?:meeting|chair\w*|it)\b[^.]{0,60}?\b(?:opened|commenced|started|began|convened)\b|\bactual\s+start\b|"
-    r"\b(?:council|committee|members)\s+met\s+(?:on|at|in)\b|^\s*start(?:ed)?\s*[:\-–]\s*$",
-    regex.IGNORECASE,
+    r"""
+      \b(?:meeting|chair\w*|it)\b[^.]{0,60}?\b(?:opened|commenced|started|began|convened)\b  # The meeting opened at
+    | \bactual\s+start\b
+    | \b(?:council|committee|members)\s+met\s+(?:on|at|in)\b                                # The Council met at
+    | ^\s*start(?:ed)?\s*[:\-–]\s*$                                                         # Start:
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ENDED = regex.compile(
     r"\b(?:conclud|finish|clos|end)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*[:\-–]?\s*$",
@@ -95,25 +100,25 @@ def find_minutes_heading(
         pages: Their pages, for running heads, logos and watermarks.
         properties: The file's document properties.
     """
-    front = FrontMatter(lines_of_items(_heading_of(outline.preamble)), pages, listed=True)
+    front = FrontMatter(lines_of_items(_title_block_of(outline.preamble)), pages, listed=True)
     heading = MinutesHeading(draft=_is_draft(front))
-    moments = find_meeting_dates(front, properties)
-    title = _own_title(properties, moments)
-    heading.council, heading.committee = _names(front, properties, title)
-    if not moments:  # the date is below the attendance, or its line was taken for an item
+    dates = find_meeting_dates(front, properties)
+    title = _own_title(properties, dates)
+    heading.council, heading.committee = _council_and_committee(front, properties, title)
+    if not dates:  # the date is below the attendance, or its line was taken for an item
         front = FrontMatter(lines_of_items(_opening_of(outline)), pages, listed=True)
-        moments = find_meeting_dates(front, properties)
+        dates = find_meeting_dates(front, properties)
         if heading.council is None and heading.committee is None:
-            heading.council, heading.committee = _names(front, properties, title)
-    heading.title_date = title.date if title is not None and not moments else None
-    heading.moment = moments[0] if moments else None
-    _times(heading, front, moments)
-    place = venue_of(front, [moment for moment in moments if moment.date.date == heading.date])
-    heading.venue = place[0] if place is not None else None
+            heading.council, heading.committee = _council_and_committee(front, properties, title)
+    heading.title_date = title.date if title is not None and not dates else None
+    heading.moment = dates[0] if dates else None
+    _set_times(heading, front, dates)
+    venue = venue_of(front, [moment for moment in dates if moment.date.date == heading.date])
+    heading.venue = venue[0] if venue is not None else None
     return heading
 
 
-def _heading_of(preamble: Sequence[Block]) -> list[Item]:
+def _title_block_of(preamble: Sequence[Block]) -> list[Item]:
     """The preamble without the attendance. A title ends a list of names above it."""
     found: list[Block] = []
     attended = False
@@ -134,25 +139,22 @@ def _as_printed(blocks: Iterable[Block]) -> list[Item]:
 
 def _opening_of(outline: Outline) -> list[Item]:
     """The preamble and the start of what was taken for the first item."""
-    first_with_text = next(
-        (index for index, item in enumerate(outline.items) if item.body), 0
-    )  # titles with nothing under them
-    blocks = [*outline.preamble, *(p for item in outline.items[: first_with_text + 1] for p in item.sources)]
-    blocks += [
-        p for item in outline.items[first_with_text : first_with_text + 1] for p in item.body[:OPENING_PARAGRAPHS]
-    ]
+    first_with_text = next((index for index, item in enumerate(outline.items) if item.body), 0)
+    items = outline.items[: first_with_text + 1]
+    blocks = [*outline.preamble, *(block for item in items for block in item.sources)]
+    blocks += items[-1].body[:OPENING_PARAGRAPHS] if items else []
     return _as_printed(block for block in blocks if not _OTHER_MEETING.search(block.text))
 
 
-def _own_title(properties: Mapping[str, str], moments: Sequence[MeetingDate]) -> PackTitle | None:
+def _own_title(properties: Mapping[str, str], dates: Sequence[MeetingDate]) -> PackTitle | None:
     """The document's title if it is about this meeting. That of an agenda pack is about a later one."""
     title = pack_title_of(properties)
-    if title is None or moments:
-        return title if title is not None and title.date == moments[0].date.date else None
+    if title is None or dates:
+        return title if title is not None and title.date == dates[0].date.date else None
     return title if title.web_page or "minutes" in title.document.lower() else None
 
 
-def _names(
+def _council_and_committee(
     front: FrontMatter, properties: Mapping[str, str], title: PackTitle | None
 ) -> tuple[NamedBody | None, NamedBody | None]:
     """The council and the body that met."""
@@ -185,7 +187,7 @@ def _name_without_noun(lines: Sequence[Block]) -> NamedBody | None:
     return NamedBody(text, "printed", [lines[0]])
 
 
-def _times(heading: MinutesHeading, front: FrontMatter, moments: Sequence[MeetingDate]) -> None:
+def _set_times(heading: MinutesHeading, front: FrontMatter, dates: Sequence[MeetingDate]) -> None:
     """Set the start and end times; an actual start wins over the planned one."""
     for line in front.lines:
         for found in find_meeting_times(line.text):
@@ -194,7 +196,7 @@ def _times(heading: MinutesHeading, front: FrontMatter, moments: Sequence[Meetin
                 heading.concluded = heading.concluded or found.time
             elif _STARTED.search(before):
                 heading.commenced = heading.commenced or found.time
-    planned = time_of(front, list(moments), moments[0] if moments else None)
+    planned = time_of(front, list(dates), dates[0] if dates else None)
     if planned is not None:
         heading.commenced = heading.commenced or planned[0].time
         heading.concluded = heading.concluded or planned[0].until
@@ -205,4 +207,4 @@ def _is_draft(front: FrontMatter) -> bool:
         texts = ("".join(one.text for one in page.furniture if one.kind == kind) for kind in DRAFT_FURNITURE)
         if any("draft" in text.lower() for text in texts):  # a watermark may be drawn letter by letter
             return True
-    return any(DRAFT.search(line.text) for line in front.lines[:8])
+    return any(DRAFT.search(line.text) for line in front.lines[:DRAFT_LINES])

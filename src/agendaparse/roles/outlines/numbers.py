@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.numbers.examples import match_unusual_number
-from agendaparse.grammar.numbers.labels import roman_value
+from agendaparse.grammar.numbers.labels import letter_rank, roman_value
 from agendaparse.grammar.values import parse_int
 
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number
@@ -101,7 +101,7 @@ def _parse(text: str) -> HeadingNumber | None:
         count = roman_value(value)
         return HeadingNumber(value, f"{bracket}I", (count,), match.end()) if count else None
     if match["letter"]:
-        return HeadingNumber(value, f"{bracket}A", (ord(value) - ord("A") + 1,), match.end())
+        return HeadingNumber(value, f"{bracket}A", (letter_rank(value),), match.end())
     if match.group().strip() == value and value.isdecimal() and starts_with_date(text):
         return None
     shape, parts = _shape_and_parts(value)
@@ -111,10 +111,10 @@ def _parse(text: str) -> HeadingNumber | None:
 def _shape_and_parts(value: str) -> tuple[str, tuple[int, ...]]:
     parts = [parse_int(digits) or 0 for digits in _DIGITS.findall(value)]
     if (subdivision := _SUBDIVISION.search(value)) is not None:
-        parts.append(ord(subdivision["letter"].lower()) - ord("a") + 1)
+        parts.append(letter_rank(subdivision["letter"]))
         value = value[: subdivision.start()]
     if _SECTION_LETTER.match(value):
-        return "A#", (ord(value[0]) - ord("A") + 1, *parts)
+        return "A#", (letter_rank(value[0]), *parts)
     return _NOT_SHAPE.sub("", _DOTTED.sub("#", _DIGITS.sub("#", value))), tuple(parts)
 
 

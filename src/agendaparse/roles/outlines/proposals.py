@@ -1,4 +1,4 @@
-"""Propose outlines from a paper's own styles: one for each group of blocks that are set alike."""
+"""Propose outlines from a paper's own styles: one for each group of blocks that are styled alike."""
 
 from __future__ import annotations
 
@@ -18,10 +18,14 @@ MAX_TITLE_CHARS = 600  # the title of a planning application includes its whole 
 MAX_UNNUMBERED_CHARS = 200
 MAX_SMALL_STEP = 3  # a sequence that advances further has lost several headings, or is two sequences
 MAX_STEP = 25
-REPEATED_NUMBER = -0.25  # the continuity of a number printed twice, which is a common misprint
 LOOK_BACK = 40  # candidates that may lie between two headings of a sequence
 EDGE_TOLERANCE = 14.0  # points by which the left edges of headings of one level may differ
 CENTRE_TOLERANCE = 8.0  # the same for the centres of centred headings
+
+# The continuity of a number with the one before it.
+NEXT_NUMBER, SMALL_GAP, LARGE_GAP = 1.0, 0.5, 0.1
+REPEATED_NUMBER = -0.25  # a common misprint
+UNRELATED_NUMBER, EARLIER_NUMBER = -1.5, -2.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +94,10 @@ def propose_by_style(
     emphasised = (
         describe_heading(blocks, index)
         for index, block in enumerate(blocks)
-        if block.table is None and block.text and style_of(block).stands_out_from(body) and not _runs_on(block)
+        if block.table is None
+        and block.text
+        and style_of(block).stands_out_from(body)
+        and not _emphasises_first_word(block)
     )
     candidates = [one for one in emphasised if _can_be_title(one.title) and not exclude(one)]
     distinct: dict[tuple[HeadingCandidate, ...], Proposal] = {}
@@ -100,7 +107,7 @@ def propose_by_style(
     return list(distinct.values())
 
 
-def _runs_on(block: Block) -> bool:
+def _emphasises_first_word(block: Block) -> bool:
     """Whether the emphasised opening of a block is only the first word of its sentence: "**Note** that ..."."""
     return block.lead[-1:].isalpha() and block.text[len(block.lead) :].lstrip()[:2].islower()
 
@@ -200,7 +207,7 @@ def continuity(before: HeadingNumber | None, after: HeadingNumber | None) -> flo
     """How well one number continues another, from 1 for the next number to -2 for a sequence that goes back."""
     step = step_between(before, after) if before is not None and after is not None else None
     if step is None or step > MAX_STEP:
-        return -1.5
+        return UNRELATED_NUMBER
     if step <= 0:
-        return -2.0 if step else REPEATED_NUMBER
-    return 1.0 if step == 1 else 0.5 if step <= MAX_SMALL_STEP else 0.1
+        return EARLIER_NUMBER if step else REPEATED_NUMBER
+    return NEXT_NUMBER if step == 1 else SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP

@@ -1,4 +1,4 @@
-"""How a block is set, and whether that differs from the body text of its paper."""
+"""The style of a block, and whether that differs from the body text of its paper."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 
-MIN_LEAD_CHARS = 3  # an emphasised opening shorter than this is a mark, not a title
+MIN_LEAD_CHARS = 3  # an emphasised opening shorter than this is a symbol, not a title
 MIN_CAPITALS_CHARS = 4  # shorter text in capitals is an abbreviation
 
 

@@ -18,11 +18,12 @@ from agendaparse.roles.outlines.numbers import parse_heading_number, step_betwee
 from agendaparse.roles.outlines.proposals import MAX_SMALL_STEP
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 
-ALIGNMENT = 4.0  # points by which two left edges may differ
+LEFT_EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
 MAX_HANGING_INDENT = 75.0  # points from the left edge of a number to the further lines of its title
 MAX_LINE_PITCH = 1.6  # distance between the lines of one paragraph, in type sizes
 RIGHT_INDENT = 0.1  # share of the text width by which a heading's cell or frame may be narrower than the body
 UNFINISHED_SLACK = 0.5  # the same for a line that ends with "and", a dash or an open bracket
+MARGIN_PERCENTILE = 95  # of the right edges of lines, which is taken as the margin
 MAX_LABEL_CHARS = 24
 MAX_FRAGMENT_CHARS = 10  # of the part of a number that fits on one line of its cell
 
@@ -38,20 +39,20 @@ _WRAPPED_NUMBER = regex.compile(
 )
 
 
-def join_wrapped_titles(blocks: Sequence[Block], keep_apart: Callable[[Block], bool] = lambda _: False) -> list[Block]:
+def join_wrapped_titles(blocks: Sequence[Block], never_join: Callable[[Block], bool] = lambda _: False) -> list[Block]:
     """Join each numbered, emphasised block with the blocks in the same style that continue its last line.
 
     The further lines may hang under the title, be flush with the number or be on the next page.
 
     Args:
         blocks: The blocks of a paper in reading order; they are not changed.
-        keep_apart: Whether a block is never part of a title in this kind of paper, such as "RESOLVED" in minutes.
+        never_join: Whether a block is never part of a title in this kind of paper, such as "RESOLVED" in minutes.
     """
     margin = _right_margin(blocks)
     joined: list[Block] = []
     for block in blocks:
         title = joined[-1] if joined else None
-        if title is not None and _continues(title, block, margin) and not (keep_apart(block) or keep_apart(title)):
+        if title is not None and _continues(title, block, margin) and not (never_join(block) or never_join(title)):
             joined[-1] = _joined(title, block)
         else:
             joined.append(block)
@@ -61,7 +62,7 @@ def join_wrapped_titles(blocks: Sequence[Block], keep_apart: Callable[[Block], b
 def _right_margin(blocks: Sequence[Block]) -> float:
     """The right edge of the text, ignoring the few lines that stick out."""
     edges = sorted(block.lines[0].segments[-1].box.x1 for block in blocks if block.lines)
-    return edges[len(edges) * 19 // 20] if edges else 0.0
+    return edges[len(edges) * MARGIN_PERCENTILE // 100] if edges else 0.0
 
 
 def _continues(title: Block, block: Block, margin: float) -> bool:
@@ -78,7 +79,11 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
 def _wraps_into(title: Block, block: Block, margin: float) -> bool:
     """Whether a block is aligned under a title, and its first word would not have fitted on the title's last line."""
     left = min(title.left, title.indent)
-    if not left - MAX_HANGING_INDENT * title.position.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
+    if (
+        not left - MAX_HANGING_INDENT * title.position.hanging - LEFT_EDGE_TOLERANCE
+        <= block.left
+        <= left + MAX_HANGING_INDENT
+    ):
         return False
     unfinished = ends_mid_phrase(title.text) or title.text.count("(") > title.text.count(")")
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
@@ -265,7 +270,9 @@ def _is_directly_below(upper: Block, lower: Block) -> bool:
     if not (upper.lines and lower.lines):
         return upper.label is None and not lower.lines and lower.table is None
     above, below = upper.lines[0], lower.lines[0]
-    return abs(upper.left - lower.left) <= ALIGNMENT and above.page == below.page and _is_next_line(above, below)
+    return (
+        abs(upper.left - lower.left) <= LEFT_EDGE_TOLERANCE and above.page == below.page and _is_next_line(above, below)
+    )
 
 
 def _unwrapped(upper: str, lower: str, *, repeated: bool) -> str | None:

@@ -10,7 +10,7 @@ from agendaparse.roles.minutes.block_roles import OWNER, RIGHT_MARGIN_START
 from agendaparse.roles.minutes.blocks import ACTION
 
 
-def take_owners(body: Sequence[Block]) -> list[Block]:
+def attach_owners(body: Sequence[Block]) -> list[Block]:
     """Attach each name at the right margin to the paragraph before it, and rejoin that paragraph if it was split."""
     found: list[Block] = []
     interrupted: Block | None = None

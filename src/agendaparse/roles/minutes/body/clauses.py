@@ -22,23 +22,25 @@ class DecisionClause:
     inline: bool = False
 
 
-def find_clauses(text: str, first: Block, members: Sequence[Block]) -> list[DecisionClause]:
+def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list[DecisionClause]:
     """Return the top-level clauses of a decision.
 
     Args:
         text: The text of the decision.
         first: The block with its cue.
-        members: The blocks that continue it.
+        continuation: The blocks that continue it.
     """
-    opening = next((block for block in members if block.number is not None and block.label is not None), None)
+    opening = next((block for block in continuation if block.number is not None and block.label is not None), None)
     if opening is None or not starts_list(opening):  # the first clause may be in the block of the cue
-        inline = [DecisionClause(one.label, one.text, [first, *members], inline=True) for one in split_clauses(text)]
+        inline = [
+            DecisionClause(one.label, one.text, [first, *continuation], inline=True) for one in split_clauses(text)
+        ]
         if inline:
             return inline
     if opening is None or opening.number is None:
         return []
     groups: list[tuple[Label, list[Block]]] = []
-    for block in members:
+    for block in continuation:
         if block.number is not None and block.label is not None and _is_same_level(opening.number, block.number):
             groups.append((block.number, [block]))
         elif groups:

@@ -23,14 +23,15 @@ MAX_CAPTION_WORDS = 16
 MAX_FIELD_WORDS = 4
 MIN_SENTENCE_WORDS = 6
 INDENT_TOLERANCE = 6.0  # points
-_SUBJECT_ALONE = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
+MAX_LINE_PITCH = 1.5  # line heights between the tops of two lines without paragraph spacing
+_BODY_ONLY = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
 _DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
 _FIELD = regex.compile(r"\p{Lu}[\p{L}-]+(?:\s[\p{L}-]+){0,3}:\s")  # "Eligible for call-in: Yes"
 _AUXILIARY = regex.compile(r"\b(?:be|is|are|was|were|will|would|should)\b")
 _REFERS_BELOW = regex.compile(r"\b(?:below|following|as\s+follows)\b", regex.IGNORECASE)
 
 
-class _Verdict(Enum):
+class _Judgement(Enum):
     INCLUDE = auto()
     UNSURE = auto()
     STOP = auto()
@@ -41,15 +42,15 @@ class Continuation:
     """Reads the blocks that continue one text.
 
     Attributes:
-        opener: The block with the cue or the mover.
-        head: The part of the text that is in the opener; empty if it all follows.
+        intro: The block with the cue or the mover.
+        inline_text: The part of the text that is in `intro`; empty if it all follows.
         paragraph_starts: The ids of the blocks that start a numbered paragraph of the minute.
         interrupts: Whether a block starts something else, such as another decision or a vote.
         is_narrative: Whether a paragraph is narrative, and so no part of the text.
     """
 
-    opener: Block
-    head: str
+    intro: Block
+    inline_text: str
     paragraph_starts: Set[int]
     interrupts: Callable[[Block], bool]
     is_narrative: Callable[[str], bool] = is_narrative
@@ -59,13 +60,13 @@ class Continuation:
 
     def read(self, below: Sequence[Block]) -> list[Block]:
         """Return the leading blocks of `below` that continue the text."""
-        self._labels = labels_in(self.head)
+        self._labels = labels_in(self.inline_text)
         for block in below:
-            verdict = self._judge(block)
-            if verdict is _Verdict.STOP or len(self._unsure) > MAX_GAP:
+            judgement = self._judge(block)
+            if judgement is _Judgement.STOP or len(self._unsure) > MAX_GAP:
                 break
             self._unsure.append(block)
-            if verdict is _Verdict.INCLUDE:
+            if judgement is _Judgement.INCLUDE:
                 self._blocks += self._unsure
                 self._unsure = []
                 if block.number is not None:
@@ -75,80 +76,82 @@ class Continuation:
 
     @property
     def _last_text(self) -> str:
-        return self._blocks[-1].text if self._blocks else self.head
+        return self._blocks[-1].text if self._blocks else self.inline_text
 
     @property
     def _is_displayed(self) -> bool:
         """Whether the text is set out below its cue, and not run into the cue's paragraph."""
-        short = len(self.head.split()) < MIN_SENTENCE_WORDS and not is_finished(self.head)
-        return short or is_unfinished(self.head) or bool(self._labels)
+        short = len(self.inline_text.split()) < MIN_SENTENCE_WORDS and not is_finished(self.inline_text)
+        return short or is_unfinished(self.inline_text) or bool(self._labels)
 
     @property
     def _expects_more(self) -> bool:
         last = self._last_text
-        return not self._unsure and (not last or is_unfinished(last) or _SUBJECT_ALONE.fullmatch(last) is not None)
+        return not self._unsure and (not last or is_unfinished(last) or _BODY_ONLY.fullmatch(last) is not None)
 
-    def _judge(self, block: Block) -> _Verdict:
+    def _judge(self, block: Block) -> _Judgement:
         if block.table is not None:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
-            return _Verdict.UNSURE
+            return _Judgement.UNSURE
         if block.has_role("closing") or self._is_next_field(block):
-            return _Verdict.STOP
+            return _Judgement.STOP
         if is_action(block.text):  # each clause may have its own
-            return _Verdict.UNSURE if self._labels else _Verdict.STOP
+            return _Judgement.UNSURE if self._labels else _Judgement.STOP
         is_verb = block.text[:4].lower() == "note" and (self._expects_more or block.label is not None)
         if is_afterword(block.text) and not is_verb:
             return self._judge_afterword(block)
         if block.number is not None:
             return self._judge_numbered(block, block.number)
         if self._is_parallel(block) or self._is_next_bullet(block):
-            return _Verdict.INCLUDE
+            return _Judgement.INCLUDE
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
-            return _Verdict.STOP
+            return _Judgement.STOP
         return self._judge_bullet(block) if block.bullet or block.label else self._judge_paragraph(block)
 
     def _is_next_field(self, block: Block) -> bool:
-        """Whether a block is another label of the form in which the opener is the label "Decision:"."""
-        is_field = not self.head and self.opener.text.lower().startswith("decision") and self.opener.text[-1] == ":"
+        """Whether a block is another label of the form in which `intro` is the label "Decision:"."""
+        is_field = (
+            not self.inline_text and self.intro.text.lower().startswith("decision") and self.intro.text[-1] == ":"
+        )
         is_label = block.text[-1] == ":" and block.label is None and block.word_count <= MAX_FIELD_WORDS
-        set_alike = block.emphasised and block.emphasis == self.opener.emphasis
-        return is_field and is_label and set_alike and not self._expects_more and not is_operative(block.text)
+        same_style = block.emphasised and block.emphasis == self.intro.emphasis
+        return is_field and is_label and same_style and not self._expects_more and not is_operative(block.text)
 
-    def _judge_table(self, block: Block) -> _Verdict:
+    def _judge_table(self, block: Block) -> _Judgement:
         if self.interrupts(block):
-            return _Verdict.STOP
+            return _Judgement.STOP
         lead = self._unsure[-1].text if self._unsure else self._last_text
         captioned = len(self._unsure) < 2 and not self.is_narrative(lead)
         announced = self._expects_more or _REFERS_BELOW.search(self._last_text) is not None
-        return _Verdict.INCLUDE if announced and captioned else _Verdict.UNSURE
+        return _Judgement.INCLUDE if announced and captioned else _Judgement.UNSURE
 
-    def _judge_afterword(self, block: Block) -> _Verdict:
+    def _judge_afterword(self, block: Block) -> _Judgement:
         """Reasons end a decision, except those that it announces and those between its planning conditions."""
         if not is_reason(block.text):
-            return _Verdict.STOP
+            return _Judgement.STOP
         announced = self._expects_more and "reason" in self._last_text.lower()
         if announced or any(is_reason(above.text) for above in self._blocks):
-            return _Verdict.INCLUDE
-        return _Verdict.UNSURE if self._labels and is_finished(block.text) else _Verdict.STOP
+            return _Judgement.INCLUDE
+        return _Judgement.UNSURE if self._labels and is_finished(block.text) else _Judgement.STOP
 
-    def _judge_numbered(self, block: Block, number: Label) -> _Verdict:
+    def _judge_numbered(self, block: Block, number: Label) -> _Judgement:
         in_series = any(follows(label, number) for label in self._labels)
         if id(block) in self.paragraph_starts and not self._is_numbered_clause(block, number, in_series=in_series):
-            return _Verdict.STOP
+            return _Judgement.STOP
         next_clause = in_series and not block.text.lower().startswith("resolved")
         if not (self._expects_more or next_clause) and self.interrupts(block):
-            return _Verdict.STOP
+            return _Judgement.STOP
         if in_series or self._expects_more:
-            return _Verdict.INCLUDE
+            return _Judgement.INCLUDE
         if self._is_sibling(number):
-            return _Verdict.STOP
+            return _Judgement.STOP
         if self._unsure:
-            return _Verdict.INCLUDE if self._starts_next_part(block) else _Verdict.STOP
-        may_continue = starts_list(block) or self._blocks or not is_finished(self.head)
+            return _Judgement.INCLUDE if self._starts_next_part(block) else _Judgement.STOP
+        may_continue = starts_list(block) or self._blocks or not is_finished(self.inline_text)
         if not may_continue or self._resumes_outer_list(block) or self._is_plain_after_bold(block):
-            return _Verdict.STOP
-        return _Verdict.INCLUDE
+            return _Judgement.STOP
+        return _Judgement.INCLUDE
 
     def _resumes_outer_list(self, block: Block) -> bool:
         """Whether "(b)" after a complete text without an "(a)" is the next business of the minute."""
@@ -161,14 +164,14 @@ class Continuation:
             return self._expects_more and is_operative(block.text)
         if self._expects_more:
             return not self._blocks or in_series or not self.is_narrative(block.text)
-        child = self.opener.number is not None and number.value.startswith(f"{self.opener.number.value}.")
+        child = self.intro.number is not None and number.value.startswith(f"{self.intro.number.value}.")
         if child or ((in_series or (self._labels and starts_list(block))) and is_operative(block.text)):
             return True
         return in_series and block.bold and self._blocks[-1].bold if self._blocks else False
 
     def _is_sibling(self, number: Label) -> bool:
-        """Whether a label is the next after the opener's own, at the same level."""
-        own = self.opener.number
+        """Whether a label is the next after that of `intro`, at the same level."""
+        own = self.intro.number
         return own is not None and own.style == number.style and number.depth <= own.depth and follows(own, number)
 
     def _starts_next_part(self, block: Block) -> bool:
@@ -182,38 +185,38 @@ class Continuation:
             return True
         return _is_caption(lead) and not is_finished(self._last_text) and not self.is_narrative(block.text)
 
-    def _judge_bullet(self, block: Block) -> _Verdict:
+    def _judge_bullet(self, block: Block) -> _Judgement:
         if self._unsure and any(one.text for one in self._unsure):
             lead = self._unsure[-1]
             introduced = len(self._unsure) == 1 and _is_caption(lead) and not is_finished(self._last_text)
-            return _Verdict.INCLUDE if introduced else _Verdict.UNSURE
-        next_point = self.opener.bullet and not self._blocks and not self._expects_more
+            return _Judgement.INCLUDE if introduced else _Judgement.UNSURE
+        next_point = self.intro.bullet and not self._blocks and not self._expects_more
         restyled = bool(self._blocks) and is_finished(self._last_text) and block.bold != self._blocks[-1].bold
-        return _Verdict.STOP if next_point or restyled else _Verdict.INCLUDE
+        return _Judgement.STOP if next_point or restyled else _Judgement.INCLUDE
 
-    def _judge_paragraph(self, block: Block) -> _Verdict:
+    def _judge_paragraph(self, block: Block) -> _Judgement:
         text, last = block.text, self._blocks[-1] if self._blocks else None
         if self._expects_more and not (last is not None and last.bullet):
-            return _Verdict.INCLUDE
+            return _Judgement.INCLUDE
         if self._is_wrapped_line(block) or self._has_same_emphasis(block):
-            return _Verdict.INCLUDE
+            return _Judgement.INCLUDE
         if self.is_narrative(text):
-            return _Verdict.STOP
+            return _Judgement.STOP
         if self._is_next_entry(block):
-            return _Verdict.INCLUDE
+            return _Judgement.INCLUDE
         if self._unsure and self._unsure[-1].text.endswith(":") and text.startswith("“"):  # a labelled field
-            return _Verdict.INCLUDE
+            return _Judgement.INCLUDE
         if not self._is_displayed:
-            return _Verdict.INCLUDE if text.startswith("That ") and not self._unsure else _Verdict.UNSURE
+            return _Judgement.INCLUDE if text.startswith("That ") and not self._unsure else _Judgement.UNSURE
         if self._is_plain_after_bold(block) or (block.emphasised and _is_caption(block)):
-            return _Verdict.UNSURE
-        if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._reads_on(block))):
-            return _Verdict.INCLUDE
-        return _Verdict.UNSURE
+            return _Judgement.UNSURE
+        if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._is_next_sentence(block))):
+            return _Judgement.INCLUDE
+        return _Judgement.UNSURE
 
     def _is_parallel(self, block: Block) -> bool:
         """Whether a paragraph starts with the same body as the one before: "The Panel noted ...", "The Panel ..."."""
-        subject = _SUBJECT_ALONE.match(self._blocks[-1].text) if self._blocks and not self._unsure else None
+        subject = _BODY_ONLY.match(self._blocks[-1].text) if self._blocks and not self._unsure else None
         if subject is None or self._labels or not block.text.startswith(subject.group()):
             return False
         return _DECIDING_VERB.match(block.text, subject.end()) is not None
@@ -223,9 +226,9 @@ class Continuation:
         in_list = block.bullet and bool(self._blocks) and self._blocks[-1].bullet
         return in_list and self._expects_more and not block.text.lower().startswith("resolved")
 
-    def _reads_on(self, block: Block) -> bool:
-        """Whether a block is one more sentence in the style of the last, with nothing to set it apart."""
-        last = self._blocks[-1] if self._blocks else self.opener
+    def _is_next_sentence(self, block: Block) -> bool:
+        """Whether a block is one more sentence in the style of the last, without a label or a bracket."""
+        last = self._blocks[-1] if self._blocks else self.intro
         if block.emphasis != last.emphasis or block.italic != last.italic or block.text[0] in "([":
             return False
         if _FIELD.match(block.text):
@@ -238,7 +241,9 @@ class Continuation:
             return False
         if block.bold and self._blocks and not self._blocks[-1].bold:
             return False
-        lacks_verb = not self._blocks and self.head.lower().startswith("that") and not _AUXILIARY.search(self.head)
+        lacks_verb = (
+            not self._blocks and self.inline_text.lower().startswith("that") and not _AUXILIARY.search(self.inline_text)
+        )
         if lacks_verb and is_operative(block.text):  # "That, under the Town and" above "Country Act, it be let."
             return True
         hanging = bool(self._blocks) and self._blocks[-1].label is not None
@@ -246,35 +251,35 @@ class Continuation:
 
     def _is_next_entry(self, block: Block) -> bool:
         """Whether a block is the next line of a list without bullets, directly under an entry without a full stop."""
-        if self._unsure or not self._blocks or not is_unfinished(self.head) or is_finished(self._last_text):
+        if self._unsure or not self._blocks or not is_unfinished(self.inline_text) or is_finished(self._last_text):
             return False
         last = self._blocks[-1]
         above, below = last.first_line_box, block.first_line_box
         if above is None or below is None or len(last.lines) > 1 or block.emphasis != last.emphasis:
             return False
-        return abs(below.x0 - above.x0) <= INDENT_TOLERANCE and 0 < below.top - above.top < 1.5 * above.height
+        return (
+            abs(below.x0 - above.x0) <= INDENT_TOLERANCE and 0 < below.top - above.top < MAX_LINE_PITCH * above.height
+        )
 
     def _has_same_emphasis(self, block: Block) -> bool:
         """Whether a block continues a text that is set in bold or italics."""
-        first = self._blocks[0] if self._blocks else self.opener
+        first = self._blocks[0] if self._blocks else self.intro
         if self._unsure or block.underlined or block.capitals:
             return False
         if self._labels and is_finished(self._last_text) and self.is_narrative(block.text):
             return False
-        return (self.opener.bold and first.bold and block.bold) or (
-            bool(self._blocks) and first.italic and block.italic
-        )
+        return (self.intro.bold and first.bold and block.bold) or (bool(self._blocks) and first.italic and block.italic)
 
     def _is_plain_after_bold(self, block: Block) -> bool:
         return not block.bold and bool(self._blocks) and all(one.bold for one in self._blocks if one.text)
 
     def _is_indented(self, block: Block) -> bool:
-        """Whether a block is in line with a text that is indented from its opener."""
+        """Whether a block is in line with a text that is indented from `intro`."""
         if not self._blocks or not block.lines:
             return False
         margin = min(one.left for one in self._blocks if one.lines or one is self._blocks[0])
         deepest = max(one.indent for one in self._blocks)
-        indented = block.left > self.opener.left + INDENT_TOLERANCE
+        indented = block.left > self.intro.left + INDENT_TOLERANCE
         return indented and margin - INDENT_TOLERANCE <= block.left <= deepest + INDENT_TOLERANCE
 
 

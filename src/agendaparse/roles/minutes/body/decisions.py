@@ -24,11 +24,11 @@ from agendaparse.roles.minutes.body.continuation import Continuation, starts_lis
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.roles.minutes.body.quotations import inside_quotations
 
-_LEAD_IN_ALONE = regex.compile(
+_LEAD_IN_ONLY = regex.compile(
     rf"(?:(?i:that|to|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
 )
 _ONE_QUOTATION = regex.compile(r"[“\"](?P<text>[^“”\"]+)[”\"]\.?")
-_BARE_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
+_ONLY_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
 _BODY_BEFORE_LIST = regex.compile(
     rf"""{INTRODUCTION}(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)
     (?:\s+(?:unanimously|thereafter|therefore|then))? \s*(?:[:;]\s*[-–—]*|[-–—]+)?""",
@@ -69,29 +69,35 @@ class Decision:
     Attributes:
         cue: Its cue.
         first: The block with the cue.
-        head: Its text in that block.
+        inline_text: Its text in that block.
         start, end: Its range of indexes in the body.
-        members: The blocks that continue it.
+        continuation: The blocks that continue it.
         clauses: Its lettered or numbered clauses.
     """
 
     cue: Cue
     first: Block
-    head: str
+    inline_text: str
     start: int
     end: int
-    members: list[Block] = field(default_factory=list)
+    continuation: list[Block] = field(default_factory=list)
     clauses: list[DecisionClause] = field(default_factory=list)
 
     @property
     def text(self) -> str:
         """The whole decision, without the cue and without a vote or reasons run into its last block."""
-        below = text_of_blocks(self.members)
-        if self.members and self.members[-1].table is None and "eason" not in text_of_blocks(self.members[:-1]):
-            below = below[: trailer_start(below, len(below) - len(self.members[-1].text) + 1)]
-        doubled = below[:5].lower() == "that " or not self.cue.starts_paragraph  # "It was agreed that;" / "That ..."
-        head = "" if below and doubled and _BARE_THAT.fullmatch(self.head) else self.head
-        text = f"{head} {below}".strip()
+        below = text_of_blocks(self.continuation)
+        if (
+            self.continuation
+            and self.continuation[-1].table is None
+            and "eason" not in text_of_blocks(self.continuation[:-1])
+        ):
+            below = below[: trailer_start(below, len(below) - len(self.continuation[-1].text) + 1)]
+        repeats_that = (
+            below[:5].lower() == "that " or not self.cue.starts_paragraph
+        )  # "It was agreed that;" / "That ..."
+        inline_text = "" if below and repeats_that and _ONLY_THAT.fullmatch(self.inline_text) else self.inline_text
+        text = f"{inline_text} {below}".strip()
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 
@@ -103,11 +109,11 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[ItemParagraph]) -
     index = 0
     while index < len(body):
         here = [] if index in quoted else _decisions_at(body, index, starts)
-        found += [decision for decision in here if not _LEAD_IN_ALONE.fullmatch(decision.text)]
+        found += [decision for decision in here if not _LEAD_IN_ONLY.fullmatch(decision.text)]
         index = here[-1].end if here else index + 1
     found = _without_advice(_without_narrative(found, body))
     for decision in found:
-        decision.clauses = find_clauses(decision.text, decision.first, decision.members)
+        decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
     _set_roles(body, found)
     return found
 
@@ -128,9 +134,11 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
         stop = decision_end(block.text, cue, following)
-        head = block.text[cue.end : stop].strip()
-        decision = Decision(cue, block, _LINK_TO_NEXT_CUE.sub("", head) if following else head, index, index + 1)
-        if following is None and not cue.in_text and (stop >= len(block.text.rstrip()) or head.endswith(":")):
+        inline_text = block.text[cue.end : stop].strip()
+        decision = Decision(
+            cue, block, _LINK_TO_NEXT_CUE.sub("", inline_text) if following else inline_text, index, index + 1
+        )
+        if following is None and not cue.in_text and (stop >= len(block.text.rstrip()) or inline_text.endswith(":")):
             _continue_below(decision, body, starts)
         found.append(decision)
     return found
@@ -139,11 +147,11 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
 def _decision_field(body: Sequence[Block], index: int) -> Decision:
     """Read the "Decision" field of a notice. It needs no cue, but may start with one."""
     block = body[index]
-    members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
+    continuation = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
     cue = opening_cue_of(block) if block.label is None else None
-    if cue is None or not cue.formal or not (members or block.text[cue.end :]):
+    if cue is None or not cue.formal or not (continuation or block.text[cue.end :]):
         cue = Cue("resolved", 0, 0)
-    return Decision(cue, block, block.full_text[cue.end :], index, index + 1 + len(members), members)
+    return Decision(cue, block, block.full_text[cue.end :], index, index + 1 + len(continuation), continuation)
 
 
 def _heads_decision(body: Sequence[Block], index: int) -> bool:
@@ -165,18 +173,18 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
 
 def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
     index = decision.start + 1
-    if not decision.head and index < len(body) and _is_vote_note(body[index]):
+    if not decision.inline_text and index < len(body) and _is_vote_note(body[index]):
         index += 1
-    first = body[index] if index < len(body) and not decision.head else None
+    first = body[index] if index < len(body) and not decision.inline_text else None
     if first is not None and first.label is None and _repeats_cue(first):
         return
 
     def interrupts(block: Block) -> bool:
         return _interrupts(block) and not (block is first and _completes_cue(block, decision))
 
-    blocks = Continuation(decision.first, decision.head, starts, interrupts).read(body[index:])
+    blocks = Continuation(decision.first, decision.inline_text, starts, interrupts).read(body[index:])
     if blocks:
-        decision.members = _without_notes(blocks, decision.head)
+        decision.continuation = _without_notes(blocks, decision.inline_text)
         decision.end = index + len(blocks)
 
 
@@ -188,10 +196,10 @@ def _repeats_cue(block: Block) -> bool:
     return cue.verb == "resolved" or (cue.verb == "agreed" and cue.capitals)
 
 
-def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
+def _without_notes(blocks: Sequence[Block], inline_text: str) -> list[Block]:
     """Leave out the action or the reason after each clause. The reasons for a refusal or a condition are kept."""
     kept: list[Block] = []
-    keeps_reasons = _HAS_OWN_REASONS.search(head) is not None
+    keeps_reasons = _HAS_OWN_REASONS.search(inline_text) is not None
     for block in blocks:
         if not is_action(block.text) and (keeps_reasons or not is_reason(block.text)):
             kept.append(block)
@@ -200,9 +208,9 @@ def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
 
 
 def _completes_cue(block: Block, decision: Decision) -> bool:
-    """Return whether the block under a bare cue is its text, although it reads like a result or another decision."""
-    says_what_was_agreed = decision.cue.verb == "agreed" and block.text.startswith("The ")
-    is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold) or says_what_was_agreed
+    """Return whether the block under a standalone cue is its text, although it reads like a result or another decision."""
+    states_agreement = decision.cue.verb == "agreed" and block.text.startswith("The ")
+    is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold) or states_agreement
     if is_field_value and is_finished(block.text) and not _STARTS_WITH_MOVER.match(block.text):
         return opening_cue_of(block) is None
     if block.table is not None or mentions_move(block.text) or parse_side(block.text) is not None:
@@ -240,11 +248,11 @@ def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> D
     lead = _BODY_BEFORE_LIST.fullmatch(block.text)
     if lead is None or not _DECIDED_CLAUSE.match(body[index + 1].text):
         return None
-    members = Continuation(block, block.text, starts, lambda one: one.label is None and _interrupts(one)).read(
+    continuation = Continuation(block, block.text, starts, lambda one: one.label is None and _interrupts(one)).read(
         body[index + 1 :]
     )
     cue = Cue("resolved", 0, 0 if lead["that"] else len(block.text), punctuated=True)
-    return Decision(cue, block, block.text[cue.end :], index, index + 1 + len(members), members)
+    return Decision(cue, block, block.text[cue.end :], index, index + 1 + len(continuation), continuation)
 
 
 def _is_motion_text(body: Sequence[Block], index: int) -> bool:
@@ -277,12 +285,12 @@ def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
     """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
-    formal = [one for one in decisions if one.cue.verb == "resolved" and _is_conspicuous(one)]
+    formal = [one for one in decisions if one.cue.verb == "resolved" and _is_prominent(one)]
     last_decided = max((one.start for one in decisions if not one.cue.in_text), default=-1)
 
     def is_narrative(one: Decision) -> bool:
         if one.cue.in_text:
-            introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.head
+            introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.inline_text
             return one.start < last_decided or introduces
         if _is_formal(one) or not formal or mentions_move(one.first.text):
             return False
@@ -307,13 +315,15 @@ def _without_advice(decisions: Sequence[Decision]) -> list[Decision]:
     ]
 
 
-def _is_conspicuous(decision: Decision) -> bool:
-    return decision.cue.capitals or (decision.cue.starts_paragraph and (decision.cue.punctuated or not decision.head))
+def _is_prominent(decision: Decision) -> bool:
+    return decision.cue.capitals or (
+        decision.cue.starts_paragraph and (decision.cue.punctuated or not decision.inline_text)
+    )
 
 
 def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
     """Record on the source blocks which of them belong to a decision, for `inspect --roles`."""
-    included = {id(block) for one in decisions for block in sources_of([one.first, *one.members])}
+    included = {id(block) for one in decisions for block in sources_of([one.first, *one.continuation])}
     for block in sources_of(body):
         if id(block) in included and not block.has_role("decision", "item heading"):
             block.role = Role("decision", "introduces or continues a decision", "paragraph")

@@ -27,8 +27,8 @@ class ItemParagraph:
     def text(self) -> str:
         """Its text without its own number."""
         first, *rest = self.blocks
-        head = first.text if self.label is not None else first.full_text
-        return " ".join(part for part in (head, text_of_blocks(rest)) if part)
+        first_text = first.text if self.label is not None else first.full_text
+        return " ".join(part for part in (first_text, text_of_blocks(rest)) if part)
 
 
 def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemParagraph]:

@@ -14,14 +14,14 @@ MAX_QUOTATION_BLOCKS = 60
 _CLOSING_QUOTE = regex.compile(r"[”\"“’']\s*[.;]?$")
 
 
-def opens_quotation(block: Block) -> bool:
+def starts_quotation(block: Block) -> bool:
     """Return whether a block starts with a quotation mark."""
     return block.text.startswith(("“", '"', "‘"))
 
 
 def is_quotation(block: Block) -> bool:
     """Return whether a block is one complete quotation."""
-    return opens_quotation(block) and _CLOSING_QUOTE.search(block.text, 1) is not None
+    return starts_quotation(block) and _CLOSING_QUOTE.search(block.text, 1) is not None
 
 
 def quotation_end(body: Sequence[Block], start: int) -> int:
@@ -40,14 +40,14 @@ def quotation_end(body: Sequence[Block], start: int) -> int:
             resumes = index
         if find_moves(text):
             return (resumes or index) - 1
-        if _closes(text) or (straight and text.count('"') % 2 == 1):
+        if _closes_quotation(text) or (straight and text.count('"') % 2 == 1):
             return index
     moved = any(mentions_move(block.text) for block in body[max(0, start - 1) : start + 1])
     return resumes - 1 if resumes is not None and moved else start
 
 
 def inside_quotations(body: Sequence[Block]) -> set[int]:
-    """Return the indexes of the blocks that are inside a quotation opened above them."""
+    """Return the indexes of the blocks that are inside a quotation that starts above them."""
     found: set[int] = set()
     index = 0
     while index < len(body):
@@ -57,6 +57,6 @@ def inside_quotations(body: Sequence[Block]) -> set[int]:
     return found
 
 
-def _closes(text: str) -> bool:
+def _closes_quotation(text: str) -> bool:
     opened, closed = text.count("“"), text.count("”")
     return closed > opened or (text.startswith("“") and closed == opened == 1) or (not opened and text.endswith('"'))

@@ -1,6 +1,6 @@
 """The debate of one minute: its motions, and what became of each.
 
-    blocks -> `reader` -> events -> `ballots` -> events with whole votes -> `machine` -> motions
+    blocks -> `reader` -> events -> `ballots` -> events with complete votes -> `machine` -> motions
 
 `events` and `tally` define the values that are passed along. `wording`, `roll_calls` and `vote_tables` help the reader
 with the parts that take several blocks.

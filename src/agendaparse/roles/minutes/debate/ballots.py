@@ -18,7 +18,7 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
             supporters = [(one.reference, one.tally.sides["ayes"]) for one in (last, event)]
             joined[-1] = Division(supporters, event.tally.sides.get("abstentions"), last.sources + event.sources)
         elif isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
-            _absorb(last, event)
+            _merge_into(last, event)
         elif isinstance(last, Ballot) and isinstance(event, Division) and not (last.tally or last.outcome):
             joined[-1] = event  # "On a division there voted:" only announces it
         elif isinstance(last, Division) and isinstance(event, Division) and _is_same_division(last, event):
@@ -54,7 +54,7 @@ def _with_counts(named: Division, counted: Division) -> Division:
 def _is_same_vote(first: Ballot, second: Ballot) -> bool:
     """Return whether the second ballot can continue the first.
 
-    A tally and an outcome that contradict each other stay apart, so that the machine can try another question.
+    A tally and an outcome that contradict each other stay separate, so that the machine can try another question.
     """
     if first.tally.contradicts(second.outcome) or second.tally.contradicts(first.outcome):
         return False
@@ -91,14 +91,14 @@ def _is_same_question(first: Ballot, second: Ballot) -> bool:
         return True
     if a.kind is None:
         return first.outcome is None or b.kind == "motion"
-    if a.kind == "motion":  # "The motion was put" is said of any question
+    if a.kind == "motion":  # "The motion was put" may refer to any question
         return not first.tally or b.kind != "amendment"
     if b.kind == "motion" and a.kind in ("amendment", "procedural"):
         return first.outcome is None and not second.put
     return b.kind == "motion"
 
 
-def _absorb(first: Ballot, second: Ballot) -> None:
+def _merge_into(first: Ballot, second: Ballot) -> None:
     first.reference = _most_specific(first.reference, second.reference)
     first.put = first.put or second.put
     first.tally.update(second.tally)

@@ -92,7 +92,7 @@ class Debate:
 
     def _on_seconded(self, event: Seconded) -> None:
         question = next((one for one in reversed(self._pending) if one.proposer and one.seconder is None), None)
-        if question is not None and not _is_same(question.proposer, event.seconder):
+        if question is not None and not _is_same_person(question.proposer, event.seconder):
             question.seconder, question.formal, question.text = event.seconder, True, question.text or event.text
             question.sources += event.sources
 
@@ -152,7 +152,7 @@ class Debate:
         self._end_debate_on(question)
         if rejects_motion(event.text):
             self._decide(question, "lost")
-        elif not _differ(question.aim, aim_of(event.text)):
+        elif not _aims_differ(question.aim, aim_of(event.text)):
             self._decide(question, "carried")
             self._last_resolved = question
 
@@ -210,8 +210,11 @@ class Debate:
         """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
         stack = [one for one in reversed(self._pending) if not _is_closure(one)]
         if len(stack) > 1 and all(one.kind == "original" and one.text for one in stack):
-            words = _words(text)
-            return max(stack, key=lambda one: len(words & _words(one.text or "")) / len(words | _words(one.text or "")))
+            words = _vocabulary(text)
+            return max(
+                stack,
+                key=lambda one: len(words & _vocabulary(one.text or "")) / len(words | _vocabulary(one.text or "")),
+            )
         return stack[0] if stack else None
 
     def _question_put(self, ballot: Ballot) -> Question | None:
@@ -228,7 +231,7 @@ class Debate:
         reference, last = ballot.reference, self._last_put
         if reference.part is not None and (ballot.tally or ballot.outcome):
             return self._push(Question("substantive", text=reference.part, label=ballot.label))
-        question = next((one for one in self._candidates(ballot) if _can_take(one, ballot)), None)
+        question = next((one for one in self._candidates(ballot) if _is_consistent(one, ballot)), None)
         under_debate = self._pending or (self._questions and (last is None or last.kind != "original"))
         if reference.kind == "substantive" and question is None and under_debate:
             return self._substantive(ballot) if ballot.put or ballot.tally or ballot.outcome else None
@@ -236,7 +239,7 @@ class Debate:
             amended = question.amended and ballot.outcome not in ("withdrawn", "deferred")
             return self._substantive(ballot) if amended else question
         for decided in filter(None, (self._last_resolved if ballot.tally else None, last)):
-            if _fits(decided, reference) and _restates(decided, ballot):
+            if _matches_reference(decided, reference) and _restates(decided, ballot):
                 return decided
         if ballot.tally.is_counted and not ballot.may_be_survey:
             kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
@@ -252,7 +255,7 @@ class Debate:
         if last is not None and last.inferred and not ballot.put and reference.kind in (None, last.kind):
             yield last  # the outcome that follows a tally
         stack = sorted(self._pending, key=lambda one: one.formal)[::-1]
-        fitting = [one for one in stack if _fits(one, reference)]
+        fitting = [one for one in stack if _matches_reference(one, reference)]
         yield from sorted(fitting, key=lambda one: reference.aim not in (None, one.aim))
         rivals = [one for one in stack if one.kind == "original"]
         if reference.kind == "amendment" and not fitting and len(rivals) > 1:
@@ -261,7 +264,9 @@ class Debate:
 
     def _named(self, reference: QuestionReference) -> list[Question]:
         """Return the questions that a reference identifies by paragraph, mover, group or number, the latest first."""
-        questions = [one for one in reversed(self._questions) if _fits(one, reference) or reference.kind == "motion"]
+        questions = [
+            one for one in reversed(self._questions) if _matches_reference(one, reference) or reference.kind == "motion"
+        ]
         if reference.paragraph is not None:
             return [one for one in questions if one.label == reference.paragraph and one.proposer is not None]
         if reference.mover is not None:
@@ -275,16 +280,16 @@ class Debate:
             return [one for one in numbered if one in self._pending or one is self._last_put]
         return []
 
-    def _question_in_division(self, reference: QuestionReference, taken: list[Question]) -> Question:
+    def _question_in_division(self, reference: QuestionReference, assigned: list[Question]) -> Question:
         """Return one question of a division. The winner of one division takes part in the next."""
-        standing = [*self._pending, *([self._last_put] if self._last_put else [])]
+        undecided = [*self._pending, *([self._last_put] if self._last_put else [])]
         if reference.kind == "amendment":
-            fitting = [one for one in standing if one.kind == "amendment"] or self._pending[:0:-1]
+            fitting = [one for one in undecided if one.kind == "amendment"] or self._pending[:0:-1]
         else:
-            mains = [one for one in standing if one.kind in _MAIN]
-            fitting = mains[:1] if not any(one.kind == "amendment" for one in standing) else mains[::-1]
-            fitting += standing[::-1]
-        question = next((one for one in [*self._named(reference), *fitting] if one not in taken), None)
+            mains = [one for one in undecided if one.kind in _MAIN]
+            fitting = mains[:1] if not any(one.kind == "amendment" for one in undecided) else mains[::-1]
+            fitting += undecided[::-1]
+        question = next((one for one in [*self._named(reference), *fitting] if one not in assigned), None)
         question = question or self._push(Question("original"))
         question.kind = "amendment" if reference.kind == "amendment" else question.kind
         return question
@@ -295,26 +300,26 @@ class Debate:
         if event.after_decision and self._questions and self._questions[-1].proposer is None:
             return self._questions[-1]
         for old in reversed(self._questions if event.recalled else self._pending[-1:]):
-            if not _is_same(old.proposer, new.proposer):
+            if not _is_same_person(old.proposer, new.proposer):
                 continue
             same_wording = not old.text or not new.text or old.text == new.text
             if old.seconder is None and old.kind == new.kind and old in self._pending and same_wording:
                 return old
-            same_pair = new.seconder is None or _is_same(old.seconder, new.seconder)
+            same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
             in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
             if event.recalled and same_pair and ((old in self._pending and same_wording) or in_summary):
                 return old
         return None
 
 
-def _fits(question: Question, reference: QuestionReference) -> bool:
+def _matches_reference(question: Question, reference: QuestionReference) -> bool:
     """Return whether the minutes can call a question what the reference calls it."""
     if reference.kind == "motion":
         return question.kind != "amendment"
     return reference.kind in (None, question.kind)
 
 
-def _can_take(question: Question, ballot: Ballot) -> bool:
+def _is_consistent(question: Question, ballot: Ballot) -> bool:
     """Return whether a ballot is consistent with what is already known about a question."""
     if ballot.decided is not None and not ballot.tally and _outcome_of_decision(question, ballot.decided) is None:
         return False
@@ -332,14 +337,14 @@ def _restates(question: Question, ballot: Ballot) -> bool:
 
 def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | None:
     """Return "carried" if what was decided about an application is what the question proposed, or may be."""
-    return "carried" if decided is not None and not _differ(question.aim, decided) else None
+    return "carried" if decided is not None and not _aims_differ(question.aim, decided) else None
 
 
-def _words(text: str) -> set[str]:
+def _vocabulary(text: str) -> set[str]:
     return set(fold(text).rstrip(".").split(" "))
 
 
-def _differ(a: Aim | None, b: Aim | None) -> bool:
+def _aims_differ(a: Aim | None, b: Aim | None) -> bool:
     return a is not None and b is not None and a != b
 
 
@@ -347,5 +352,5 @@ def _is_closure(question: Question) -> bool:
     return question.kind == "procedural" and is_closure(question.text or "")
 
 
-def _is_same(a: PersonText | None, b: PersonText | None) -> bool:
+def _is_same_person(a: PersonText | None, b: PersonText | None) -> bool:
     return a is not None and b is not None and (a.name == b.name or same_person(a, b) is not None)

@@ -9,7 +9,7 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import Move, find_moves, find_unnamed_move, is_procedural, strip_quotes
-from agendaparse.grammar.debates.movers import movers_alone
+from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import VoteResult, approved_before, find_results, outcome_after
@@ -20,7 +20,7 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.body.decisions import Decision
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
-from agendaparse.roles.minutes.body.quotations import opens_quotation, quotation_end
+from agendaparse.roles.minutes.body.quotations import quotation_end, starts_quotation
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,
@@ -36,6 +36,7 @@ from agendaparse.roles.minutes.debate.tally import Tally, TallySide
 from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
 from agendaparse.roles.minutes.debate.wording import caption_above, wording_below
 
+MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
 
 _STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|prop)\b", regex.IGNORECASE)
@@ -66,7 +67,7 @@ class EventReader:
         self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.blocks}
         self._decision_at = {decision.start: decision for decision in decisions}
         self._decision_before = {decision.end: decision for decision in decisions}
-        self._in_decision = {id(block) for decision in decisions for block in decision.members}
+        self._in_decision = {id(block) for decision in decisions for block in decision.continuation}
         self._events: list[Event] = []
         self._last_event = -1  # the index of the last block with a move or a vote
         self._last_move: int | None = None
@@ -81,7 +82,7 @@ class EventReader:
 
     def _read_heading(self, heading: Block) -> int:
         """Read a motion whose movers are in the heading, and return the index after its wording."""
-        if (movers := movers_alone(heading.text, self._attending)) is not None:
+        if (movers := parse_movers_heading(heading.text, self._attending)) is not None:
             return self._read_minute_as_motion(Question("original", *movers, sources=list(heading.sources)))
         moves = find_moves(heading.text, self._attending)
         if len(moves) != 1 or moves[0].proposer is None or moves[0].seconder is None:
@@ -92,7 +93,7 @@ class EventReader:
         if question.text is not None:
             return 0
         nearby = self._body[:MAX_BLOCKS_BEFORE_QUOTATION]
-        start = next((at for at, block in enumerate(nearby) if opens_quotation(block)), 0)
+        start = next((at for at, block in enumerate(nearby) if starts_quotation(block)), 0)
         wording = wording_below(self._body, start - 1, self._starts, announced=moves[0].follows)
         _add_wording(question, wording)
         return start + len(wording)
@@ -177,7 +178,7 @@ class EventReader:
         block = self._body[index]
         question = self._question(move, block)
         wording: Sequence[Block] = ()
-        if is_last and move.text is not None:  # the mover's own block may open a long quotation
+        if is_last and move.text is not None:  # the mover's own block may start a long quotation
             wording = self._body[index + 1 : quotation_end(self._body, index) + 1]
         elif is_last and not voted:
             wording = wording_below(self._body, index, self._starts, announced=move.follows)
@@ -187,7 +188,12 @@ class EventReader:
         else:
             after_decision = self._decision_above(index) is not None
             self._add_wording_above(question, index)
-            if question.kind == "original" and wording and len(wording) < 3 and is_procedural(question.text or ""):
+            if (
+                question.kind == "original"
+                and wording
+                and len(wording) <= MAX_PROCEDURAL_BLOCKS
+                and is_procedural(question.text or "")
+            ):
                 question.kind = "procedural"
             self._events.append(Moved(question, move.recalled or self._moved_in_heading, after_decision))
         return index + 1 + len(wording)
@@ -210,7 +216,7 @@ class EventReader:
         """Take the wording from above the movers: the decision that they moved, or what a caption introduces."""
         if question.text is None and (decision := self._decision_above(index)) is not None:
             question.text = decision.text
-            question.sources[:0] = sources_of([decision.first, *decision.members])
+            question.sources[:0] = sources_of([decision.first, *decision.continuation])
         elif (caption := caption_above(self._body, index, self._last_event + 1)) is not None:
             kind, blocks = caption
             question.kind = kind if kind == "amendment" else question.kind
@@ -225,7 +231,7 @@ class EventReader:
         return decision if _STARTS_WITH_MOVER.match(self._body[index].text) and not own_movers else None
 
     def _implied_outcome(self, move: Move, text: str, index: int) -> Outcome | None:
-        """Return an outcome that is a bare word after the movers, or an approval reported before them."""
+        """Return an outcome that is a single word after the movers, or an approval reported before them."""
         if (outcome := outcome_after(text, move.end)) is not None:
             return outcome
         if approved_before(text, move.start) or text[move.start :].lower().startswith("approved"):
@@ -269,14 +275,20 @@ def _divisions(text: str, sources: list[Block]) -> list[Division]:
     """Read the counted divisions in a text: one in each of several sentences, or else one in the whole text."""
     if "amendment" not in text.lower():
         return []
-    in_sentences = [sentence for _, sentence in sentences(text) if parse_division(sentence)]
-    divisions = []
-    for part in in_sentences if len(in_sentences) > 1 else [text]:
-        if sides := parse_division(part):
-            vote = parse_vote(part)
-            abstained = TallySide(vote.counts["abstentions"]) if vote and "abstentions" in vote.counts else None
-            divisions.append(Division([(one.reference, TallySide(one.count)) for one in sides], abstained, [*sources]))
-    return divisions
+    found = [division for _, sentence in sentences(text) if (division := _division(sentence, sources))]
+    if len(found) > 1:
+        return found
+    division = _division(text, sources)
+    return [division] if division else []
+
+
+def _division(text: str, sources: Sequence[Block]) -> Division | None:
+    sides = parse_division(text)
+    if not sides:
+        return None
+    vote = parse_vote(text)
+    abstained = TallySide(vote.counts["abstentions"]) if vote and "abstentions" in vote.counts else None
+    return Division([(one.reference, TallySide(one.count)) for one in sides], abstained, list(sources))
 
 
 def _add_wording(question: Question, blocks: Sequence[Block]) -> None:

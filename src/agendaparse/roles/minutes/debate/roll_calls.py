@@ -18,13 +18,13 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide, VoteSource
 
-SAME_ROW = 4.0  # points between the tops of two headings that are side by side
+ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
 
-_OUTCOME_ALONE = regex.compile(  # capitalised like a name: "Motion Carried"
+_OUTCOME_ONLY = regex.compile(  # capitalised like a name: "Motion Carried"
     r"(?:the\s+)?(?:(?:motion|amendment)\s+)?(?:carried|lost|defeated|agreed|resolved|approved)\W*", regex.IGNORECASE
 )
-_RANK_ALONE = regex.compile(rf"(?:{ANY_CLLR}|alderm[ae]n)s?\W*", regex.IGNORECASE)  # a sub-heading within a side
+_TITLE_ONLY = regex.compile(rf"(?:{ANY_CLLR}|alderm[ae]n)s?\W*", regex.IGNORECASE)  # a sub-heading within a side
 _TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
 
 
@@ -96,7 +96,7 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
     current: RollSide | None = None
     for index in range(start, len(body)):
         block = body[index]
-        if current is not None and (not block.text or _RANK_ALONE.fullmatch(block.text)):  # or a page number
+        if current is not None and (not block.text or _TITLE_ONLY.fullmatch(block.text)):  # or a page number
             continue
         lead, headings, tail = _headings_in(block)
         if headings and (current is None or (not lead and _are_new(roll, headings))):
@@ -134,9 +134,8 @@ def _headings_in(block: Block) -> tuple[str, Sequence[SideText], str]:
     """Return the text before the headings of sides in a block, the headings, and the text after their names."""
     if block.table is not None:
         return "", (), ""
-    text = (
-        block.full_text if block.label is not None and block.label.isdecimal() else block.text
-    )  # "1 Member abstained"
+    label_is_count = block.label is not None and block.label.isdecimal()  # "1 Member abstained"
+    text = block.full_text if label_is_count else block.text
     if (found := find_roll(text)) is not None:
         return text[: found.start].strip(), found.sides, text[found.end :].strip()
     column = parse_division_column(text)
@@ -169,7 +168,9 @@ def _side_above(roll: Roll, current: RollSide, block: Block) -> RollSide:
     box = current.box
     if box is None or not block.lines:
         return current
-    row = [(one.box.x0, one) for one in roll.sides if one.box is not None and abs(one.box.top - box.top) <= SAME_ROW]
+    row = [
+        (one.box.x0, one) for one in roll.sides if one.box is not None and abs(one.box.top - box.top) <= ROW_TOLERANCE
+    ]
     if len({left for left, _ in row}) < 2:
         return current
     return min(row, key=lambda entry: (entry[0] > block.left + COLUMN_TOLERANCE, abs(entry[0] - block.left)))[1]
@@ -191,7 +192,7 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
         lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
     if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
         text = block.full_text  # an initial
-    is_outcome = _OUTCOME_ALONE.fullmatch(text) is not None
+    is_outcome = _OUTCOME_ONLY.fullmatch(text) is not None
     return lacks_names and not is_outcome and add_voters(votes, text, block.sources, attending)
 
 

@@ -14,7 +14,7 @@ VoteSource = Block | Cell | Table
 
 @dataclass(slots=True)
 class TallySide:
-    """One side of a vote: the printed count, and each voter with the place of the name."""
+    """One side of a vote: the printed count, and each voter with the source of the name."""
 
     count: int | None = None
     voters: list[tuple[PersonText, Sequence[VoteSource]]] = field(default_factory=list)

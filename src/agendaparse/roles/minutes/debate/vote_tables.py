@@ -16,7 +16,8 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.roll_calls import Roll, RollCall, add_voters
 
 MAX_HEADER_ROW = 2  # rows of title above the row that names the sides
-LONGEST_CELL = 60  # characters, in a table without lines
+MAX_CELL_CHARS = 60  # characters, in a table without lines
+HEADER_BLOCKS = 4  # "Name", "For", "Against", "Abstain"
 NAME_COLUMN_GAP = 10.0  # points between the names and the first column of marks
 
 # Symbol fonts show their ticks as "ü", "P", "a" or a private-use character, and their crosses as "û" or "O".
@@ -36,14 +37,14 @@ def read_vote_table(body: Sequence[Block], start: int, attending: Sequence[Perso
     return RollCall(event, end) if event is not None else None
 
 
-def _heading(text: str) -> SideText | None:
+def _side_heading(text: str) -> SideText | None:
     return parse_side(text) or parse_division_column(text) if text else None
 
 
 def _by_column(table: Table, attending: Sequence[PersonText]) -> Roll | None:
     """Read a table with a column for each side."""
     for at, header in enumerate(table.rows[: MAX_HEADER_ROW + 1]):
-        headings = {cell.column: heading for cell in header if (heading := _heading(_text_of(cell))) is not None}
+        headings = {cell.column: heading for cell in header if (heading := _side_heading(_cell_text(cell))) is not None}
         is_members_row = any(is_known(cell.text, attending) for cell in header if cell.column not in headings)
         if len(headings) < 2 or is_members_row:
             continue
@@ -62,11 +63,11 @@ def _read_row(
     roll: Roll, headings: Mapping[int, SideText], row: Sequence[Cell], attending: Sequence[PersonText]
 ) -> None:
     """Read a row under the headings: a member with a mark, or counts, or names in the column of their side."""
-    filled = [cell for cell in row if cell.column in headings and (_text_of(cell) or cell.drawings)]
+    filled = [cell for cell in row if cell.column in headings and (_cell_text(cell) or cell.drawings)]
     is_total = any(cell.text.lower().startswith("total") for cell in row)
     member = None if is_total else _member_in([cell for cell in row if cell.column not in headings], attending)
     if member is not None:
-        if (cell := _marked(filled)) is not None:
+        if (cell := _ticked_cell(filled)) is not None:
             roll.side(headings[cell.column]).votes.add([cell, member[1]], voters=[member[0]])
         return
     for cell in filled:
@@ -74,7 +75,7 @@ def _read_row(
         if (count := parse_number(cell.text.lower().removeprefix("total"))) is not None:
             votes.add([cell], count)
         elif not is_total:
-            add_voters(votes, _text_of(cell), [cell], attending)
+            add_voters(votes, _cell_text(cell), [cell], attending)
 
 
 def _member_in(cells: Sequence[Cell], attending: Sequence[PersonText]) -> tuple[PersonText, Cell] | None:
@@ -83,13 +84,13 @@ def _member_in(cells: Sequence[Cell], attending: Sequence[PersonText]) -> tuple[
     return next(((voter, cell) for cell in ordered for voter in find_voters(cell.text, 1, attending)), None)
 
 
-def _marked(cells: Sequence[Cell]) -> Cell | None:
+def _ticked_cell(cells: Sequence[Cell]) -> Cell | None:
     """Return the one cell of a row that marks the vote: a tick, or a cross if the row has no tick."""
-    crosses = [cell for cell in cells if _CROSS.fullmatch(_text_of(cell))]
+    crosses = [cell for cell in cells if _CROSS.fullmatch(_cell_text(cell))]
     ticks = [
         cell
         for cell in cells
-        if not any(cell is cross for cross in crosses) and (cell.drawings or _TICK.fullmatch(_text_of(cell)))
+        if not any(cell is cross for cross in crosses) and (cell.drawings or _TICK.fullmatch(_cell_text(cell)))
     ]
     marks = ticks or crosses
     return marks[0] if len(marks) == 1 else None
@@ -100,18 +101,18 @@ def _by_row(table: Table, attending: Sequence[PersonText]) -> Roll:
     roll = Roll()
     for row in table.rows:
         cells = [cell for cell in row if cell.text]
-        if cells and (heading := _heading(_text_of(cells[0]))) is not None:
+        if cells and (heading := _side_heading(_cell_text(cells[0]))) is not None:
             votes = roll.side(heading).votes
             votes.add([cells[0]], heading.count)
             add_voters(votes, heading.names, [cells[0]], attending)
             for cell in cells[1:]:
                 votes.add([cell], parse_number(cell.text))
             for cell in cells[1:]:
-                add_voters(votes, _text_of(cell), [cell], attending)
+                add_voters(votes, _cell_text(cell), [cell], attending)
             continue
         ends = [at for at, cell in enumerate(cells) if _is_vote_in_words(cell)]
         for previous, at in pairwise([-1, *ends]):  # a row may hold several members
-            member, vote = _member_in(cells[previous + 1 : at], attending), _heading(cells[at].text)
+            member, vote = _member_in(cells[previous + 1 : at], attending), _side_heading(cells[at].text)
             if member is not None and vote is not None:
                 roll.side(vote).votes.add([member[1], cells[at]], voters=[member[0]])
     known = sum(is_known(voter.name, attending) for side in roll.sides for voter, _ in side.votes.voters)
@@ -120,12 +121,12 @@ def _by_row(table: Table, attending: Sequence[PersonText]) -> Roll:
 
 
 def _is_vote_in_words(cell: Cell) -> bool:
-    heading = _heading(cell.text)
+    heading = _side_heading(cell.text)
     return heading is not None and not heading.names and heading.count is None
 
 
-def _text_of(cell: Cell) -> str:
-    """Return the text of a cell with its paragraphs kept apart; a tick that was taken for a bullet is text too."""
+def _cell_text(cell: Cell) -> str:
+    """Return the text of a cell with its paragraphs separated; a tick that was taken for a bullet is text too."""
     texts = [block.full_text for block in cell.blocks if block.full_text]
     if len(texts) > 1 and parse_side(texts[0]) is not None:
         return f"{texts[0].rstrip(':')}: {'; '.join(texts[1:])}"
@@ -135,7 +136,7 @@ def _text_of(cell: Cell) -> str:
 
 def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int]:
     """Build a table from marks that are aligned under the names of the sides, and return the index after it."""
-    if sum(_is_cell(block) and parse_side(block.text) is not None for block in body[start : start + 4]) < 2:
+    if sum(_is_cell(block) and parse_side(block.text) is not None for block in body[start : start + HEADER_BLOCKS]) < 2:
         return None, start
     blocks = sources_of(takewhile(_is_cell, body[start:]))
     rows = group_into_rows(
@@ -149,15 +150,15 @@ def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int
         return None, start
     columns = [Box(0.0, 0.0, max(0.0, sides[0].x0 - NAME_COLUMN_GAP), 0.0), *sides]
     cells = [
-        Cell(at, _nearest_column(piece.box, columns), [piece.block], page=piece.page, box=piece.box)
+        Cell(at, _nearest_column(segment.box, columns), [segment.block], page=segment.page, box=segment.box)
         for at, row in enumerate(rows)
-        for piece in row
+        for segment in row
     ]
     return Table(cells, "aligned", ruled=False), start + len(cells)
 
 
 def _is_cell(block: Block) -> bool:
-    return len(block.lines) == 1 and len(block.text) <= LONGEST_CELL
+    return len(block.lines) == 1 and len(block.text) <= MAX_CELL_CHARS
 
 
 def _nearest_column(box: Box, columns: Sequence[Box]) -> int:

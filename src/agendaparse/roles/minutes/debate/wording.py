@@ -13,7 +13,7 @@ from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.body.quotations import is_quotation, opens_quotation, quotation_end
+from agendaparse.roles.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 
 MAX_BLOCKS_ABOVE = 40  # between a "Motion" or "Amendment" caption and the movers below its wording
 
@@ -34,14 +34,14 @@ def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announ
     """
     if index + 1 >= len(body):
         return []
-    opener, first = body[index] if index >= 0 else Block(), body[index + 1]
-    if not opens_quotation(first) and (_interrupts(first) or not _starts_wording(opener, first, announced=announced)):
+    intro, first = body[index] if index >= 0 else Block(), body[index + 1]
+    if not starts_quotation(first) and (_interrupts(first) or not _starts_wording(intro, first, announced=announced)):
         return []
     if (end := quotation_end(body, index + 1)) > index + 1:
         return list(body[index + 1 : end + 1])
     if is_quotation(first):
         return [first]
-    return Continuation(opener, "", starts, _interrupts, is_proceedings).read(body[index + 1 :])
+    return Continuation(intro, "", starts, _interrupts, is_proceedings).read(body[index + 1 :])
 
 
 def caption_above(body: Sequence[Block], index: int, stop: int) -> tuple[MotionKind, Sequence[Block]] | None:
@@ -56,12 +56,12 @@ def caption_above(body: Sequence[Block], index: int, stop: int) -> tuple[MotionK
     return None
 
 
-def _starts_wording(opener: Block, first: Block, *, announced: bool) -> bool:
-    if announced or (opener.text.endswith(":") and not find_results(opener.text)):
+def _starts_wording(intro: Block, first: Block, *, announced: bool) -> bool:
+    if announced or (intro.text.endswith(":") and not find_results(intro.text)):
         return not is_proceedings(first.text)
     if first.bullet:
-        return not opener.bullet
-    if first.label is not None and not (starts_list(first) and not is_finished(opener.text)):
+        return not intro.bullet
+    if first.label is not None and not (starts_list(first) and not is_finished(intro.text)):
         return first.text.startswith("That ")
     return is_operative(first.text)
 

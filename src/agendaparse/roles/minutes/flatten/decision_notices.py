@@ -41,7 +41,7 @@ _Row = list[Block]
 
 def has_forms(tables: Sequence[Table]) -> bool:
     """Whether some rows of the tables are labelled as a subject and others as a decision."""
-    rows = [_blocks_of(row) for table in tables for row in table.rows]
+    rows = [_row_blocks(row) for table in tables for row in table.rows]
     return any(_has_label(row, _DECISION) for row in rows) and any(_is_subject(row) for row in rows)
 
 
@@ -55,7 +55,7 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
     Returns:
         Its blocks; None if it is not such a form.
     """
-    rows = [blocks for row in table.rows if (blocks := _blocks_of(row))]
+    rows = [blocks for row in table.rows if (blocks := _row_blocks(row))]
     decides = any(_has_label(row, _DECISION) for row in rows)
     subjects = [index for index, row in enumerate(rows) if _is_subject(row)]
     if decides and not subjects and _is_numbered_title(rows[0]) and (table.ruled or _has_decision_cell(table)):
@@ -65,7 +65,7 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
     starts = [index - (index > 0 and _number_in(rows[index - 1]) is not None) for index in subjects]
     if len(starts) == 1 and all(not _has_label(row, _DECISION) for row in rows[: starts[0]]):
         starts = [0]  # the rows above the subject belong to its form
-    blocks = [block for row in rows[: starts[0] if starts else None] for block in _field(row)]
+    blocks = [block for row in rows[: starts[0] if starts else None] for block in _field_blocks(row)]
     for subject, (start, end) in zip(subjects, pairwise([*starts, len(rows)]), strict=True):
         blocks += _read_one_form(rows[start:end], rows[subject])
     return blocks
@@ -80,25 +80,25 @@ def _is_subject(row: _Row) -> bool:
     return _has_label(row, _SUBJECT) and _number_in(row) is None and not _DECISION.fullmatch(row[-1].text)
 
 
-def _field(row: _Row) -> list[Block]:
-    return _values(row[1:], row[0].text.strip()) if row[1:] else _values(row, None)
+def _field_blocks(row: _Row) -> list[Block]:
+    return _value_blocks(row[1:], row[0].text.strip()) if row[1:] else _value_blocks(row, None)
 
 
 def _read_one_form(rows: Sequence[_Row], subject: _Row) -> list[Block]:
     number_row = next((row for row in rows if _number_in(row) is not None), None)
     if _has_label(subject, _SUBJECT):
-        blocks = [_heading(subject[1:], _number_in(number_row) if number_row else None)]
+        blocks = [_subject_heading(subject[1:], _number_in(number_row) if number_row else None)]
     else:  # "22. Approval of Minutes", or "Item 5" beside the title
-        blocks = [_heading(subject)]
+        blocks = [_subject_heading(subject)]
     for row in rows:
         if row is number_row:
             blocks[0].sources += tuple(row)
         elif row is not subject:
-            blocks += _field(row)
+            blocks += _field_blocks(row)
     return blocks
 
 
-def _blocks_of(row: Sequence[Cell]) -> _Row:
+def _row_blocks(row: Sequence[Cell]) -> _Row:
     """The label of a row, without a letter before it, and the blocks beside or below it."""
     blocks = [block for cell in row for block in cell.blocks if block.text.strip() or block.label]
     while blocks[1:] and _ROW_LETTER.fullmatch((blocks[0].text or blocks[0].label or "").strip()):
@@ -123,10 +123,10 @@ def _has_label(row: _Row, label: regex.Pattern[str]) -> bool:
 
 def _number_in(row: _Row) -> Label | None:
     """The number in a row such as "Agenda item | 5"."""
-    return _number(row[1].full_text) if len(row) == 2 and _has_label(row, _NUMBER) else None
+    return _number_only(row[1].full_text) if len(row) == 2 and _has_label(row, _NUMBER) else None
 
 
-def _number(text: str) -> Label | None:
+def _number_only(text: str) -> Label | None:
     """Parse a text that is only a number."""
     number = parse_heading_number(text)
     if number is None or number.end < len(text):
@@ -136,14 +136,16 @@ def _number(text: str) -> Label | None:
 
 def _is_numbered_title(row: _Row) -> bool:
     return (
-        bool(row[0].label and row[0].text) if len(row) == 1 else len(row) == 2 and _number(row[0].full_text) is not None
+        bool(row[0].label and row[0].text)
+        if len(row) == 1
+        else len(row) == 2 and _number_only(row[0].full_text) is not None
     )
 
 
-def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
+def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
     """The heading that some blocks make; without `number`, a number that they start with is used."""
     texts = [block.full_text for block in blocks]
-    if number is None and len(texts) > 1 and (number := _number(texts[0])) is not None:
+    if number is None and len(texts) > 1 and (number := _number_only(texts[0])) is not None:
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
         number, texts[0] = working_copy(blocks[0]).number, blocks[0].text
@@ -155,7 +157,7 @@ def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
     return heading
 
 
-def _values(blocks: Sequence[Block], label: str | None) -> list[Block]:
+def _value_blocks(blocks: Sequence[Block], label: str | None) -> list[Block]:
     """The value of one field as plain text: marked if it is the decision, otherwise starting with its label."""
     copies = [working_copy(block) for block in blocks]
     is_decision = label is not None and _DECISION.fullmatch(label) is not None
@@ -212,8 +214,8 @@ class NoticeColumns:
         blocks: list[Block] = []
         if self.subject in cells:  # otherwise the row continues the one above
             title = [block for column in range(self.subject + 1) if column in cells for block in cells[column].blocks]
-            blocks.append(_heading(title))
+            blocks.append(_subject_heading(title))
         for column, cell in cells.items():
             if column > self.subject or self.subject not in cells:
-                blocks += _values(cell.blocks, self.captions[column])
+                blocks += _value_blocks(cell.blocks, self.captions[column])
         return blocks

@@ -17,14 +17,15 @@ from agendaparse.roles.applications.lines import schedule_columns
 from agendaparse.roles.outlines import BlockStyle, HeadingNumber, parse_heading_number, step_between, style_of
 from agendaparse.roles.series import running_integers
 
-MIN_GRID_SHARE = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
+MIN_TEXT_SHARE = 0.4  # share of a paper's characters that a ruled table must hold to be the minutes themselves
 MAX_COLUMNS = 4
 MAX_NUMBER_CHARS = 12
 MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
 MAX_TITLE_CHARS = 80
 MIN_TEXT_WORDS = 3  # beside an item's title; fewer suggest a table of amounts
 MIN_OWNER_GAP = 24.0  # points between the tops of two lines with empty ones between them
-ROW_TOLERANCE = 3.0  # points that the tops of cells of one row may differ
+BLANK_LINE_PITCH = 1.4  # times the smallest distance between lines; a larger one is an empty line
+ROW_TOLERANCE = 3.0  # points by which the tops of cells of one row may differ
 _INITIALS = regex.compile(r"\p{Lu}{2,4}(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}{2,4})*")
 _ACTION_HEADER = regex.compile(
     r"actions?(?:\s+(?:by|points?|owner|required|for))?(?:\s+whom)?|by\s+whom|owner|responsib\w+|gweithredu",
@@ -56,30 +57,32 @@ def find_layout_tables(tables: Sequence[Table], total: int) -> dict[int, TableLa
     Returns:
         The layout of each such table, by its identity.
     """
-    tables = [table for table in tables if not _lists_others(table)]
+    tables = [table for table in tables if not _lists_sites(table)]
     found: dict[int, TableLayout] = {}
     for width in {table.width for table in tables if 1 < table.width <= MAX_COLUMNS}:
-        same = [table for table in tables if table.width == width]
-        characters = sum(len(table.text) for table in same)
-        if characters >= MIN_GRID_SHARE * total and names_items([row for table in same for row in table.rows]):
-            found |= {id(table): TableLayout(_actions_of(same), titled=True) for table in same}
-            continue
-        alike = [table for table in tables if table.width == width and _may_hold_minutes(table)]
-        first_cells = [row[0].text for table in alike for row in table.rows if row and row[0].text]
-        plain = sum(_opens_with_number(first_cell) for first_cell in first_cells)
-        if sum(len(table.text) for table in alike) < MIN_GRID_SHARE * total:
-            continue
-        counting = running_integers(
-            {index: first_cell for index, first_cell in enumerate(first_cells) if is_minute_number(first_cell)}
-        )
-        if max(plain, len(counting), _count_in_sequence(first_cells)) >= 0.5 * len(first_cells):
-            found |= {id(table): TableLayout(_actions_of(alike)) for table in alike}
+        same_width = [table for table in tables if table.width == width]
+        numbered = [table for table in same_width if _may_hold_minutes(table)]
+        if _hold_much_text(same_width, total) and names_items([row for table in same_width for row in table.rows]):
+            found |= dict.fromkeys(map(id, same_width), TableLayout(_actions_of(same_width), titled=True))
+        elif _hold_much_text(numbered, total) and _most_rows_are_numbered(numbered):
+            found |= dict.fromkeys(map(id, numbered), TableLayout(_actions_of(numbered)))
     return found
+
+
+def _hold_much_text(tables: Sequence[Table], total: int) -> bool:
+    return sum(len(table.text) for table in tables) >= MIN_TEXT_SHARE * total
+
+
+def _most_rows_are_numbered(tables: Sequence[Table]) -> bool:
+    """Whether at least half of the first cells start with an ordinary number, or are minute numbers that count up."""
+    cells = [row[0].text for table in tables for row in table.rows if row and row[0].text]
+    in_series = running_integers({index: cell for index, cell in enumerate(cells) if is_minute_number(cell)})
+    return 2 * max(sum(map(_starts_with_number, cells)), len(in_series), _count_in_sequence(cells)) >= len(cells)
 
 
 def _count_in_sequence(texts: Sequence[str]) -> int:
     """How many texts are numbers that follow the number before them."""
-    numbers = [number for text in texts if (number := _whole_number(text)) is not None]
+    numbers = [number for text in texts if (number := _number_only(text)) is not None]
     return sum(step_between(before, after) == 1 for before, after in pairwise(numbers))
 
 
@@ -110,7 +113,7 @@ def tables_in_sequence(items: Sequence[Item]) -> set[int]:
             texts = [item.label or item.text] if item.label or len(item.text) <= MAX_NUMBER_CHARS else []
         else:
             texts = [row[0].text for row in item.rows if row and item.width <= MAX_COLUMNS]
-        numbers += [(number, item) for text in texts if (number := _whole_number(text)) and len(number.shape) > 2]
+        numbers += [(number, item) for text in texts if (number := _number_only(text)) and len(number.shape) > 2]
     return {
         id(table)
         for (before, first), (after, second) in pairwise(numbers)
@@ -125,23 +128,23 @@ def _boxed_number(table: Table, body: BlockStyle) -> HeadingNumber | None:
     rows = [cells for row in table.rows if (cells := [cell for cell in row if cell.text])]
     if not rows or len(rows[0]) < 2 or any(len(cells) > 2 for cells in rows):
         return None
-    numbers = [_whole_number(cells[0].text) for cells in rows if len(cells) == 2]
+    numbers = [_number_only(cells[0].text) for cells in rows if len(cells) == 2]
     return numbers[0] if all(numbers) and style_of(rows[0][1].blocks[0]).stands_out_from(body) else None
 
 
-def _whole_number(text: str) -> HeadingNumber | None:
+def _number_only(text: str) -> HeadingNumber | None:
     number = parse_heading_number(text)
     return number if number is not None and number.end == len(text) else None
 
 
-def _lists_others(table: Table) -> bool:
+def _lists_sites(table: Table) -> bool:
     """Whether the header of the first column shows that it numbers sites or applications rather than minutes."""
     first = table.rows[0] if table.rows else []
     if schedule_columns(table):  # house numbers may start its rows
         return True
     if len(first) < table.width or not all(cell.header for cell in first):
         return False
-    return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None and _whole_number(first[0].text) is None
+    return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None and _number_only(first[0].text) is None
 
 
 def names_items(rows: Sequence[Sequence[Cell]]) -> bool:
@@ -218,7 +221,7 @@ def _split_above_number(row: list[Cell]) -> list[list[Cell]]:
     start = next(
         (index for index, block in enumerate(text.blocks) if block.bold and number.blocks[0].is_left_of(block)), 0
     )
-    if not start or _whole_number(number.text) is None:
+    if not start or _number_only(number.text) is None:
         return [row]
     above = [replace(number, blocks=[]), replace(text, blocks=text.blocks[:start])]
     return [above, [number, replace(text, blocks=text.blocks[start:]), *others]]
@@ -241,7 +244,7 @@ def separate_lines(cell: Cell) -> str:
         pitch = min(gaps, default=0.0)
         text = ""
         for index, line in enumerate(block.lines):
-            if index and text and tops[index] - tops[index - 1] > 1.4 * pitch:
+            if index and text and tops[index] - tops[index - 1] > BLANK_LINE_PITCH * pitch:
                 entries.append(text)
                 text = ""
             text = f"{text} {line.text}".strip()
@@ -253,11 +256,11 @@ def _may_hold_minutes(table: Table) -> bool:
     """Whether a table may be part of numbered minutes: some row starts with a number, or the first column is empty."""
     first_cells = [row[0].text for row in table.rows if row and row[0].text]
     return not first_cells or any(
-        _whole_number(first_cell) or is_minute_number(first_cell) or _opens_with_number(first_cell)
+        _number_only(first_cell) or is_minute_number(first_cell) or _starts_with_number(first_cell)
         for first_cell in first_cells
     )
 
 
-def _opens_with_number(text: str) -> bool:
-    label = cell_number(text) or parse_label(text[:60])
+def _starts_with_number(text: str) -> bool:
+    label = cell_number(text) or parse_label(text[:MAX_TITLE_CHARS])
     return label is not None and label.kind in ("number", "decimal", "reference")

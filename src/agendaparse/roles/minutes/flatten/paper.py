@@ -59,7 +59,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
 def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
     tables = [item for item in items if isinstance(item, Table)]
     total = sum(len(block.text) for block in blocks_in(items)) or 1
-    grids = find_layout_tables([table for table in tables if table.ruled], total)
+    layouts = find_layout_tables([table for table in tables if table.ruled], total)
     frames = heading_boxes(tables, body) | (tables_in_sequence(items) if tables else set())
     is_notice = _is_notice(tables, total)
     among_forms = has_forms(tables)
@@ -74,8 +74,8 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield from columns.read(item)
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
-        elif borderless or item.width == 1 or id(item) in grids or id(item) in frames:
-            yield from blocks_of_table(item, grids.get(id(item)))
+        elif borderless or item.width == 1 or id(item) in layouts or id(item) in frames:
+            yield from blocks_of_table(item, layouts.get(id(item)))
         else:
             yield table_block(item)
 
@@ -94,22 +94,22 @@ def _mark_titles(blocks: Sequence[Block], body_size: int) -> None:
             block.kind = "heading"
 
 
-def blocks_of_table(table: Table, grid: TableLayout | None = None) -> list[Block]:
+def blocks_of_table(table: Table, layout: TableLayout | None = None) -> list[Block]:
     """Read a table row by row; a cell that is only a number becomes the label of the text beside it.
 
     Args:
         table: The table.
-        grid: Its layout, if it is part of a larger table.
+        layout: Its layout, if it is part of a larger table.
     """
     rows = visual_rows(table)
-    grid = grid or TableLayout(action_column(table), names_items(rows))
-    has_header = grid.actions is not None
-    return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, grid, table)]
+    layout = layout or TableLayout(action_column(table), names_items(rows))
+    has_header = layout.actions is not None
+    return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, layout, table)]
 
 
-def _read_row(row: Sequence[Cell], grid: TableLayout, table: Table) -> list[Block]:
+def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Block]:
     """The blocks of one row, with its number as the label of the first and its action cell attached to them."""
-    cells = [cell for cell in row if cell.text and cell.column != grid.actions]
+    cells = [cell for cell in row if cell.text and cell.column != layout.actions]
     number = cells.pop(0) if cells and len(cells[0].text) <= MAX_NUMBER_CHARS and _is_number(cells[0].text) else None
     blocks = [working_copy(block) for cell in cells for block in cell.blocks]
     if not blocks:
@@ -121,12 +121,12 @@ def _read_row(row: Sequence[Cell], grid: TableLayout, table: Table) -> list[Bloc
         first.sources += tuple(number.blocks)
     elif first.number is not None and table.width > 1:
         first.position = HANGING
-    _attach_actions(row, cells, blocks, grid)
-    if grid.titled and first.number is None and len(blocks) > 1:
+    _attach_actions(row, cells, blocks, layout)
+    if layout.titled and first.number is None and len(blocks) > 1:
         first.kind, first.position, first.label = "heading", HANGING, None
         for block in blocks[1:]:
             block.number = None  # it numbers a list within the item
-    elif len(blocks) == 2 and grid.actions is None:
+    elif len(blocks) == 2 and layout.actions is None:
         pair(first, blocks[1])
     return blocks
 
@@ -135,9 +135,9 @@ def _standalone_number(cell: Cell) -> Block:
     return Block(label=cell.text, sources=tuple(cell.blocks), number=parse_label(f"{cell.text} X"), position=HANGING)
 
 
-def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], grid: TableLayout) -> None:
+def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], layout: TableLayout) -> None:
     """Attach the action cell of a row to the blocks of the cells to its left."""
-    for action in (cell for cell in row if cell.text and cell.column == grid.actions and not is_action_header(cell)):
+    for action in (cell for cell in row if cell.text and cell.column == layout.actions and not is_action_header(cell)):
         if count := sum(len(cell.blocks) for cell in cells if cell.column < action.column):
             _attach_by_height(blocks[:count], action)
 

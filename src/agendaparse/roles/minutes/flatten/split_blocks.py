@@ -22,6 +22,7 @@ TITLE_BLOCKS = 8  # at the start of minutes, which give the date of the meeting
 TITLE_WINDOW = 32  # characters at the end of a block in which ", Councillor" is looked for
 MAX_HEAD_CHARS = 90  # characters of a running head
 HEIGHT_TOLERANCE = 3.0  # points by which the heights of two level lines may differ
+EDGE_TOLERANCE = 3.0  # points by which the left edges of a number and the title under it may differ
 MAX_LABEL_OFFSET = 36.0  # points; a label is never this far to the right of its text
 _ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
@@ -65,11 +66,11 @@ def _attach_if_label(number: Block, block: Block) -> bool:
     is_far_right = block.indent > 0 and number.indent > block.indent + MAX_LABEL_OFFSET
     if block.label is not None or block.table is not None or not block.text or is_far_right:
         return False
-    _take_number(block, number)
+    _attach_number(block, number)
     return True
 
 
-def _take_number(block: Block, number: Block) -> None:
+def _attach_number(block: Block, number: Block) -> None:
     """Make a standalone number the label of a block."""
     block.label, block.number, block.position = number.label, number.number, block.position._replace(hanging=True)
     block.sources = number.sources + block.sources
@@ -79,15 +80,15 @@ def _take_number(block: Block, number: Block) -> None:
 def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
     """Attach numbers in the margin to the text level with them, wherever they are in the reading order."""
     texts = {
-        position: p for p in blocks if p.label is None and p.text and p.table is None and (position := _position(p))
+        position: block
+        for block in blocks
+        if block.label is None and block.text and block.table is None and (position := _height_key(block))
     }
     found: list[Block] = []
     for block, below in zip_longest(blocks, blocks[1:]):
-        number = block.number is not None and not block.text and block.table is None
-        over = (
-            below is not None and bool(below.text) and abs(below.indent - block.indent) <= HEIGHT_TOLERANCE
-        )  # over its title
-        position = _position(block) if number and not over else None
+        is_number = block.number is not None and not block.text and block.table is None
+        is_above_title = below is not None and bool(below.text) and abs(below.indent - block.indent) <= EDGE_TOLERANCE
+        position = _height_key(block) if is_number and not is_above_title else None
         beside = None
         if position is not None:
             near = ((position[0], position[1] + shift) for shift in (0, -1, 1))
@@ -95,11 +96,11 @@ def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
         if beside is None:
             found.append(block)
         else:
-            _take_number(beside, block)
+            _attach_number(beside, block)
     return found
 
 
-def _position(block: Block) -> tuple[int, int] | None:
+def _height_key(block: Block) -> tuple[int, int] | None:
     """The page and the height, in steps of `HEIGHT_TOLERANCE`, at which a block starts."""
     return (block.lines[0].page, round(block.lines[0].box.bottom / HEIGHT_TOLERANCE)) if block.lines else None
 
@@ -148,7 +149,7 @@ def without_running_heads(blocks: Sequence[Block]) -> list[Block]:
 
 
 def _running_head_length(page: Sequence[Block], openings: Set[str], dates: Set[dt.date]) -> int:
-    """How many blocks at the top of a page are its running head.
+    """The number of blocks at the top of a page that are its running head.
 
     That is a row of short blocks with the date of the meeting, a text that an earlier page had at its top, or only a
     committee and a date ("CABINET - 22.4.32").

@@ -27,12 +27,16 @@ from agendaparse.roles.outlines import (
 )
 from agendaparse.roles.series import MIN_PLAIN_NUMBERS, RunningSeries, integers_in, running_series
 
+MAX_YEAR_DIGITS = 4  # a number up to this length may be a year or a count, so it needs punctuation after it
 MIN_CONSECUTIVE = 0.8  # share of the numbers under titles that must follow the one before
 
 _NUMBER = regex.compile(  # "Item 4 – Trees", "19.09.01 Trees", "2/19 Trees", "1999. Trees"
-    r"(?:[#*†]|(?P<word>(?i:(?:agenda\s+)?item|minute|min|no)\b\.?\s*(?i:(?:no|number)\.?\s*)?))?"
-    rf"(?P<value>{MINUTE_NUMBER}|\d{{1,5}}(?:\(\d{{1,2}}\))?(?:[./\-]\d{{1,4}}){{0,4}})"
-    r"(?P<stop>[.:)]|\s*[-–—](?=\s))?(?:\s+(?=[\p{Lu}\d“\"'‘(])|(?=\p{Lu}\p{L}{2})|$)"
+    rf"""
+    (?: [#*†] | (?P<word>(?i:(?:agenda\s+)?item|minute|min|no)\b\.?\s*(?i:(?:no|number)\.?\s*)?) )?
+    (?P<value> {MINUTE_NUMBER} | \d{{1,5}}(?:\(\d{{1,2}}\))?(?:[./\-]\d{{1,4}}){{0,4}} )
+    (?P<stop> [.:)] | \s*[-–—](?=\s) )?
+    (?: \s+(?=[\p{{Lu}}\d“"'‘(]) | (?=\p{{Lu}}\p{{L}}{{2}}) | $ )""",
+    regex.VERBOSE,
 )
 _MISPRINTED = regex.compile(  # "01.18..05"
     r"(?P<value>[\p{Lu}\d][\p{L}\d]*(?:[./,\- ()]+\d+)+)[.:)]?(?:\s+(?=\p{Lu})|$)"
@@ -49,21 +53,25 @@ def number_by_series(blocks: Sequence[Block]) -> None:
     for emphasised in (True, False):
         values = {
             index: value
-            for index, (value, is_set_off) in enumerate(printed)
-            if value is not None and is_set_off == emphasised
+            for index, (value, is_prominent) in enumerate(printed)
+            if value is not None and is_prominent == emphasised
         }
         for series in running_series(values):
             if not emphasised and (series.pattern in found or not series.is_even):
                 continue
-            if series.pattern == "#.#" and all(
-                (n := blocks[index].number) and n.kind == "decimal" for index in series.counts
-            ):
-                continue  # "5.1" counts the parts of an item
+            if _numbers_subdivisions(series, blocks):
+                continue
             found.add(series.pattern)
             for index, block in enumerate(blocks):
                 counted = _count_like(block, printed[index][0], series)
                 if counted is not None and (index in series.counts or emphasised or block.emphasised):
                     _set_number(block, *counted)
+
+
+def _numbers_subdivisions(series: RunningSeries, blocks: Sequence[Block]) -> bool:
+    """Whether a series such as "5.1", "5.2" counts the parts of one item."""
+    numbers = (blocks[index].number for index in series.counts)
+    return series.pattern == "#.#" and all(number and number.kind == "decimal" for number in numbers)
 
 
 def number_titles(blocks: Sequence[Block]) -> None:
@@ -167,7 +175,7 @@ def _printed_number(block: Block) -> tuple[str | None, bool]:
     if match is None:
         return None, emphasised
     stopped = match["word"] or match["stop"] or match.end() == len(block.text)
-    short = match["value"].isdecimal() and len(match["value"]) < 5
+    short = match["value"].isdecimal() and len(match["value"]) <= MAX_YEAR_DIGITS
     return (match["value"] if stopped or not short else None), emphasised
 
 

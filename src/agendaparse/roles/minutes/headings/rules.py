@@ -1,6 +1,6 @@
 """The rules that propose the item headings of minutes.
 
-The headings of one paper are set alike and unlike the body text, their numbers count up, and there is text under them.
+The headings of one paper are styled alike and unlike the body text, their numbers count up, and there is text under them.
 Each block gets a weight for such evidence, and `series` finds the best chain of blocks. The result then competes with
 the outlines proposed from styles (`choice`).
 """
@@ -34,7 +34,7 @@ from agendaparse.roles.series import (
     without_subdivisions,
 )
 
-MAX_TITLE_CHARS = 200
+MIN_TITLE_CHARS, MAX_TITLE_CHARS = 3, 200
 MAX_STANDALONE_CHARS = 160  # characters of a title that is a paragraph of its own
 USUAL_TITLE_CHARS = 80  # at the start of a title, in which the words of a usual title count
 TITLE_BLOCKS = 4  # at the start of minutes, which name the council and the committee
@@ -53,9 +53,7 @@ BRACKETED = -1.0
 HAS_AGENDA_REFERENCE = 3.0
 IS_DECISION = -1.0
 NOTHING_UNDER, DECISION_UNDER = -1.5, 1.0
-_PART = regex.compile(
-    r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE
-)  # "PART II - MINUTES" is a group heading
+_PART = regex.compile(r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE)  # "PART II - MINUTES"
 _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a) Minutes"
 _CLOSING_BUSINESS = regex.compile(
     r"other\s+business|urgent|exclusion|re-?admi|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
@@ -76,8 +74,8 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int]) -> None:
     """
     free = [index for index, block in enumerate(blocks) if block.role is None and block.text]
     within_items = blocks_within_items(blocks)
-    numbered = [one for index in free if index not in within_items and (one := _numbered(blocks, index, known))]
-    unnumbered = [one for index in free if index >= first and (one := _unnumbered(blocks, index, known))]
+    numbered = [one for index in free if index not in within_items and (one := _weigh_numbered(blocks, index, known))]
+    unnumbered = [one for index in free if index >= first and (one := _weigh_unnumbered(blocks, index, known))]
     chain = _best_chain(numbered, unnumbered)
     numeric = [one for one in without_subdivisions(numbered) if one.pattern not in LETTER_KINDS]
     if chain and not chain[0].pattern:
@@ -132,7 +130,7 @@ def _explanation(title: Numbered, before: Numbered | None) -> str:
     return "; ".join(reasons) or "a short line over running text"
 
 
-def _numbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
+def _weigh_numbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
     """Weigh a numbered block as a heading; None if it cannot be one."""
     block, label = blocks[index], blocks[index].number
     if label is None:
@@ -179,7 +177,7 @@ def _weight_from_below(label: Label, below: Block, *, is_emphasised: bool) -> fl
     return NOTHING_UNDER if not is_subdivision and (is_emphasised or below.number.kind == label.kind) else 0.0
 
 
-def _unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
+def _weigh_unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
     """Weigh a block as an unnumbered heading; None if it cannot be one."""
     block = blocks[index]
     if block.number is not None and index not in known:
@@ -188,13 +186,13 @@ def _unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbere
     if not emphasis and (length > SHORT_TITLE_CHARS or block.bullet):
         return None
     title = block.text[: title_end(block)].strip()
-    is_whole_block = len(title) >= length
-    is_short = is_whole_block and len(title) <= SHORT_TITLE_CHARS and not SENTENCE_WORD.search(title)
+    fills_block = len(title) >= length
+    is_short = fills_block and len(title) <= SHORT_TITLE_CHARS and not SENTENCE_WORD.search(title)
     if not (is_short or (emphasis and not block.bullet)) or not _can_be_unnumbered_title(title, block.text):
         return None
     if index not in known and _heads_something_else(title, blocks):
         return None
-    weight = _unnumbered_weight(emphasis, blocks[index + 1 : index + 2], is_whole_block=is_whole_block)
+    weight = _unnumbered_weight(emphasis, blocks[index + 1 : index + 2], fills_block=fills_block)
     weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (HAS_AGENDA_REFERENCE if index in known else 0.0)
     indent = CENTRED_INDENT if block.centred else block.indent
     return Numbered(index, block.number.value if block.number else "", "", 0.0, emphasis, indent, block.size, weight)
@@ -202,7 +200,9 @@ def _unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbere
 
 def _can_be_unnumbered_title(title: str, text: str) -> bool:
     """Whether the title at the start of a text is neither a sentence, nor a line of accounts, nor a decision."""
-    if not 3 <= len(title) <= MAX_TITLE_CHARS or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
+    if not MIN_TITLE_CHARS <= len(title) <= MAX_TITLE_CHARS:
+        return False
+    if title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
         return False
     is_payment = _ENDS_IN_AMOUNT.search(text) is not None and not SENTENCE_WORD.search(text)
     return not is_payment and opening_cue(title, emphasised=True) is None
@@ -214,12 +214,12 @@ def _heads_something_else(title: str, blocks: Sequence[Block]) -> bool:
     return is_listed_case or _PART.match(title) is not None or labels_decision(title)
 
 
-def _unnumbered_weight(emphasis: frozenset[str], below: Sequence[Block], *, is_whole_block: bool) -> float:
+def _unnumbered_weight(emphasis: frozenset[str], below: Sequence[Block], *, fills_block: bool) -> float:
     """Weigh the style of an unnumbered title against that of the next block, if there is one."""
     if not emphasis:
         is_over_text = any(len(block.text) > SHORT_TITLE_CHARS or block.text.endswith(".") for block in below)
         return SHORT_UNNUMBERED if is_over_text else -SHORT_UNNUMBERED
-    is_listed = is_whole_block and any(emphasis == emphasis_of(block) for block in below)  # such as letters received
+    is_listed = fills_block and any(emphasis == emphasis_of(block) for block in below)  # such as letters received
     return EMPHASISED_UNNUMBERED + (LISTED if is_listed else 0.0)
 
 
@@ -288,7 +288,7 @@ def _is_above_table(index: int, blocks: Sequence[Block]) -> bool:
 
 
 def _first_subheading_like(item: Numbered, start: int, blocks: Sequence[Block]) -> int:
-    """The index of the first unnumbered block within the items that is set like an item's title; the end if none is."""
+    """The index of the first unnumbered block within the items that is styled like an item's title; the end if none is."""
     alike = (
         index
         for index, block in enumerate(blocks[start:], start)
@@ -301,7 +301,7 @@ def _first_subheading_like(item: Numbered, start: int, blocks: Sequence[Block]) 
 def _with_leading_numbers(
     chain: list[Numbered], numbered: Sequence[Numbered], blocks: Sequence[Block]
 ) -> list[Numbered]:
-    """Add blocks that start with a number but are set like the unnumbered headings: "3 Mills Way" is not item 3."""
+    """Add blocks that start with a number but are styled like the unnumbered headings: "3 Mills Way" is not item 3."""
     styles = {(one.emphasis, round(one.indent / INDENT_TOLERANCE)) for one in chain}
     found = {one.index: one for one in chain}
     for one in numbered:

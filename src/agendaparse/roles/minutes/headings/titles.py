@@ -8,8 +8,11 @@ from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import had_room
+from agendaparse.roles.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
 
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
+MAX_SUBTITLE_WORDS = 6  # after the dash in a title
+MAX_MINOR_WORD_CHARS = 3  # of a word such as "and", which is in lower case even in a title
 MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
 
 SENTENCE_WORD: regex.Pattern[str] = regex.compile(
@@ -18,26 +21,40 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
 )
 """Verbs that no title has."""
 _PUNCTUATED_TITLE = regex.compile(
-    r"(?P<title>\p{Lu}[^.:;…]{2,110}?)(?:\s*[:.…]+[-–—]?\s+|\s+[-–—]\s+)(?=\S)|(?P<title>\p{Lu}[^.:;]{2,110})[:.]?$"
+    r"""
+      (?P<title>\p{Lu}[^.:;…]{2,110}?) (?: \s*[:.…]+[-–—]?\s+ | \s+[-–—]\s+ ) (?=\S)    # Finance: The bills were paid.
+    | (?P<title>\p{Lu}[^.:;]{2,110}) [:.]?$                                             # Finance.
+    """,
+    regex.VERBOSE,
 )
 _COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
-_UPPER_CASE_TITLE = regex.compile(  # "APOLOGIES. There were none.", "CHAIR’S REPORT The chair had been away."
-    r"(?P<title>\p{Lu}[\p{Lu}\d '’&,/()\-]{3,80})(?:[.:…]+\s|\s+[-–—]\s)(?=.*\p{Ll})"
-    r"|(?P<title>A\.?O\.?(?:\p{Lu}\.?){0,2}B\.?|\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}\d’'&(),\-]+){1,12})\s(?=\p{Lu}\p{Ll}*\s.*\p{Ll}\.)"
-    # "APOLOGIES FOR ABSENCE were received", "THE MINUTES of the last meeting were read"
-    r"|(?P<title>\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}’'&(),\-]+){1,7})\s(?=(?:was|were|is|are|has|have|had|will|of|from|for)\s\p{Ll})"
+_UPPER_CASE_TITLE = regex.compile(
+    r"""
+      # APOLOGIES. There were none.
+      (?P<title>\p{Lu}[\p{Lu}\d '’&,/()\-]{3,80}) (?:[.:…]+\s|\s+[-–—]\s) (?=.*\p{Ll})
+    | # CHAIR’S REPORT The chair had been away.
+      (?P<title> A\.?O\.?(?:\p{Lu}\.?){0,2}B\.? | \p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}\d’'&(),\-]+){1,12} )
+      \s(?=\p{Lu}\p{Ll}*\s.*\p{Ll}\.)
+    | # APOLOGIES FOR ABSENCE were received
+      (?P<title>\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}’'&(),\-]+){1,7})
+      \s(?=(?:was|were|is|are|has|have|had|will|of|from|for)\s\p{Ll})
+    """,
+    regex.VERBOSE,
 )
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
-    r"(?=\s\p{Lu})(?<!\b(?:of|for|to|from|and|by|at|in|on|the|with|&)|[:;(–—-])"
-    r"\s(?=(?:The|There|This|These|It|An?|No|None|Nothing|"
-    r"(?P<member>Cllrs?|Councillors?|Mrs?|Ms))\b)"
+    r"""
+    (?=\s\p{Lu}) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
+    \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?P<member>Cllrs?|Councillors?|Mrs?|Ms) )\b )""",
+    regex.VERBOSE,
 )
 
 
 def emphasis_of(block: Block) -> frozenset[str]:
     """The kinds of emphasis of a block or of the title that it starts with: "bold", "underlined", "capitals"."""
     is_bold = block.bold or _lead_end(block) > 0
-    in_upper_case = (block.capitals and len(block.text) > 3) or (not is_bold and _upper_case_end(block.text) > 0)
+    in_upper_case = (block.capitals and len(block.text) >= MIN_CAPITALS_CHARS) or (
+        not is_bold and _upper_case_end(block.text) > 0
+    )
     kinds = {"bold": is_bold, "underlined": block.underlined, "capitals": in_upper_case}
     found = frozenset(kind for kind, present in kinds.items() if present)
     return found or frozenset(("heading",) if block.kind == "heading" else ())
@@ -75,10 +92,10 @@ def ignore_reference_style(block: Block) -> None:
 
 def _lead_end(block: Block) -> int:
     """Where the emphasised opening of a paragraph ends; 0 if it is only the start of a sentence."""
-    if len(block.lead) < 3:
+    if len(block.lead) < MIN_LEAD_CHARS:
         return 0
     for cue in find_cues(block.text):  # "Finance: RESOLVED", and plain "that ..."
-        if 2 < cue.start < len(block.lead):
+        if MIN_LEAD_CHARS <= cue.start < len(block.lead):
             return len(block.text[: cue.start].rstrip())
     rest = block.text[len(block.lead) :].lstrip()
     runs_on = rest[:1].islower() and rest[1:2] not in ".)"  # "MATTERS ARISING", and plain "a) the pond"
@@ -109,6 +126,11 @@ def _plain_end(text: str) -> int:
 
 def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
     """Whether the words after a dash are the second half of a title, as in "Trees – Future Options"."""
-    words = [word for word in text[title.end() :].split() if len(word) > 3]
+    words = [word for word in text[title.end() :].split() if len(word) > MAX_MINOR_WORD_CHARS]
     dashed = title.group().rstrip()[-1:] in "-–—" and not STANDING_ITEMS.search(title["title"])
-    return dashed and 0 < len(words) <= 6 and all(word[0].isupper() for word in words) and text[-1].isalpha()
+    return (
+        dashed
+        and 0 < len(words) <= MAX_SUBTITLE_WORDS
+        and all(word[0].isupper() for word in words)
+        and text[-1].isalpha()
+    )

@@ -30,9 +30,9 @@ _PROCEDURAL_TITLE = regex.compile(
 
 
 def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], start: int) -> Proposal:
-    """Find the unnumbered headings that are set like the numbered ones and head items too.
+    """Find the unnumbered headings that are styled like the numbered ones and head items too.
 
-    Between numbered items a procedural title is needed, because subheadings are often set like titles.
+    Between numbered items a procedural title is needed, because subheadings are often styled like titles.
 
     Args:
         blocks: The blocks of the minutes.
@@ -41,7 +41,7 @@ def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[HeadingCan
     """
     numbered = [one for one in headings if one.number is not None]
     found: list[HeadingCandidate] = []
-    for index in _set_alike(blocks, numbered, start) if numbered else ():
+    for index in _in_heading_style(blocks, numbered, start) if numbered else ():
         if any(one.index in (index, index + 1) for one in headings):
             continue
         if index < headings[0].index:
@@ -50,10 +50,10 @@ def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[HeadingCan
             is_item = _is_new_business(blocks[index].text, [*headings, *found])
         if is_item:
             found.append(describe_heading(blocks, index, numbered=False))
-    return Proposal("unnumbered headings set like the numbered ones", tuple(found))
+    return Proposal("unnumbered headings styled like the numbered ones", tuple(found))
 
 
-def _set_alike(blocks: Sequence[Block], numbered: Sequence[HeadingCandidate], start: int) -> Iterator[int]:
+def _in_heading_style(blocks: Sequence[Block], numbered: Sequence[HeadingCandidate], start: int) -> Iterator[int]:
     """The indexes of the unnumbered blocks before the last heading that have the style and indent of the headings."""
     style = Counter(one.style for one in numbered).most_common(1)[0][0]
     indent = max(blocks[one.index].indent for one in numbered)
