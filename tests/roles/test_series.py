@@ -26,16 +26,16 @@ def series(text: str) -> tuple[list[Numbered], list[Numbered]]:
     for at, number in enumerate(numbers):
         label = parse_label(f"{number.strip('*')}. X") or parse_label(f"{number.strip('*')} X")
         assert label is not None
-        marks = frozenset(("bold",) if "*" in number else ())
+        emphasis = frozenset(("bold",) if "*" in number else ())
         lines.append(
             Numbered(
                 at,
                 label.value,
                 *pattern_and_count(replace(label, count=running.get(at))),
-                marks,
+                emphasis,
                 72.0,
                 11.0,
-                0.1 + len(marks),
+                0.1 + len(emphasis),
             )
         )
     return lines, find_series(lines)[0]

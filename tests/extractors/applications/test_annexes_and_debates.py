@@ -1,10 +1,13 @@
 """Applications whose details or outcome are not beside their heading."""
 
+import pytest
+
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import laid, page, run
 
 OPENING = "Planning and Licensing Committee\n**Present**\nCouncillors Ash, Elm, Fir and Oak"
+ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
 
 
 def applications(*parts):
@@ -42,3 +45,17 @@ def test_the_site_is_below_its_column_header():
     runs += [run("RESOLVED that the application be granted.", 72, 190), run("2. FEES", 72, 220, bold=True)]
     (item, _) = label_minutes(laid(page([*runs, run("There was nothing to report.", 72, 250)]))[0].items).items
     assert [(one.site, one.outcome) for one in item.applications] == [("44 Dock Road", "granted")]
+
+
+@pytest.mark.parametrize(
+    ("title", "text"),
+    [
+        ("4 HIGH STREET", "It was read. | It was debated. | Reference 31/AP/0412 | RESOLVED: To grant it."),
+        ("31/AP/0412 - 4 HIGH STREET", "APPROVED subject to conditions."),
+        ("31/AP/0412 - 4 HIGH STREET", "By 5 votes to 2, the Planning Committee approved the application."),
+    ],
+)
+def test_a_decision_below_narrative_or_without_a_cue(title, text):
+    minutes = minutes_of("Planning Committee", ATTENDANCE, f"**1. {title}**", *text.split(" | "))
+    found = [(one.reference, one.site, one.outcome) for one in minutes.items[0].applications]
+    assert found == [("31/AP/0412", "4 HIGH STREET", "granted")]

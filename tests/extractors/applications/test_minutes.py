@@ -138,7 +138,7 @@ SEVERAL = {
 
 
 @pytest.mark.parametrize("body", SEVERAL.values(), ids=SEVERAL)
-def test_several_under_one_item_stay_apart(body):
+def test_several_applications_under_one_item_are_separate(body):
     assert summary("Planning applications", body) == TWO
 
 
@@ -155,7 +155,7 @@ def test_the_history_of_a_site_adds_no_application():
     assert summary("31/0412/F - 4 Mill Lane", body) == TWO[:1]
 
 
-def test_an_enforcement_case_is_not_an_application_and_lends_nothing_to_one():
+def test_an_enforcement_case_is_neither_an_application_nor_part_of_one():
     body = "31/0412/F Fernlea\n31/0009/ENF The Old Mill, Ash Road\nThe Clerk will write."
     assert summary("Planning", body, meeting=PARISH) == [("31/0412/F", "Fernlea", None)]
 
@@ -206,5 +206,5 @@ def test_a_parish_only_comments(text, wording):
         ("Grant applications", "RESOLVED that the application from the Scouts be approved.", PARISH),
     ],
 )
-def test_other_business(title, text, meeting):
+def test_items_that_only_mention_applications_have_none(title, text, meeting):
     assert applications(title, text, meeting=meeting) == []

@@ -16,8 +16,7 @@ def minutes_of(*texts: str | Table, agenda_item: str | None = None, draft: bool 
     """Extract minutes from lines of text and tables.
 
     Each line of a text is a block: "# heading", "**bold**", "__underlined__", "- bullet". A number or letter at its
-    start
-    becomes its label. Empty lines are ignored.
+    start becomes its label. Empty lines are ignored.
     """
     return read_minutes(paper_of(*texts, agenda_item=agenda_item, draft=draft), Context())
 

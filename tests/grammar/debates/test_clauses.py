@@ -1,3 +1,5 @@
+"""Lettered clauses inside one paragraph."""
+
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -14,6 +16,6 @@ def test_clauses_in_one_paragraph():
 
 
 @given(st.lists(st.text("abcdefg hij", min_size=3, max_size=30).map(str.strip).filter(bool), min_size=2, max_size=12))
-def test_clauses_written_and_read_again(clauses):
+def test_generated_clauses_are_read_back(clauses):
     text = " ".join(f"({chr(97 + i)}) {clause}" for i, clause in enumerate(clauses))
     assert [c.text for c in split_clauses(text)] == [" ".join(c.split()) if "  " not in c else c for c in clauses]

@@ -1,4 +1,6 @@
-# ruff: noqa: E501  (one printed form a row)
+# ruff: noqa: E501  (one example per line)
+"""The cues that introduce a decision, and what kind of decision follows."""
+
 import pytest
 
 import agendaparse
@@ -33,7 +35,7 @@ OPENINGS = [
     ("The Finance Committee RESOLVED: That the grant be paid.", "That the grant be paid."),
     ("Committee resolved to note the apologies.", "to note the apologies."),
     ("The Committee resolves in accordance with its powers to pay.", "in accordance with its powers to pay."),
-    ("The Council agreed to mend the roof.", "to mend the roof."),
+    ("The Council agreed to repair the roof.", "to repair the roof."),
     ("RECOMMENDED to Council: That the fees be adopted.", "That the fees be adopted."),
     ("RECOMMENDED to the Finance Committee: That £400 be granted.", "That £400 be granted."),
     ("Decision: The application be granted.", "The application be granted."),
@@ -92,13 +94,13 @@ def test_narrative_has_no_cue(text):
 @pytest.mark.parametrize(
     "text", ["RESOLVED:", "RESOLVED", "It was APPROVED", "It was APPROVED;", "The Committee RESOLVED:"]
 )
-def test_a_cue_may_stand_alone(text):
+def test_a_cue_may_fill_its_paragraph(text):
     cue = opening_cue(text)
     assert cue is not None
     assert cue.end == len(text)
 
 
-def test_a_heading_makes_a_bare_word_a_cue():
+def test_emphasis_makes_a_single_word_a_cue():
     assert opening_cue("Resolved", emphasised=True) is not None
     assert opening_cue("Resolved") is None
 

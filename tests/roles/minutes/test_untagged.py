@@ -1,4 +1,4 @@
-"""Minutes without structure tags give the facts that their tags would."""
+"""Minutes without structure tags give the same facts as tagged ones."""
 
 from __future__ import annotations
 

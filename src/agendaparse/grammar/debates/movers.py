@@ -1,4 +1,4 @@
-"""Find the people in a sentence about a motion, including those named only by office, by initials or without a title."""
+"""Find the people in a sentence about a motion, even if named by office, by initials or without a title."""
 
 from __future__ import annotations
 

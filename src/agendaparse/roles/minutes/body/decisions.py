@@ -208,7 +208,7 @@ def _without_notes(blocks: Sequence[Block], inline_text: str) -> list[Block]:
 
 
 def _completes_cue(block: Block, decision: Decision) -> bool:
-    """Return whether the block under a standalone cue is its text, although it reads like a result or another decision."""
+    """Return whether the block under a standalone cue is its text, although it reads like a result or a decision."""
     states_agreement = decision.cue.verb == "agreed" and block.text.startswith("The ")
     is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold) or states_agreement
     if is_field_value and is_finished(block.text) and not _STARTS_WITH_MOVER.match(block.text):

@@ -1,8 +1,8 @@
 """The rules that propose the item headings of minutes.
 
-The headings of one paper are styled alike and unlike the body text, their numbers count up, and there is text under them.
+The headings of one paper share a style that the body text lacks, their numbers count up, and there is text under them.
 Each block gets a weight for such evidence, and `series` finds the best chain of blocks. The result then competes with
-the outlines proposed from styles (`choice`).
+the outlines proposed from styles (`readings`).
 """
 
 from __future__ import annotations
@@ -288,7 +288,7 @@ def _is_above_table(index: int, blocks: Sequence[Block]) -> bool:
 
 
 def _first_subheading_like(item: Numbered, start: int, blocks: Sequence[Block]) -> int:
-    """The index of the first unnumbered block within the items that is styled like an item's title; the end if none is."""
+    """The index of the first unnumbered block within the items that is styled like a title; the end if none is."""
     alike = (
         index
         for index, block in enumerate(blocks[start:], start)

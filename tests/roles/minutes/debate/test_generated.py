@@ -31,7 +31,7 @@ NAMES = {
     "procedural": ["the procedural motion"],
     "substantive": ["the substantive motion", "the motion as amended"],
 }
-VERDICTS = {
+OUTCOME_WORDS = {
     "carried": ["was carried", "was declared CARRIED", "was agreed", "was declared to be carried"],
     "lost": ["was lost", "fell", "was defeated", "was not carried"],
 }
@@ -73,7 +73,7 @@ class Expected:
     voters: tuple[list[str], ...] = field(default_factory=lambda: ([], [], []))
 
 
-class Clerk:
+class DebateWriter:
     """Makes up a debate and writes its minutes."""
 
     def __init__(self, seed: int) -> None:
@@ -117,18 +117,18 @@ class Clerk:
         ayes, noes = (most, fewest) if motion.outcome == "carried" else (fewest, most)
         members = iter(self.random.sample(MEMBERS, len(MEMBERS)))
         voters = tuple([next(members) for _ in range(count)] for count in (ayes, noes, abstentions))
-        forms = self.random.choice([UNCOUNTED, COUNTED, RECORDED])
-        motion.counts = motion.counts if forms is UNCOUNTED else (ayes, noes, abstentions)
-        motion.voters = voters if forms is RECORDED else motion.voters
+        templates = self.random.choice([UNCOUNTED, COUNTED, RECORDED])
+        motion.counts = motion.counts if templates is UNCOUNTED else (ayes, noes, abstentions)
+        motion.voters = voters if templates is RECORDED else motion.voters
         name = self.random.choice(NAMES[motion.kind]).format(mover=motion.mover)
         if name == "the motion" and len(self.motions) > 1:  # it could mean the amendment just voted on
             name = "the original motion"
         self.write(
-            forms,
+            templates,
             motion,
             name=name,
             Name=name[0].upper() + name[1:],
-            verdict=self.random.choice(VERDICTS[motion.outcome]),
+            verdict=self.random.choice(OUTCOME_WORDS[motion.outcome]),
             **{"most": most, "fewest": fewest, "ayes": ayes, "noes": noes, "abstentions": abstentions},
             **dict(zip(("for", "against", "abstain"), map(self.name_list, voters), strict=True)),
         )
@@ -139,8 +139,8 @@ class Clerk:
             return ", ".join(f"Cllr {name}" for name in names)
         return f"Councillors {', '.join(first)} and {last}" if first else f"Councillor {last}"
 
-    def write(self, forms: list[str], motion: Expected, **values) -> None:
-        self.lines.append(self.random.choice(forms).format(**vars(motion), **values))
+    def write(self, templates: list[str], motion: Expected, **values) -> None:
+        self.lines.append(self.random.choice(templates).format(**vars(motion), **values))
 
 
 def as_expected(motion: Motion) -> Expected:
@@ -156,9 +156,9 @@ def as_expected(motion: Motion) -> Expected:
 @pytest.mark.parametrize("first_seed", range(0, 200, 25))
 def test_a_generated_debate_is_read_back(first_seed):
     for seed in range(first_seed, first_seed + 25):
-        clerk = Clerk(seed)
-        clerk.debate()
-        text = "\n".join(clerk.lines)
+        writer = DebateWriter(seed)
+        writer.debate()
+        text = "\n".join(writer.lines)
         minutes = minutes_of(f"**Present: Councillors {', '.join(MEMBERS)}**\n**1. PIER**", text, "**2. ROADS**\nNone.")
-        assert [as_expected(motion) for motion in minutes.items[0].motions] == clerk.motions, f"seed {seed}:\n{text}"
+        assert [as_expected(motion) for motion in minutes.items[0].motions] == writer.motions, f"seed {seed}:\n{text}"
         assert not list(check_votes(minutes))

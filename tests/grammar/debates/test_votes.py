@@ -1,3 +1,5 @@
+"""Counts, sides, outcomes and divisions in single sentences."""
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -46,7 +48,7 @@ def test_unanimous(text):
 
 
 @pytest.mark.parametrize("text", ["The report was noted.", "It cost £400."])
-def test_no_vote(text):
+def test_ordinary_text_has_no_vote(text):
     assert parse_vote(text) is None
 
 
@@ -75,7 +77,7 @@ def test_side(text, side, count, rest):
 @pytest.mark.parametrize(
     "text", ["For the avoidance of doubt, the Council", "For information", "No councillors attended", "Yesterday"]
 )
-def test_no_side(text):
+def test_ordinary_text_is_not_a_side(text):
     assert parse_side(text) is None
 
 
@@ -95,7 +97,7 @@ def test_outcome(text, outcome):
 
 
 @given(st.integers(0, 99), st.integers(0, 99), st.integers(0, 99))
-def test_counts_written_and_read_again(ayes, noes, abstentions):
+def test_generated_counts_are_read_back(ayes, noes, abstentions):
     for text in (
         f"For: {ayes} Against: {noes} Abstentions: {abstentions}",
         f"{ayes} votes for, {noes} against and {abstentions} abstentions",
@@ -109,7 +111,7 @@ def test_numbers_in_words(word):
 
 
 @pytest.mark.parametrize("text", ["The vote was held on 12/03/2024.", "Approved 12/03/24.", "The vote is on 5/3/24."])
-def test_a_date_is_no_vote(text):
+def test_a_date_is_not_a_vote(text):
     assert parse_vote(text) is None
 
 

@@ -1,3 +1,5 @@
+"""Clauses that put a question, count its votes or declare its outcome."""
+
 import pytest
 
 from agendaparse.grammar.debates.results import find_results
@@ -30,7 +32,7 @@ def test_a_result_names_the_paragraph_of_its_motion():
     assert (result.outcome, result.reference.kind, result.reference.paragraph) == (None, "amendment", "17")
 
 
-def test_a_vote_on_what_was_amended():
+def test_a_vote_on_an_amended_motion_is_on_the_substantive_motion():
     taken, declared = find_results(
         "A vote was then held for 2C as amended. On being put to the vote the recommendation was CARRIED."
     )
@@ -47,5 +49,5 @@ def test_a_vote_on_what_was_amended():
         "Members agreed the plan which was passed in 2010.",
     ],
 )
-def test_a_story_is_no_result(text):
+def test_narrative_is_not_a_result(text):
     assert find_results(text) == ()

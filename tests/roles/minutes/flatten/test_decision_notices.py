@@ -1,14 +1,11 @@
-"""Decision notices with a form for each item."""
-
-from __future__ import annotations
+"""Decision notices with a form or a table row for each item."""
 
 import pytest
 
-from agendaparse.extractors.context import Context
-from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
+from tests.extractors.minutes.build import minutes_of, table
 
 
-def test_a_form_for_each_item() -> None:
+def test_each_form_is_an_item() -> None:
     def form(subject: str, decision: str) -> list[list[str]]:
         return [
             ["(a)", "Subject:", f"{subject} (agenda item 7)"],
@@ -31,52 +28,33 @@ def test_a_form_for_each_item() -> None:
     ]
 
 
-def test_a_list_under_the_name_of_the_body_is_a_decision() -> None:
-    minutes = minutes_of(
-        "**1. Weir**",
-        "The recommendations were CARRIED.",
-        "That the Committee for Works:",
-        "1. Noted the sums.",
-        "2. Authorised the Clerk to pay.",
-    )
-    assert [r.text for r in minutes.items[0].resolutions] == [
-        "That the Committee for Works: 1. Noted the sums. 2. Authorised the Clerk to pay."
-    ]
-
-
-def test_narrative_beside_a_formal_decision_is_not_a_decision() -> None:
-    minutes = minutes_of(
-        "**1. Weir**",
-        "The Council noted the report of the warden.",
-        "Points made were:",
-        "a) The weir leaks.",
-        "b) It was agreed that the warden would be missed.",
-        "RESOLVED: that the weir be mended.",
-    )
-    assert [r.text for r in minutes.items[0].resolutions] == ["that the weir be mended."]
-
-
-def test_a_small_form_below_the_title_of_each_item() -> None:
+def test_a_form_may_start_with_the_numbered_title() -> None:
     forms = [
         table(
-            [f"{number}. {title}"], ["The clerk spoke."], ["Decision Made", told], ["Date Decision Made", "4 May 2023"]
+            [f"{number}. {title}"],
+            ["The clerk spoke."],
+            ["Decision Made", decision],
+            ["Date Decision Made", "4 May 2023"],
         )
-        for number, title, told in (("21", "Declarations", "None."), ("22", "Roads", "RESOLVED: That it be mended."))
+        for number, title, decision in (
+            ("21", "Declarations", "None."),
+            ("22", "Roads", "RESOLVED: That it be repaired."),
+        )
     ]
     first, second = minutes_of("**Present**\nCllr Ash", *forms, "The meeting closed at 17:20.").items
     assert (first.number, first.title, first.resolutions) == ("21", "Declarations", ())
     assert (second.number, len(second.resolutions)) == ("22", 1)
 
 
-def test_a_notice_with_a_column_of_decisions() -> None:
+def test_each_row_with_a_decision_is_an_item() -> None:
     rows = [
         ["5. Mill", "That the mill be let.", "It stands empty."],
-        ["6. Roads", "That the road be mended.", "It is old."],
+        ["6. Roads", "That the road be repaired.", "It is old."],
     ]
     notice = table(["Agenda item", "Decision", "Reasons for decision"], *rows)
     assert [one.text for item in minutes_of("**Present**\nCllr Ash", notice).items for one in item.resolutions] == [
         "That the mill be let.",
-        "That the road be mended.",
+        "That the road be repaired.",
     ]
 
 
@@ -89,7 +67,7 @@ def test_a_notice_with_a_column_of_decisions() -> None:
         table(["Agenda item", "2"], ["Title", "MINUTES"], ["Decision", "That they be signed."]),
     ],
 )
-def test_one_item_set_as_a_form_does_not_hide_the_others(form, bold):
+def test_one_item_in_a_form_does_not_hide_the_others(form, bold):
     before = f"**Present**\nCllr Ash\n{bold}1. APOLOGIES{bold}\nThere were none."
     after = f"{bold}3. WEIR{bold}\nRESOLVED: That it be repaired.\n{bold}4. URGENT BUSINESS{bold}\nThere was none."
     items = minutes_of(before, form, after).items
@@ -101,18 +79,6 @@ def test_one_item_set_as_a_form_does_not_hide_the_others(form, bold):
     ]
 
 
-@pytest.mark.parametrize(
-    ("sentence", "count"),
-    [
-        ("Ashby Council has agreed to pay half of the cost.", 0),
-        ("The Cabinet had resolved to sell the mill.", 0),
-        ("The Sub-Committee has decided to grant the licence.", 1),
-    ],
-)
-def test_an_earlier_decision_is_narrative(sentence, count):
-    assert len(minutes_of("**1. Weir**", sentence).items[0].resolutions) == count
-
-
 def test_a_decision_label_in_the_same_markdown_cell_as_its_text():
     form = table(["Subject", "Mill"], ["Decision taken That the mill be let.", ""])
     form.rows[1][0].blocks[0].lead = "Decision taken"
@@ -120,20 +86,50 @@ def test_a_decision_label_in_the_same_markdown_cell_as_its_text():
     assert [one.text for one in item.resolutions] == ["That the mill be let."]
 
 
-def test_the_rows_of_a_meeting_page_are_the_items_whatever_their_numbers():
-    rows = ["Apologies", "Part A", "7. Weir", "2. Mill"]
-    paper = paper_of("**Apologies**\nThere were none.\n**Part A**\n**7. Weir**\n**8. Cost**\nHigh.\n**2. Mill**\nLet.")
-    for block in paper.items:
-        block.tag = "Item" if block.full_text in rows else None
-    items = read_minutes(paper, Context()).items
-    assert [(item.number, item.title, item.group) for item in items] == [
-        (None, "Apologies", None),
-        ("7", "Weir", "Part A"),
-        ("2", "Mill", "Part A"),
-    ]
-
-
 def test_the_cue_in_a_column_of_decisions_is_left_out():
     notice = table(["Item", "Topic", "Decision"], ["5", "Mill", "RESOLVED: That it be let."], ["6", "Pond", "Agreed."])
     items = minutes_of("**Present**\nCllr Ash", notice).items
     assert [one.text for item in items for one in item.resolutions] == ["That it be let.", "Agreed."]
+
+
+def test_labelled_paragraphs_for_each_decision_are_items() -> None:
+    sheet = (
+        "Decision Taken By: CABINET\nDate: 12 March 2019\n**Subject: {}**\nCabinet resolved that {}.\n"
+        "**Reasons:**\nCosts."
+    )
+    minutes = minutes_of(
+        "# MILLTON BOROUGH COUNCIL\n**RECORD OF DECISIONS**\n"
+        + sheet.format("Library Hours", "the hours be approved")
+        + "\n"
+        + sheet.format("Village Halls", "the grants be paid")
+    )
+    assert (minutes.committee, str(minutes.date)) == ("CABINET", "2019-03-12")
+    assert [item.title for item in minutes.items] == ["Library Hours", "Village Halls"]
+    assert [item.resolutions[0].text for item in minutes.items] == [
+        "that the hours be approved.",
+        "that the grants be paid.",
+    ]
+
+
+@pytest.mark.parametrize(
+    "tables",
+    [
+        [table(["Item No", "Topic", "Decision"], ["5", "Mill", "That it be let."], ["6", "Pond", "To fill it."])],
+        [table(["No.", "Item", "Decision"]), table(["5", "Mill", "That it be let."], ["6", "Pond", "To fill it."])],
+        [
+            table(["Agenda item", "5"], ["Title", "Mill"], ["Decision", "That it be let."]),
+            table(["Agenda item", "6"], ["Title", "Pond"]),
+            table(["Decision", "To fill it."], ["Reasons", "It is dry."]),
+        ],
+        [
+            table(["Item 5", "Mill"], ["Decision", "That it be let."]),
+            table(["Item 6", "Pond"], ["Decision", "To fill it."]),
+        ],
+    ],
+)  # fmt: skip
+def test_each_layout_of_notice_gives_the_same_items(tables):
+    items = minutes_of("**Present**\nCllr Ash", *tables).items
+    assert [(item.number, item.title, [one.text for one in item.resolutions]) for item in items] == [
+        ("5", "Mill", ["That it be let."]),
+        ("6", "Pond", ["To fill it."]),
+    ]

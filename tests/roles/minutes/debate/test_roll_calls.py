@@ -1,15 +1,64 @@
-# ruff: noqa: E501  (one printed form a row)
-"""Divisions, recorded votes and references to questions, in the wordings of different councils."""
-
-from __future__ import annotations
+# ruff: noqa: E501  (one example per line)
+"""Recorded votes in sentences, lists and tables."""
 
 import pytest
 
-from tests.extractors.minutes.build import minutes_of
-from tests.extractors.minutes.test_debates import AMENDMENT, MOTION, SECOND_AMENDMENT, motions_of, summary
+from agendaparse.grammar.names.parse import parse_people
+from agendaparse.layout.blocks import blocks_of
+from agendaparse.models import Motion
+from agendaparse.roles.minutes.blocks import working_copy
+from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
+from tests.extractors.minutes.build import minutes_of, table
+from tests.layout.build import run
+from tests.roles.minutes.debate.build import AMENDMENT, MOTION, SECOND_AMENDMENT, motions_of, summary
+
+MARKS = [("✓", ""), ("X", ""), ("✔", "✗"), ("ü", ""), ("\uf0fc", ""), ("√", "-"), ("/", "")]
+PREAMBLE = """# Hazelmoor District Council
+# Parks Committee
+Minutes of the meeting held on 3 March 2031 at 7.00 pm
+Present: Cllrs Ash (Chairman), Elm and Oak
+"""
+SIDES = [
+    "**There voted for the motion:**\nCouncillors Ash, Beech and Elm ........ 3\n**There voted against the motion:**\nCouncillor Oak ........ 1\n",
+    "**YES**\nAsh, Beech, Elm 3\n**NO**\nOak 1\n",
+]
+TOWN_COUNCIL = (
+    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
+)
+FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
+COMPOUND_NAMES = "**PRESENT: Councillors Ann De Vere, Ben Oak Jr, Kim-su Elm and Gil Fir**\n**1. DUES**\n"
+MOVED = "Councillor Elm moved, seconded by Councillor Fir, that dues be raised."
+
+
+RECORDED = [
+    ["For: Councillors Ash, Elm and Yew\nAgainst: Councillor Fir\nAbstained: Councillor Oak"],
+    ["YES - 3\nAsh, Elm and Yew\nNO - 1\nFir\nABSTAIN - 1\nOak"],
+    ["FOR: 3 as follows:-", table(["Ash, A.\nElm, B.", "Yew, E."]), "AGAINST: 1 as follows:-\nFir, C.\nABSTENTIONS: 1 as follows:-\nOak, D."],
+    ["3 Councillors voted in favour of the motion.\nCouncillors Ash, Elm and Yew.\n1 Councillor voted against the motion.\nCouncillor Fir.\n1 Councillor abstained.\nCouncillor Oak."],
+    ["Those voting for the motion were Councillors Ash, Elm and Yew (3). Those voting against were Councillor Fir (1). Those abstaining: Councillor Oak (1)."],
+    ["Councillors Ash, Elm and Yew voted in favour. Councillor Fir voted against. Councillor Oak abstained."],
+    ["For 3\nAgainst 1\nAbstain 1\nVotes for the motion: (3 votes)\nCllr Ash\nCllr Elm\nCllr Yew\nVotes against the motion (votes 1)\nCllr Fir\nAbstentions\nCllr Oak"],
+    ["For (3): Ann Ash Ben Elm Eve Yew\nAgainst (1): Cy Fir\nAbsent (1): Gil Box\nAbstain (1): Di Oak"],
+    [table(["For (3)", "Against (1)", "Abstain (1)", "Absent"], ["Ann Ash\nBen Elm", "Cy Fir", "Di Oak", "Gil Box"], ["Eve Yew", "", "", ""])],
+    [table(["For", "A Ash, B Elm and E Yew", "3"], ["Against", "C Fir", "1"], ["Abstain", "D Oak", "1"], ["Conflict Of Interests", "None", "0"])],
+    [table(["Ann Ash", "For", "Di Oak", "Abstain"], ["Ben Elm", "For", "Eve Yew", "For"], ["Cy Fir", "Against", "Gil Box", "Absent"])],
+    *(
+        [table(["Ward", "Councillor", "For", "Against", "Abstain"], *(["Quay Side", name, *(mark if at == side else blank for at in range(3))] for name, side in (("Ann Ash", 0), ("Ben Elm", 0), ("Cy Fir", 1), ("Di Oak", 2), ("Eve Yew", 0))), ["", "Total", "3", "1", "1"])]
+        for mark, blank in MARKS
+    ),
+]  # fmt: skip
+
+
+def items_of(text):
+    return minutes_of(PREAMBLE + text).items
+
+
+def motions_with_compound_names(text: str) -> tuple[Motion, ...]:
+    return minutes_of(f"{COMPOUND_NAMES}{text}\n**2. ROADS**\nNothing.").items[0].motions
+
 
 # Each motion as `summary` gives it, then the number of names for, against and abstaining if there are any.
-CASES = [
+VOTES = [
     (MOTION + AMENDMENT + "There voted for the motion - the Convener and Councillors Elm and Yew (3); and for the amendment - Councillors Fir and Oak (2) - whereupon the motion was carried.", "original Ash carried 3-2 3/2/0; amendment Fir lost 2-3 2/3/0"),
     (MOTION + "For: Councillors Ash, Elm and Yew; Against: Councillors Fir and Oak, and the motion was carried.", "original Ash carried 3/2/0"),
     (MOTION + AMENDMENT + "The Chair put the words moved by Councillor Fir to the vote.\nFor 2, against 3.", "original Ash; amendment Fir lost 2-3"),
@@ -64,8 +113,134 @@ def with_names(motion) -> str:
     return f"{summary(motion)} {'/'.join(map(str, named))}" if any(named) else summary(motion)
 
 
-@pytest.mark.parametrize(("text", "expected"), CASES)
-def test_votes_land_on_the_right_motion(text, expected):
+@pytest.mark.parametrize("layout", RECORDED)
+def test_the_voters_are_read_from_each_layout(layout):
+    (motion,) = motions_of(MOTION, "A recorded vote was taken.", *layout, "The motion was carried.")
+    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions)
+    surnames = [sorted(max(one.name.replace(",", "").split()[::-1], key=len) for one in side.people) for side in sides]
+    assert surnames == [["Ash", "Elm", "Yew"], ["Fir"], ["Oak"]]
+    assert all(side.count in (None, len(side.people)) for side in sides)
+    assert motion.outcome == "carried"
+
+
+def test_a_roll_call_table():
+    minutes = minutes_of(
+        PREAMBLE + "**1. Ferry**\nMoved by Cllr Ash and seconded by Cllr Elm that the ferry run late.\n",
+        table(
+            ["Councillor", "For", "Against", "Abstain"],
+            ["Ash", "X", "", ""],
+            ["Elm", "X", "", ""],
+            ["Oak", "", "X", ""],
+        ),
+        "The motion was carried by 2 votes to 1.\n**2. Trees**\nNone.\n",
+    )
+    vote = minutes.items[0].motions[0].vote
+    assert [p.name for p in vote.ayes.people] == ["Ash", "Elm"]
+    assert (vote.ayes.count, vote.noes.count) == (2, 1)
+
+
+def test_names_continue_after_a_title_at_the_end_of_a_page():
+    (item,) = items_of(
+        "**13. Trees**\nMr Ash proposed, and Mr Elm seconded that the oak be felled.\nFor (1)\nMr Ash\n"
+        "Against (3)\nMrs Oak, Mr\nElm, Mr Pine\nMotion lost.\n**14. Minutes**\nSigned.\n"
+    )[:1]
+    vote = item.motions[0].vote
+    assert vote is not None
+    assert [person.name for person in vote.noes.people] == ["Mrs Oak", "Mr Elm", "Mr Pine"]
+
+
+@pytest.mark.parametrize("separator", ["\n", " "])
+def test_a_recorded_vote_after_a_colon_is_not_a_motion(separator):
+    votes = separator.join(["For: Cllrs Ash, Oak and Yew (3)", "Against: Cllr Elm (1)", "Abstentions: None"])
+    moved = "Cllr Ash proposed and Cllr Oak seconded the recommendations. On a recorded vote:"
+    text = f"Present: Cllrs Ash, Elm, Oak and Yew\n**1. Budget**\n{moved}\n{votes}\n**RESOLVED:**\nThat it be approved."
+    (motion,) = minutes_of(text).items[0].motions
+    assert motion.vote is not None
+    assert [(side.count, len(side.people)) for side in (motion.vote.ayes, motion.vote.noes)] == [(3, 3), (1, 1)]
+
+
+@pytest.mark.parametrize("sides", SIDES)
+def test_the_sides_of_a_recorded_vote(sides):
+    minutes = minutes_of(TOWN_COUNCIL, FOUR_MEMBERS, "**1. DUES**\nCouncillor Ash moved, seconded by Councillor Elm, that dues be raised. A recorded vote was "
+                         f"taken:\n{sides}**2. ROADS**\nNothing.")  # fmt: skip
+    (motion,) = minutes.items[0].motions
+    assert [p.name for p in motion.vote.ayes.people] == ["Ash", "Beech", "Elm"]
+    assert [p.name for p in motion.vote.noes.people] == ["Oak"]
+
+
+def test_separate_votes_on_a_motion_and_an_amendment():
+    minutes = minutes_of(
+        TOWN_COUNCIL,
+        FOUR_MEMBERS,
+        "**1. DUES**\nCouncillor Ash moved, seconded by Councillor Elm, that dues be raised.\n"
+        "For the amendment (1): Councillor Oak\nAgainst the amendment (2): Councillors Ash and Elm\n"
+        "For the motion (2): Councillors Ash and Elm\nAgainst the motion (1): Councillor Oak\n**2. ROADS**\nNothing.",
+    )
+    ayes = [(one.kind, [p.name for p in one.vote.ayes.people]) for one in minutes.items[0].motions]
+    assert ayes == [("original", ["Ash", "Elm"]), ("amendment", ["Oak"])]
+
+
+@pytest.mark.parametrize(
+    "roll",
+    [
+        "**For (3)**\nDe Vere\nOak Jr\nKim-su Elm\n**Against (1)**\nFir",
+        "**For**\nDe Vere\nOak Jr\nKim-su Elm\n**Against**\nFir",
+    ],
+)
+def test_attendees_may_be_listed_without_titles(roll: str) -> None:
+    (motion,) = motions_with_compound_names(f"{MOVED}\nA recorded vote was taken:\n{roll}\nThe motion was CARRIED.")
+    assert motion.vote is not None
+    assert [person.name for person in motion.vote.ayes.people] == ["De Vere", "Oak Jr", "Kim-su Elm"]
+    assert [person.name for person in motion.vote.noes.people] == ["Fir"]
+    assert motion.outcome == "carried"
+
+
+def test_an_outcome_after_the_names() -> None:
+    first, second = motions_with_compound_names(
+        "Moved by Councillor Elm, seconded by Councillor Fir, that the words “by June” be added.\n"
+        "For (1): Councillor Elm. Against (2): Councillors Fir and Oak. In the Chair: Councillor De Vere. "
+        "The amendment was lost.\n"
+        "Moved by Councillor Oak, seconded by Councillor Fir, that dues be raised.\n"
+        "For (2): Councillors Fir and Oak. Against (1): Councillor Elm. The motion was carried."
+    )
+    assert (first.outcome, second.outcome) == ("lost", "carried")
+    assert first.vote is not None
+    assert [person.name for person in first.vote.noes.people] == ["Fir", "Oak"]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["For (2)", "Councillors Elm and Fir"], ["Against (1)", "Councillor De Vere"]],
+        [["Kim-su Elm", "For"], ["Ann De Vere", "Against"], ["Gil Fir", "For"]],
+    ],
+)
+def test_a_table_with_a_row_for_each_side_or_member(rows: list[list[str]]) -> None:
+    (motion,) = minutes_of(f"{COMPOUND_NAMES}{MOVED}", table(*rows), "The motion was CARRIED.").items[0].motions
+    assert motion.vote is not None
+    assert [len(side.people) for side in (motion.vote.ayes, motion.vote.noes)] == [2, 1]
+
+
+def test_ticks_aligned_under_the_sides_without_a_table() -> None:
+    headers = [run("Name", y=100), run("For", x=260, y=100), run("Against", x=310, y=100), run("Abstain", x=370, y=100)]
+    rows = [headers]
+    for at, (name, x) in enumerate([("Ann Ash", 265), ("Ben Oak", 327), ("Cy Elm", None), ("Di Fir", 388)], 1):
+        rows.append([run(name, y=100 + 20 * at), *([run("X", x=x, y=102 + 20 * at)] if x else [])])
+    rows.append([run("The motion was carried.", y=220)])
+    blocks = [working_copy(block) for row in rows for segment in row for block in blocks_of([segment], 1)]
+    found = read_vote_table(blocks, 0, parse_people("Councillors Ann Ash, Ben Oak, Cy Elm and Di Fir"))
+    assert found is not None
+    vote, end = found.event.tally, found.end
+    assert {side: [voter.name for voter, _ in roll.voters] for side, roll in vote.sides.items()} == {
+        "ayes": ["Ann Ash"],
+        "noes": ["Ben Oak"],
+        "abstentions": ["Di Fir"],
+    }
+    assert blocks[end].text == "The motion was carried."
+
+
+@pytest.mark.parametrize(("text", "expected"), VOTES)
+def test_votes_and_voters_are_assigned_to_their_motions(text, expected):
     assert "; ".join(map(with_names, motions_of(text))) == expected
 
 

@@ -1,32 +1,19 @@
-# ruff: noqa: E501  (one printed form a row)
-"""Whole debates: which question each vote lands on, recorded votes in many layouts, and contradictions."""
-
-from __future__ import annotations
+# ruff: noqa: E501  (one example per line)
+"""Which motion each vote and resolution is assigned to."""
 
 import pytest
 
 from agendaparse.checks.votes import check_votes
 from agendaparse.extractors.context import Context
-from agendaparse.models import Motion
-from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
+from tests.roles.minutes.debate.build import AMENDMENT, CLOSURE, MOTION, OPENING, SECOND_AMENDMENT, motions_of, summary
 
-HEAD = "**PRESENT: Councillors Ann Ash (Chair), Ben Elm, Cy Fir, Di Oak and Eve Yew**\n**1. PIER**\n"
-MOTION = "Councillor Ash moved, seconded by Councillor Elm, that the pier be let.\n"
-AMENDMENT = "Councillor Fir moved as an amendment, seconded by Councillor Oak, that the pier be sold.\n"
-SECOND_AMENDMENT = "Councillor Yew moved a further amendment, seconded by Councillor Oak, that it be painted.\n"
-CLOSURE = "Councillor Yew moved, seconded by Councillor Elm, that the question be now put.\n"
-
-
-def motions_of(*texts) -> tuple[Motion, ...]:
-    return minutes_of(HEAD, *texts, "**2. ROADS**\nNothing.").items[0].motions
-
-
-def summary(motion: Motion) -> str:
-    """For example "amendment Fir lost 2-3"."""
-    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions) if motion.vote else ()
-    counts = "-".join(str(side.count) for side in sides if side.count is not None)
-    mover = motion.proposer.name.split()[-1] if motion.proposer else None
-    return " ".join(part for part in (motion.kind, mover, motion.outcome, counts) if part)
+PREAMBLE = """# Hazelmoor District Council
+# Parks Committee
+Minutes of the meeting held on 3 March 2031 at 7.00 pm
+Present: Cllrs Ash (Chairman), Elm and Oak
+"""
+INITIALS_KNOWN = "**PRESENT: Councillors Ann Ash (AA), Ben Elm (BE), Cy Fir (CF) and Di Oak (DO)**\n**1. BUSINESS**\n"
 
 
 DEBATES = [
@@ -107,52 +94,19 @@ DEBATES = [
 ]  # fmt: skip
 
 
+def items_of(text):
+    return minutes_of(PREAMBLE + text).items
+
+
+def motion_texts(text: str) -> list[tuple[str, str | None, str | None]]:
+    """Kind, words and outcome of each motion."""
+    items = minutes_of(f"{INITIALS_KNOWN}{text}\n**2. ROADS**\nNothing.").items
+    return [(motion.kind, motion.text, motion.outcome) for motion in items[0].motions]
+
+
 @pytest.mark.parametrize(("text", "expected"), DEBATES)
-def test_debate(text, expected):
+def test_votes_are_assigned_to_their_motions(text, expected):
     assert "; ".join(map(summary, motions_of(text))) == expected
-
-
-def test_the_wording_of_an_amendment_is_all_its_fields():
-    fields = "Purpose:\n“Paint the pier.”\nAmount:\n“£900”"
-    _, amendment = motions_of(f"{MOTION}Councillor Fir moved and Councillor Oak seconded this amendment:\n{fields}")
-    assert amendment.text == "Purpose: “Paint the pier.” Amount: “£900”"
-
-
-MARKS = [("✓", ""), ("X", ""), ("✔", "✗"), ("ü", ""), ("\uf0fc", ""), ("√", "-"), ("/", "")]
-RECORDED = [
-    ["For: Councillors Ash, Elm and Yew\nAgainst: Councillor Fir\nAbstained: Councillor Oak"],
-    ["YES - 3\nAsh, Elm and Yew\nNO - 1\nFir\nABSTAIN - 1\nOak"],
-    ["FOR: 3 as follows:-", table(["Ash, A.\nElm, B.", "Yew, E."]), "AGAINST: 1 as follows:-\nFir, C.\nABSTENTIONS: 1 as follows:-\nOak, D."],
-    ["3 Councillors voted in favour of the motion.\nCouncillors Ash, Elm and Yew.\n1 Councillor voted against the motion.\nCouncillor Fir.\n1 Councillor abstained.\nCouncillor Oak."],
-    ["Those voting for the motion were Councillors Ash, Elm and Yew (3). Those voting against were Councillor Fir (1). Those abstaining: Councillor Oak (1)."],
-    ["Councillors Ash, Elm and Yew voted in favour. Councillor Fir voted against. Councillor Oak abstained."],
-    ["For 3\nAgainst 1\nAbstain 1\nVotes for the motion: (3 votes)\nCllr Ash\nCllr Elm\nCllr Yew\nVotes against the motion (votes 1)\nCllr Fir\nAbstentions\nCllr Oak"],
-    ["For (3): Ann Ash Ben Elm Eve Yew\nAgainst (1): Cy Fir\nAbsent (1): Gil Box\nAbstain (1): Di Oak"],
-    [table(["For (3)", "Against (1)", "Abstain (1)", "Absent"], ["Ann Ash\nBen Elm", "Cy Fir", "Di Oak", "Gil Box"], ["Eve Yew", "", "", ""])],
-    [table(["For", "A Ash, B Elm and E Yew", "3"], ["Against", "C Fir", "1"], ["Abstain", "D Oak", "1"], ["Conflict Of Interests", "None", "0"])],
-    [table(["Ann Ash", "For", "Di Oak", "Abstain"], ["Ben Elm", "For", "Eve Yew", "For"], ["Cy Fir", "Against", "Gil Box", "Absent"])],
-    *(
-        [table(["Ward", "Councillor", "For", "Against", "Abstain"], *(["Quay Side", name, *(mark if at == side else blank for at in range(3))] for name, side in (("Ann Ash", 0), ("Ben Elm", 0), ("Cy Fir", 1), ("Di Oak", 2), ("Eve Yew", 0))), ["", "Total", "3", "1", "1"])]
-        for mark, blank in MARKS
-    ),
-]  # fmt: skip
-
-
-@pytest.mark.parametrize("layout", RECORDED)
-def test_recorded_vote(layout):
-    (motion,) = motions_of(MOTION, "A recorded vote was taken.", *layout, "The motion was carried.")
-    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions)
-    surnames = [sorted(max(one.name.replace(",", "").split()[::-1], key=len) for one in side.people) for side in sides]
-    assert surnames == [["Ash", "Elm", "Yew"], ["Fir"], ["Oak"]]
-    assert all(side.count in (None, len(side.people)) for side in sides)
-    assert motion.outcome == "carried"
-
-
-def test_a_roll_call_in_columns_for_motion_and_amendment():
-    roll = table(["Motion", "Amendment"], ["Councillor Ash\nCouncillor Elm\nCouncillor Yew", "Councillor Fir"])
-    motion, amendment = motions_of(MOTION + AMENDMENT, roll)
-    assert (motion.outcome, len(motion.vote.ayes.people), len(motion.vote.noes.people)) == ("carried", 3, 1)
-    assert (amendment.outcome, len(amendment.vote.ayes.people)) == ("lost", 1)
 
 
 def test_a_tally_that_contradicts_an_outcome_goes_to_the_next_question():
@@ -170,8 +124,77 @@ def test_a_tally_that_contradicts_an_outcome_goes_to_the_next_question():
         ("The motion was carried.\nThe motion was lost.", "original Ash carried", "motion-outcome-conflict"),
     ],
 )  # fmt: skip
-def test_an_inconsistent_page_is_kept_and_reported(text, kept, code):
+def test_inconsistent_votes_are_kept_and_reported(text, kept, code):
     ctx = Context()
-    minutes = read_minutes(paper_of(HEAD, MOTION, text, "**2. ROADS**\nNothing."), ctx)
+    minutes = read_minutes(paper_of(OPENING, MOTION, text, "**2. ROADS**\nNothing."), ctx)
     assert [summary(motion) for motion in minutes.items[0].motions] == [kept]
     assert [diagnostic.code for diagnostic in (*ctx.diagnostics, *check_votes(minutes))] == [code]
+
+
+def test_each_recommendation_is_a_motion_of_its_own():
+    (first, _) = items_of(
+        "**1. Fees**\nRecommendation 1 was moved by Cllr Ash and seconded by Cllr Elm. On being put to the vote it was CARRIED.\n"
+        "**It was APPROVED**\n**1a. Boats - a fee of £5.**\nRecommendation 2 was moved by Cllr Ash and seconded by Cllr Oak. "
+        "On being put to the vote the recommendation was LOST (1 in favour, 2 against).\n**2. Trees**\nNone.\n"
+    )
+    assert [r.text for r in first.resolutions] == ["1a. Boats - a fee of £5."]
+    assert [(m.seconder.name, m.outcome) for m in first.motions] == [("Elm", "carried"), ("Oak", "lost")]
+
+
+def test_an_amended_motion_gives_an_original_an_amendment_and_a_substantive_motion():
+    (first, _) = items_of(
+        "**1. Boat**\n1) Mr Ash proposed, and Mr Elm seconded the motion that\n“Council is asked to:\n(1) buy a boat”\n"
+        "2) Mr Oak proposed and Ms Yew seconded the following amendment to the motion set out in paragraph 1:\n“Council is asked to:\n"
+        "(1) buy an electric boat”\n3) The Chairman put the amendment set out in paragraph 2 to the vote and the voting was as "
+        "follows:\nFor (2)\nMr Oak, Ms Yew\nAgainst (1)\nMr Ash\nAbstain (0)\nAmendment carried.\n"
+        "4) The Chairman put the substantive motion set out in paragraph 2 to the vote and it was agreed unanimously.\n"
+        "5) RESOLVED that the Council buy an electric boat.\n**2. Trees**\nNone.\n"
+    )
+    original, amendment, substantive = first.motions
+    assert (original.kind, original.outcome, original.label) == ("original", None, "1")
+    assert original.text == "Council is asked to: (1) buy a boat"
+    assert (amendment.kind, amendment.outcome, amendment.vote.ayes.count) == ("amendment", "carried", 2)
+    assert [p.name for p in amendment.vote.ayes.people] == ["Mr Oak", "Ms Yew"]
+    assert (substantive.kind, substantive.text, substantive.outcome) == ("substantive", None, "carried")
+    assert substantive.vote.unanimous
+    assert len(first.resolutions) == 1
+
+
+def test_an_amendment_lost_and_the_motion_carried_in_one_paragraph() -> None:
+    assert motion_texts(
+        "Councillor Ash moved and Councillor Elm seconded that the fence be repaired. An amendment that it be painted "
+        "was moved by Councillor Fir and seconded by Councillor Oak. The amendment was put and lost. The original "
+        "motion was then put and carried."
+    ) == [("original", "that the fence be repaired.", "carried"), ("amendment", None, "lost")]
+
+
+def test_an_outcome_above_the_movers_belongs_to_the_earlier_motion() -> None:
+    first, second = motion_texts(
+        "Moved by Councillor Ash, seconded by Councillor Elm, that it be let.\nThe motion was agreed.\n"
+        "Proposed by Councillor Fir, seconded by Councillor Oak"
+    )
+    assert (first[2], second[2]) == ("carried", None)
+
+
+def test_a_resolution_does_not_reverse_a_lost_vote() -> None:
+    assert motion_texts(
+        "Moved by Councillor Ash, seconded by Councillor Elm, that the licence be refused.\nFor (1): Councillor Ash\n"
+        "Against (3): Councillors Elm, Fir and Oak\nRESOLVED: That the licence be granted."
+    ) == [("original", "that the licence be refused.", "lost")]
+
+
+def test_an_approval_does_not_carry_the_motion_to_refuse() -> None:
+    assert motion_texts(
+        "Councillor Ash moved that the application be refused, seconded by Councillor Elm. Following a vote it was "
+        "RESOLVED that the application be approved."
+    ) == [("original", "that the application be refused", None)]
+
+
+def test_a_vote_without_named_movers() -> None:
+    minutes = minutes_of(
+        f"{INITIALS_KNOWN}Councillor Ash proposed that the meeting go on and it was agreed unanimously.\n"
+        "The recommendation was put.\nFor (1): Councillor Ash\nAgainst (3): Councillors Elm, Fir and Oak\n"
+    )
+    motion, recommendation = minutes.items[0].motions
+    assert (motion.outcome, motion.vote.noes.people) == ("carried", ())
+    assert (recommendation.proposer, recommendation.outcome, recommendation.vote.noes.count) == (None, "lost", 3)

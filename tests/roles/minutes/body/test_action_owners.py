@@ -18,7 +18,7 @@ def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None
     ]
     assign_roles(body)
     found = attach_owners(body)
-    assert [(passage.text, [one.text for one in passage.attached("action")]) for passage in found] == [
+    assert [(block.text, [one.text for one in block.attached("action")]) for block in found] == [
         ("The hedges have not been cut.", ["RB/IL"]),
         ("The bill is paid.", []),
         ("Tree works", ["Jim"]),

@@ -1,5 +1,5 @@
-# ruff: noqa: E501  (one printed form a row)
-"""Whole minutes in house styles of their own, each invented."""
+# ruff: noqa: E501  (one example per line)
+"""Complete invented minutes, each in a different house style."""
 
 import pytest
 
@@ -146,7 +146,7 @@ The meeting closed at 8.25 p.m.
 CHAIRMAN
 """
 
-SPOKEN_TOWN = """
+TOWN_WITHOUT_EMPHASIS = """
 # Ashcombe & Tarrant Town Council
 Minutes of the FULL COUNCIL MEETING held at the Corn Exchange, Ashcombe on Tuesday 8th November 2022 at 7:00pm.
 **Councillors present:**
@@ -260,7 +260,7 @@ def test_unnumbered_minutes():
     )
 
 
-def test_welsh_minutes():
+def test_minutes_in_welsh():
     minutes = minutes_of(WELSH)
     assert (str(minutes.date), minutes.venue) == ("2032-03-10", "Neuadd yr Eglwys, Glandderwen")
     assert (f"{minutes.commenced:%H:%M}", f"{minutes.concluded:%H:%M}") == ("19:00", "20:25")
@@ -281,7 +281,7 @@ def test_minutes_in_a_table():
             ["1.\n", "**Apologies**\nNone were received.", ""],
             [
                 "2.\n",
-                "**Boundary wall**\nRESOLVED: That the wall be mended.",
+                "**Boundary wall**\nRESOLVED: That the wall be repaired.",
                 "Write to the mason: Town Clerk, 1 April 2031",
             ],
             ["3.\n", "**Swings**\nThe swings are rusty.", "Clerk"],
@@ -291,7 +291,7 @@ def test_minutes_in_a_table():
     assert [(item.number, item.title) for item in minutes.items] == [
         ("1", "Apologies"), ("2", "Boundary wall"), ("3", "Swings"),
     ]  # fmt: skip
-    assert minutes.items[1].resolutions[0].text == "That the wall be mended."
+    assert minutes.items[1].resolutions[0].text == "That the wall be repaired."
     (action,) = minutes.items[1].actions
     assert (action.text, action.owner, action.due) == ("Write to the mason", "Town Clerk", "1 April 2031")
     assert minutes.items[2].actions[0].owner == "Clerk"
@@ -315,8 +315,8 @@ def test_old_borough_minutes():
     assert [item.number for item in minutes.items if item.exempt] == ["219"]
 
 
-def test_spoken_town_minutes():
-    minutes = minutes_of(SPOKEN_TOWN)
+def test_town_minutes_without_emphasis():
+    minutes = minutes_of(TOWN_WITHOUT_EMPHASIS)
     assert len(names(minutes, "present")) == 10
     assert minutes.attendance[0].role == "chair"
     assert (names(minutes, "apologies"), names(minutes, "absent")) == (["Keane", "Loftus"], ["Mabey"])
@@ -329,7 +329,7 @@ def test_spoken_town_minutes():
     assert str(minutes.next_meeting) == "2022-12-13"
 
 
-@pytest.mark.parametrize("text", [SCOTTISH, TYPED_PARISH, UNNUMBERED_CITY, WELSH, OLD_BOROUGH, SPOKEN_TOWN])
+@pytest.mark.parametrize("text", [SCOTTISH, TYPED_PARISH, UNNUMBERED_CITY, WELSH, OLD_BOROUGH, TOWN_WITHOUT_EMPHASIS])
 def test_nothing_printed_under_a_heading_is_lost(text):
     minutes = minutes_of(text)
     first = minutes.items[0].title

@@ -1,4 +1,6 @@
-# ruff: noqa: E501  (one printed form a row)
+# ruff: noqa: E501  (one example per line)
+"""Who moved and seconded what."""
+
 import pytest
 
 from agendaparse.grammar.debates.motions import find_moves, is_procedural, strip_quotes
@@ -29,16 +31,16 @@ ASH_ELM = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize(("text", "kind", "words"), ASH_ELM)
-def test_a_motion_moved_and_seconded(text, kind, words):
+@pytest.mark.parametrize(("text", "kind", "wording"), ASH_ELM)
+def test_a_motion_moved_and_seconded(text, kind, wording):
     (move,) = find_moves(text)
     assert (move.proposer.name, move.seconder.name) == ("Mr Ash", "Mr Elm")
     assert move.kind == kind
-    assert move.text == words
+    assert move.text == wording
     assert move.formal
 
 
-def test_welsh():
+def test_movers_in_welsh():
     (move,) = find_moves(
         "Cynigiwyd gan y Cynghorydd Dewi Onnen ac eiliwyd gan y Cynghorydd Mair Llwyfen fod y cyngor yn talu."
     )
@@ -69,7 +71,7 @@ def test_a_known_name_without_title():
         "Mr Ash moved house in 2019.",
     ],
 )
-def test_debate_is_no_motion(text):
+def test_a_suggestion_is_not_a_formal_motion(text):
     assert not any(move.formal for move in find_moves(text))
 
 
@@ -80,14 +82,14 @@ def test_procedural_motions():
 
 
 @pytest.mark.parametrize(
-    ("text", "bare"),
+    ("text", "stripped"),
     [("“All of it.”", "All of it."), ('"All of it."', "All of it."), ("the “words” kept", "the “words” kept")],
 )
-def test_quotation_marks_around_a_motion(text, bare):
-    assert strip_quotes(text) == bare
+def test_quotation_marks_around_a_motion(text, stripped):
+    assert strip_quotes(text) == stripped
 
 
-def test_who_is_elected_moves_nothing() -> None:
+def test_the_nominee_is_not_a_mover() -> None:
     names = [PersonText(name=name, raw=name) for name in ("Ash", "Elm", "Fir")]
     (move,) = find_moves("Cllr Ash, proposed by Cllr Elm, seconded by Cllr Fir.", names)
     assert (move.proposer and move.proposer.name, move.seconder and move.seconder.name) == ("Elm", "Fir")
@@ -101,7 +103,7 @@ def test_who_is_elected_moves_nothing() -> None:
         ("Approved. Proposed: Ann Ash Seconded: Bo Elm", ("Ann Ash", "Bo Elm")),
     ],
 )
-def test_who_proposes_and_who_seconds_needs_no_title(text: str, movers: tuple[str, str]) -> None:
+def test_movers_need_no_title(text: str, movers: tuple[str, str]) -> None:
     (move,) = find_moves(text)
     assert move.proposer is not None
     assert move.seconder is not None

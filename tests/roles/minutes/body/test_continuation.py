@@ -1,13 +1,38 @@
-# ruff: noqa: E501  (one printed form a row)
-"""Where a resolution starts and ends. In each case the text between < and > is the resolution."""
-
-from __future__ import annotations
+# ruff: noqa: E501  (one example per line)
+"""Where a resolution starts and ends."""
 
 import re
 
 import pytest
 
 from tests.extractors.minutes.build import minutes_of, table
+
+PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
+PREAMBLE = """# Hazelmoor District Council
+# Parks Committee
+Minutes of the meeting held on 3 March 2031 at 7.00 pm
+Present: Cllrs Ash (Chairman), Elm and Oak
+"""
+NARRATIVE = [
+    "The Leader said that the panel had considered Executive\nDecision - 31/0042 on the pier.",
+    "RESOLVED <to let the pier.> The Committee also RESOLVED <to paint it.>",
+    "RESOLVED that:",
+    "It was agreed that officers would circulate the survey.\nRESOLVED <that the pier be let.>",
+    "At its meeting in May, the Council resolved to sell the pier.",
+    "The Committee received the report of the Director.\nShe spoke.\nMembers asked about rust.\nShe replied.",
+    "Councillor Ash moved, seconded by Councillor Elm:\nThis Council resolves to let the pier.\nThe motion was lost.",
+]
+ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
+
+
+def items_of(text):
+    return minutes_of(PREAMBLE + text).items
+
+
+def resolutions_of(*texts) -> list[str]:
+    minutes = minutes_of("**Present**\nCllr Ash\n**6. APOLOGIES**\nNone.\n**7. PIER**", *texts, "**8. ROADS**\nNone.")
+    return [resolution.text for resolution in minutes.decisions()]
+
 
 CUES = [
     "RESOLVED (unanimously)\n<That the pier be let.>",
@@ -35,6 +60,8 @@ CUES = [
     "The Council:-\n<i. NOTED the survey; and\nii. AGREED to let the pier.>",
     "<That the Harbour Committee noted the report.>",
 ]
+
+
 EXTENTS = [
     "RESOLVED:\n<The recommendations were agreed.>",
     "RESOLVED:\n<The Committee noted the survey.\nThe Committee agreed to let the pier.>",
@@ -82,24 +109,56 @@ EXTENTS = [
     ),
     "RESOLVED:\n<That the pier be let.>\nReason: To raise income.",
 ]
-NARRATIVE = [
-    "The Leader said that the panel had considered Executive\nDecision - 31/0042 on the pier.",
-    "RESOLVED <to let the pier.> The Committee also RESOLVED <to paint it.>",
-    "RESOLVED that:",
-    "It was agreed that officers would circulate the survey.\nRESOLVED <that the pier be let.>",
-    "At its meeting in May, the Council resolved to sell the pier.",
-    "The Committee received the report of the Director.\nShe spoke.\nMembers asked about rust.\nShe replied.",
-    "Councillor Ash moved, seconded by Councillor Elm:\nThis Council resolves to let the pier.\nThe motion was lost.",
-]
 
 
-def resolutions_of(*texts) -> list[str]:
-    minutes = minutes_of("**Present**\nCllr Ash\n**6. APOLOGIES**\nNone.\n**7. PIER**", *texts, "**8. ROADS**\nNone.")
-    return [resolution.text for resolution in minutes.decisions()]
+def item_of(text, title="LIBRARY"):
+    return minutes_of(ATTENDANCE, f"**1. {title}**", *text.split(" | ")).items[0]
+
+
+def test_the_next_label_of_a_form_ends_the_decision():
+    (item,) = minutes_of(PRESENT, "**1. Mill**\n**Decision:**\nGrant\n**Informatives:**\nThat bats be spared.").items
+    assert [one.text for one in item.resolutions] == ["Grant"]
+
+
+def test_a_decision_runs_through_its_list_and_captions():
+    (first, _) = items_of(
+        "**1. Budget**\nMuch was said.\nResolved: That it be recommended to Cabinet that\na) nothing be cut; and\nb) the following be "
+        "considered\nGrowth (more spending)\n- a boat\n- an oar\nSavings (less spending)\n- no sail.\nA last word was said.\n"
+        "**2. Trees**\nNone.\n"
+    )
+    (decision,) = first.resolutions
+    assert decision.text == (
+        "That it be recommended to Cabinet that a) nothing be cut; and b) the following be considered Growth (more spending) "
+        "a boat an oar Savings (less spending) no sail."
+    )
+    assert (decision.kind, decision.to, [c.label for c in decision.clauses]) == ("recommended", "Cabinet", ["a", "b"])
+
+
+def test_a_standalone_cue_introduces_the_text_below():
+    (first, _) = items_of(
+        "**1. Cable**\nA report was heard.\nRESOLVED:\n- That the owner be told\n- That advice be sought\n**2. Trees**\nNone.\n"
+    )
+    assert first.resolutions[0].text == "That the owner be told That advice be sought"
+
+
+@pytest.mark.parametrize(
+    ("decision", "text"),
+    [
+        ("Land at Mill Lane. RESOLVED to object (Proposed Cllr Ash, seconded Cllr Elm, all in favour).", "to object"),
+        ("4 Mill Lane, a porch. RESOLVED no objection (Proposed Cllr Ash, seconded Cllr Elm).", "no objection"),
+        ("RESOLVED: That the Plan (Proposed Submission) be sent.", "That the Plan (Proposed Submission) be sent."),
+        ("RESOLVED that the sum (Carried forward) be noted.", "that the sum (Carried forward) be noted."),
+        ("RESOLVED that the bill be paid (Unanimous).", "that the bill be paid"),
+        ("Members spoke. Agreed: That it be let (6 in favour, 1 against).", "That it be let"),
+    ],
+)
+def test_movers_and_votes_are_not_part_of_a_decision(decision, text):
+    opening = "Present: Cllrs Ash and Elm\n**1. Apologies**\nNone.\n**2. Planning**\n"
+    assert [r.text for r in minutes_of(opening + decision).items[1].resolutions] == [text]
 
 
 @pytest.mark.parametrize("marked", [*CUES, *EXTENTS, *NARRATIVE])
-def test_resolution(marked):
+def test_the_resolution_is_the_text_between_angle_brackets(marked):
     expected = [" ".join(text.replace("__", "").split()) for text in re.findall(r"<(.*?)>", marked, re.DOTALL)]
     assert resolutions_of(re.sub("[<>]", "", marked)) == expected
 
@@ -119,3 +178,41 @@ def test_a_resolution_runs_over_a_table():
 def test_a_table_after_a_complete_resolution_is_not_part_of_it():
     fees = table(["Berth", "Fee"], ["Small", "£40"], ["Large", "£90"])
     assert resolutions_of("RESOLVED that the pier be let.", fees) == ["that the pier be let."]
+
+
+@pytest.mark.parametrize(
+    ("text", "decision"),
+    [
+        ("**Recommended** | that it be let.", "that it be let."),
+        (
+            "The Committee: | - NOTED it; and | - RECOMMENDED that it be let.",
+            "NOTED it; and RECOMMENDED that it be let.",
+        ),
+        (
+            "RECOMMENDED that it be let. | AGREED that the recommendation be adopted.",
+            "that the recommendation be adopted.",
+        ),
+        ("The report was read. ORDERED That it be let. REASON To earn rent.", "That it be let."),
+        ("Resolved - That, under the Country | Act, it be let.", "That, under the Country Act, it be let."),
+        ("The Council resolved:- | to let it. | ANN ASH, Lord Provost.", "to let it."),
+        ("RESOLVED | That it be let. | This is a key decision and is subject to call-in.", "That it be let."),
+        ("RESOLVED | That it be let. | A copy of the lease is appended to the minutes.", "That it be let."),
+        ("RESOLVED | That it be let. | Consultation: As set out in the report by the Director.", "That it be let."),
+        ("RESOLVED | That Cabinet: | A: Notes it. | B: Endorses it.", "That Cabinet: A: Notes it. B: Endorses it."),
+        ("(a) The mill. | Resolved: | “That it be let.” | (b) The pond.", "That it be let."),
+        ("Noted: | 1.1. The cost.", "1.1. The cost."),
+        ("RESOLVED (1) that it be let; | (2) that it be sold.", "(1) that it be let; (2) that it be sold."),
+        ("RESOLVED that it be let. NB Councillor Elm was absent.", "that it be let."),
+        ("RESOLVED that it be let. (6.45pm - 7.02pm)", "that it be let."),
+        (
+            "After discussion, the committee | (1) noted it; and | (2) approved the fee.",
+            "(1) noted it; and (2) approved the fee.",
+        ),
+        (
+            "Resolved: | a) To waive it. | Reason: To help. | b) To let it. | Reason: To earn.",
+            "a) To waive it. b) To let it.",
+        ),
+    ],
+)
+def test_the_text_of_a_decision_is_complete(text, decision):
+    assert [one.text for one in item_of(text).resolutions] == [decision]

@@ -1,4 +1,4 @@
-# ruff: noqa: E501  (one printed form a row)
+# ruff: noqa: E501  (one example per line)
 """Labels at line starts, their series and gaps."""
 
 from __future__ import annotations

@@ -1,0 +1,81 @@
+# ruff: noqa: E501  (one example per line)
+"""The end time of a meeting and the date of the next."""
+
+import datetime as dt
+
+import pytest
+
+from tests.extractors.minutes.build import minutes_of
+
+TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
+TOWN_COUNCIL = (
+    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
+)
+FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
+
+
+def test_the_time_before_the_words_that_close_a_meeting() -> None:
+    found = minutes_of("**1. Roads**\nNothing.\nAt 12:50 the Convener declared the meeting concluded.")
+    assert str(found.concluded) == "12:50:00"
+
+
+def test_a_last_item_on_the_duration_of_the_meeting():
+    minutes = minutes_of(
+        "Oakham Committee\n4 May 2031\nPresent: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n__9. Duration of Meeting__\n6.30 p.m. to 7.45 p.m."
+    )
+    assert (str(minutes.commenced), str(minutes.concluded)) == ("18:30:00", "19:45:00")
+
+
+def test_a_time_above_the_signature():
+    minutes = minutes_of(TITLE_BLOCK + "Present: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n9.05 pm\nChairman")
+    assert str(minutes.concluded) == "21:05:00"
+
+
+def test_dates_of_future_meetings():
+    minutes = minutes_of(
+        TITLE_BLOCK
+        + "Present: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n__9. Future Meeting Dates__\n2nd June\n6th July"
+    )
+    assert str(minutes.next_meeting) == "2031-06-02"
+
+
+@pytest.mark.parametrize(
+    ("closing", "date"),
+    [
+        (
+            "Next Meeting:\nTuesday, 3 June 2031\nItems for the next meeting by 28 May 2031 please"
+            + "\nwww.ash.org" * 9,
+            "2031-06-03",
+        ),
+        ("Date of next meetings:\n5th June, 3rd July 2131", "2031-06-05"),
+    ],
+)
+def test_the_next_meeting_is_not_a_deadline_or_years_away(closing: str, date: str):
+    minutes = minutes_of(
+        TITLE_BLOCK + f"Present: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n__9. Finance__\nNoted.\n{closing}"
+    )
+    assert str(minutes.next_meeting) == date
+
+
+@pytest.mark.parametrize(
+    ("text", "concluded"),
+    [
+        ("The Committee adjourned at 7.30 pm for ten minutes.", None),
+        ("The Committee rose at 9.15 pm.", dt.time(21, 15)),
+        ("The meeting adjourned at 7.30 pm for ten minutes and closed at 9.00 pm.", dt.time(21)),
+    ],
+)
+def test_a_break_is_not_the_end(text, concluded):
+    minutes = minutes_of(TOWN_COUNCIL, f"PRESENT: Cllr Elm\n**1. FINANCE**\nNothing.\n**2. TREES**\nNothing.\n{text}")
+    assert minutes.concluded == concluded
+
+
+def test_an_adjournment_before_the_end_time_is_skipped():
+    minutes = minutes_of("Minutes of the meeting of Alder Parish Council held in the village hall on Monday 5 March 2018\n", FOUR_MEMBERS,
+                         "**1. FINANCE**\nNothing.\n**2. Date of Next Meeting**\nThursday 5 April 2018 at 7.30pm.\n",
+                         "The meeting was adjourned from 8.00 pm to 8.15 pm and ended at 9.00 pm.")  # fmt: skip
+    assert (minutes.venue, str(minutes.next_meeting), str(minutes.concluded)) == (
+        "village hall",
+        "2018-04-05",
+        "21:00:00",
+    )

@@ -1,0 +1,45 @@
+"""The actions and tables of a minute."""
+
+from dataclasses import replace
+
+from tests.extractors.minutes.build import minutes_of, table
+
+ACTIONS = {"Pond": "Clerk", "Trees": "On-going", "Roads": "None", "Finance": "AA"}
+PREAMBLE = """# Hazelmoor District Council
+# Parks Committee
+Minutes of the meeting held on 3 March 2031 at 7.00 pm
+Present: Cllrs Ash (Chairman), Elm and Oak
+"""
+
+
+def test_a_status_in_the_action_column_is_not_an_owner() -> None:
+    rows = [[f"{n}.", f"**{title}**\nThis was reported.", owner] for n, (title, owner) in enumerate(ACTIONS.items(), 1)]
+    minutes = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", "", "Action"], *rows))
+    assert [[action.owner for action in item.actions] for item in minutes.items] == [["Clerk"], [None], [], ["AA"]]
+
+
+def test_actions_are_cited_in_their_column():
+    layout = table(["No.", "Minute", "Action"], ["1.", "Clock\nIt has stopped.", "Order a clock: Clerk"], ruled=False)
+    for cell in layout.cells:
+        cell.blocks = [replace(b, pages=(cell.column + 1,)) for b in cell.blocks]
+    (action,) = minutes_of(PREAMBLE, layout).items[0].actions
+    assert (action.text, action.owner, action.where[0].page) == ("Order a clock", "Clerk", 3)
+
+
+def test_a_data_table_is_kept_and_makes_no_decision():
+    minutes = minutes_of(
+        PREAMBLE + "**1. Grants**\nThe following applications were considered:\n",
+        table(["Club", "Decision"], ["Rowers", "Committee resolved to fund the boat."], ["Bowlers", "Rejected."]),
+        "RESOLVED: That the grants be paid.\n**2. Trees**\nNone.\n",
+    )
+    (layout,) = minutes.items[0].tables
+    assert (layout.columns, len(layout.rows)) == (("Club", "Decision"), 2)
+    assert [r.text for r in minutes.items[0].resolutions] == ["That the grants be paid."]
+
+
+def test_the_task_may_precede_its_owner() -> None:
+    minutes = minutes_of(
+        "**1. Clock**\nThe clock had stopped. Action: Town Clerk\n**2. Hall**\nAll was well. Action: None."
+    )
+    assert [(one.owner, one.text) for one in minutes.items[0].actions] == [("Town Clerk", "The clock had stopped.")]
+    assert not minutes.items[1].actions
