@@ -82,7 +82,7 @@ def choose_items(
 
 def _best_reading(
     readings: Sequence[AgendaReading], proposals: Sequence[Proposal]
-) -> tuple[Sequence[Numbered], Choice]:
+) -> tuple[Sequence[Numbered], OutlineChoice]:
     """Keep the first reading, which is that of the rules, unless another beats it by the required lead."""
     rules = readings[0]
     ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
