@@ -14,7 +14,7 @@ from agendaparse.extractors.minutes.decisions import resolution_records
 from agendaparse.extractors.minutes.motions import extract_motions
 from agendaparse.extractors.minutes.tables import read_actions, read_tables
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
-from agendaparse.roles.minutes.outline import Heading, Outline
+from agendaparse.roles.minutes.outline import Outline, OutlineItem
 from agendaparse.split.paper import Paper
 
 __all__ = ["extract_minutes"]
@@ -83,7 +83,7 @@ def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
     return tuple(item for item in items if item is not None)
 
 
-def _minute_item(heading: Heading, ctx: Context) -> MinuteItem:
+def _minute_item(heading: OutlineItem, ctx: Context) -> MinuteItem:
     """Build one item."""
     if heading.failure is not None:
         raise heading.failure

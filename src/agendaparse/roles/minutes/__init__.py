@@ -7,6 +7,6 @@
 """
 
 from agendaparse.roles.minutes.label import label_minutes
-from agendaparse.roles.minutes.outline import Heading, Outline
+from agendaparse.roles.minutes.outline import Outline, OutlineItem
 
-__all__ = ["Heading", "Outline", "label_minutes"]
+__all__ = ["Outline", "OutlineItem", "label_minutes"]

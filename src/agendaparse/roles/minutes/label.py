@@ -14,7 +14,7 @@ from agendaparse.roles.minutes.body.decisions import find_decisions
 from agendaparse.roles.minutes.body.paragraphs import group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.declarations import label_declarations
-from agendaparse.roles.minutes.outline import Heading, Outline, find_outline
+from agendaparse.roles.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.roles.minutes.title_block import find_minutes_heading
 
 
@@ -47,7 +47,7 @@ def label_minutes(
     return outline
 
 
-def _label_item(heading: Heading, names: list[PersonText], powers: BodyPowers) -> None:
+def _label_item(heading: OutlineItem, names: list[PersonText], powers: BodyPowers) -> None:
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
     heading.decisions = find_decisions(heading.body, heading.paragraphs)
@@ -77,7 +77,7 @@ def _assign_annex(outline: Outline, powers: BodyPowers) -> None:
     owner.applications = [*(one for one in owner.applications if one.reference not in replaced), *annexed]
 
 
-def _mark_exempt(items: Sequence[Heading]) -> None:
+def _mark_exempt(items: Sequence[OutlineItem]) -> None:
     """Mark the items that are headed as exempt, and those between excluding the public and readmitting them."""
     excluded = False
     for item in items:

@@ -38,7 +38,7 @@ MAX_SIGNATURE_CHARS = 60  # of other lines among the closing words
 
 
 @dataclass(slots=True)
-class Heading:
+class OutlineItem:
     """One item of the minutes.
 
     Attributes:
@@ -83,7 +83,7 @@ class Outline:
     """
 
     preamble: list[Block]
-    items: list[Heading]
+    items: list[OutlineItem]
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
     meeting: MinutesHeading = field(default_factory=MinutesHeading)
@@ -140,7 +140,7 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
     return outline
 
 
-def _start_item(block: Block, group: str | None) -> Heading:
+def _start_item(block: Block, group: str | None) -> OutlineItem:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
     end = title_end(block)
     title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
@@ -149,7 +149,7 @@ def _start_item(block: Block, group: str | None) -> Heading:
     label, _, subject = title.partition(":")
     if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
         title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")
-    heading = Heading(
+    heading = OutlineItem(
         title or None, block.number.value if block.number else None, item_reference(block.text), group, [block]
     )
     if rest:
@@ -169,7 +169,7 @@ def _add_untitled_item(outline: Outline) -> None:
     )
     start = next(business, len(outline.preamble))
     if outline.preamble[start:]:
-        outline.items.append(Heading(None, body=outline.preamble[start:]))
+        outline.items.append(OutlineItem(None, body=outline.preamble[start:]))
         del outline.preamble[start:]
 
 

@@ -14,7 +14,7 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 if TYPE_CHECKING:
-    from agendaparse.roles.minutes.outline import Heading
+    from agendaparse.roles.minutes.outline import OutlineItem
 
 _ROLE = (
     r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>(?:vice|leas)[\s-]*|deputy\s+)?"
@@ -55,7 +55,7 @@ class Election:
     role: str
 
 
-def elections_in(heading: Heading, known: Sequence[PersonText]) -> Iterator[Election]:
+def elections_in(heading: OutlineItem, known: Sequence[PersonText]) -> Iterator[Election]:
     """Find who was elected to the chair in an item.
 
     Args:

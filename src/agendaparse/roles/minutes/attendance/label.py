@@ -41,7 +41,7 @@ from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
 from agendaparse.roles.minutes.attendance.status import status_of
 
 if TYPE_CHECKING:
-    from agendaparse.roles.minutes.outline import Heading, Outline
+    from agendaparse.roles.minutes.outline import Outline, OutlineItem
 
 OPENING_ITEMS = 3  # the first items, in which the chair is named and untitled ones may record attendance
 TITLE_BLOCKS = 4  # the first blocks, which name the body that met
@@ -101,7 +101,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     return roster
 
 
-def _is_attendance_label(heading: Heading) -> bool:
+def _is_attendance_label(heading: OutlineItem) -> bool:
     """Whether an unnumbered first item is really a label of the attendance block with its names: "Officers"."""
     if heading.number is not None or not heading.title or _ABSENCE.search(heading.title):
         return False
@@ -152,7 +152,7 @@ def _starts_members(block: Block) -> bool:
     return block.text.lower().startswith(("councillors", "members:"))
 
 
-def _read_item(heading: Heading, tables: Sequence[Table], roster: Roster, *, is_opening: bool) -> None:
+def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *, is_opening: bool) -> None:
     """Read the lists and sentences of an item that can record attendance."""
     title = heading.title or ""
     if LABEL_WORDS.is_added(title.rstrip(" :.")):
@@ -177,7 +177,7 @@ def _read_item(heading: Heading, tables: Sequence[Table], roster: Roster, *, is_
                 read_sentences(block, roster)
 
 
-def _read_attendance_item(heading: Heading, tables: Sequence[Table], roster: Roster) -> None:
+def _read_attendance_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster) -> None:
     """Read an item on apologies or attendance: names alone, lists under labels, or sentences."""
     title = heading.title or ""
     is_absence, is_presence = _ABSENCE.search(title) is not None, _PRESENCE.search(title) is not None
@@ -191,7 +191,11 @@ def _read_attendance_item(heading: Heading, tables: Sequence[Table], roster: Ros
 
 
 def _read_lists_in_item(
-    heading: Heading, body: Sequence[Block], tables: Sequence[Table], roster: Roster, kind: AttendanceKind | None = None
+    heading: OutlineItem,
+    body: Sequence[Block],
+    tables: Sequence[Table],
+    roster: Roster,
+    kind: AttendanceKind | None = None,
 ) -> None:
     """Read the body of an item as an attendance block. Competing readings are made only if it has columns."""
     tables = _tables_of(body, tables)
@@ -203,7 +207,7 @@ def _read_lists_in_item(
     read_lists(lines, roster, kind)
 
 
-def _has_columns(body: Sequence[Block], tables: Sequence[Table], heading: Heading) -> bool:
+def _has_columns(body: Sequence[Block], tables: Sequence[Table], heading: OutlineItem) -> bool:
     """Whether the body of an item has text side by side, and does not share a block with the heading."""
     titles = {id(source) for source in sources_of(heading.sources)}
     if any(id(source) in titles for source in sources_of(body)):
@@ -211,7 +215,7 @@ def _has_columns(body: Sequence[Block], tables: Sequence[Table], heading: Headin
     return any(len(row.spans) > 1 for row in printed_rows(body) or cell_rows(body, tables))
 
 
-def _read_substitutes(heading: Heading, tables: Sequence[Table], roster: Roster) -> None:
+def _read_substitutes(heading: OutlineItem, tables: Sequence[Table], roster: Roster) -> None:
     """Read an item on substitutes, and on apologies if its title has both. Names alone do not say who replaced whom."""
     has_table = _read_substitute_table(heading.body, tables, roster)
     if _ABSENCE.search(heading.title or "") and not has_table:
@@ -275,7 +279,7 @@ def _split_before_lists(block: Block) -> Iterator[Block]:
     yield block
 
 
-def _with_run_in(heading: Heading) -> list[Block]:
+def _with_run_in(heading: OutlineItem) -> list[Block]:
     """The body of an item, after any list that runs on from its title: "Welcome Members present were: Ann Ash"."""
     lists = split_at_labels(heading.title or "")[1:]
     sources = sources_of(heading.sources)
