@@ -49,7 +49,7 @@ lowest:
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
 		--editable '.[all,fixtures,polars]' 'hypothesis>=6.100' 'jsonschema>=4.20' 'pytest>=8'
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
-		tests/readers/test_read.py tests/test_api.py tests/test_cli.py tests/test_outputs.py
+		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-dev

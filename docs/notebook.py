@@ -20,8 +20,8 @@ NOTEBOOK = Path(__file__).with_suffix(".ipynb")
 
 def run(folder: Path) -> NotebookNode:
     """Generate the packs in a folder and run the notebook there. A failing cell raises an error."""
-    make(folder / "heap")
-    shutil.copytree(folder / "heap/larkholme", folder / "packs")
+    make(folder / "samples")
+    shutil.copytree(folder / "samples/larkholme", folder / "packs")
     notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:

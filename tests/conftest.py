@@ -18,7 +18,7 @@ NOT_QUICK = (
     "archive", "batch", "benchmark", "display", "docs", "fixtures", "gate", "training", "readers/scan",
     "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/pdf/test_compiled.py",
     "readers/pdf/test_engines.py", "readers/test_libreoffice.py", "test_damaged_packs.py", "test_evidence.py",
-    "test_forms.py", "test_odd_characters.py", "test_outputs.py", "test_patterns.py", "test_placed_forms.py",
+    "test_forms.py", "test_odd_characters.py", "cli/test_output.py", "test_patterns.py", "test_placed_forms.py",
     "test_reprints.py", "test_limits.py", "test_crashes.py", "readers/pdf/test_text_pictures.py",
     "readers/word/test_against_libreoffice.py", "test_scans.py", "test_twins.py",
 )  # fmt: skip

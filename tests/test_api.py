@@ -50,7 +50,7 @@ def test_the_pack_is_json(pack: AgendaPack) -> None:
     assert AgendaPack.model_validate(json.loads(pack.to_json())) == pack
 
 
-def test_some_pages_only() -> None:
+def test_only_the_given_pages_are_parsed() -> None:
     some = agendaparse.parse(PACK, pages=range(2, 4))
     assert some.sections[0].first_page == 2
     assert some.sections[-1].last_page == 3
@@ -71,47 +71,47 @@ def test_unsupported_content_is_refused(data: bytes) -> None:
         agendaparse.parse(data)
 
 
-def test_a_missing_file(tmp_path: Path) -> None:
+def test_a_missing_file_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(agendaparse.AgendaParseError):
         agendaparse.parse(tmp_path / "absent.pdf")
 
 
-def test_an_extractor_that_fails_costs_only_its_part(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch) -> None:
     path = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
-    whole = agendaparse.parse(path)
+    complete = agendaparse.parse(path)
 
     def extract_report(*_: object) -> None:
         raise ZeroDivisionError("oh")
 
     monkeypatch.setattr("agendaparse.extractors.reports.extract_report", extract_report)
     damaged = agendaparse.parse(path)
-    assert whole.reports
+    assert complete.reports
     assert damaged.reports == ()
-    assert damaged.agenda == whole.agenda
+    assert damaged.agenda == complete.agenda
     failures = [d for d in damaged.diagnostics if d.code == "extractor-failed"]
     assert failures
     assert all("extract_report" in d.message and "ZeroDivisionError: oh" in d.message for d in failures)
 
 
 @pytest.mark.parametrize("enabled", [True, False])
-def test_the_collector_is_left_as_it_was(enabled: bool) -> None:
-    was_on = gc.isenabled()
+def test_the_state_of_the_garbage_collector_is_restored(enabled: bool) -> None:
+    was_enabled = gc.isenabled()
     (gc.enable if enabled else gc.disable)()
     try:
         with pytest.raises(agendaparse.AgendaParseError):
             agendaparse.parse(b"")
         assert gc.isenabled() is enabled
     finally:
-        (gc.enable if was_on else gc.disable)()
+        (gc.enable if was_enabled else gc.disable)()
 
 
-class TestAssembling:
-    """Documents made by hand."""
+class TestAssemble:
+    """Documents built in the test, without a reader."""
 
     def test_reader_notices_become_diagnostics(self) -> None:
         damaged = Page(2, 595, 842, problem="it is damaged")
-        found = api.assemble(document(page(wrapped(BODY)), damaged))
-        (diagnostic,) = [d for d in found.diagnostics if d.code == "page-unreadable"]
+        result = api.assemble(document(page(wrapped(BODY)), damaged))
+        (diagnostic,) = [d for d in result.diagnostics if d.code == "page-unreadable"]
         assert (diagnostic.message, diagnostic.where[0].page) == ("it is damaged", 2)
 
     def test_stamps_label_the_evidence(self) -> None:
@@ -120,16 +120,16 @@ class TestAssembling:
         assert [(where.page, where.label) for where in section.where] == [(1, "16"), (2, "17")]
 
     def test_an_empty_document(self) -> None:
-        found = api.assemble(Document("", "0" * 64, "application/pdf"))
-        assert found.sections == ()
-        assert found.source.name is None
+        result = api.assemble(Document("", "0" * 64, "application/pdf"))
+        assert result.sections == ()
+        assert result.source.name is None
 
     def test_empty_pages(self) -> None:
-        found = api.assemble(document(page(), page(number=2)))
-        assert [(s.kind, s.first_page, s.last_page) for s in found.sections] == [("other", 1, 2)]
+        result = api.assemble(document(page(), page(number=2)))
+        assert [(s.kind, s.first_page, s.last_page) for s in result.sections] == [("other", 1, 2)]
 
     @pytest.mark.parametrize(("language", "code"), [("en-GB", "en"), ("CY", "cy"), (None, None), ("", None)])
-    def test_language(self, language: str | None, code: str | None) -> None:
-        made = document(page())
-        made.language = language
-        assert api.assemble(made).source.language == code
+    def test_the_language_is_reduced_to_its_code(self, language: str | None, code: str | None) -> None:
+        source = document(page())
+        source.language = language
+        assert api.assemble(source).source.language == code

@@ -87,7 +87,7 @@ def parse(
             document = read(
                 opened, password=password, engine=engine, ocr=ocr, pages=numbers, progress=progress, form=form
             )
-            return _laid_out(document, table_reader)
+            return _layout_of(document, table_reader)
 
         with _collector_paused():
             front_only = wanted and FRONT_PARTS.issuperset(wanted) and pages is None and is_pdf(opened, form)
@@ -106,37 +106,37 @@ def parse(
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:
     """Lay out and parse a document that has been read. `second` reads the cells of its tables again."""
-    return gather(_laid_out(document, second))
+    return gather(_layout_of(document, second))
 
 
-def gather(laid: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
+def gather(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
     """Run the stages after layout, for the given parts or for all."""
-    break_pages_at_papers(laid)
-    infer_printed_pages(laid.pages)
-    document, ctx = laid.source, _context(laid)
+    break_pages_at_papers(layout)
+    infer_printed_pages(layout.pages)
+    document, ctx = layout.source, _context(layout)
 
-    index = index_agenda(laid, ctx)
-    cut = split(laid, index.ranges, index.titles, index.last_page)
+    index = index_agenda(layout, ctx)
+    cut = split(layout, index.ranges, index.titles, index.last_page)
     papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     papers = assign_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
     labelled = label_pack(papers, index.agenda, parts or ALL_PARTS, ctx)
     pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
     pack = with_profile_names(pack, ctx)
 
-    notes = (*document.notes, *laid.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
+    notes = (*document.notes, *layout.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
     return checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx)
 
 
-def _laid_out(document: Document, table_reader: TableReader | None) -> DocumentLayout:
-    laid = lay_out(document)
+def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:
+    layout = lay_out(document)
     if table_reader is not None:
-        reread(laid, table_reader)
-    return laid
+        reread(layout, table_reader)
+    return layout
 
 
-def _context(laid: DocumentLayout) -> Context:
-    printed = {page.number: page.printed_number for page in laid.pages if page.printed_number is not None}
-    return Context(printed, laid.source.properties, paged=laid.paged, measured=laid.source.measured)
+def _context(layout: DocumentLayout) -> Context:
+    printed = {page.number: page.printed_number for page in layout.pages if page.printed_number is not None}
+    return Context(printed, layout.source.properties, paged=layout.paged, measured=layout.source.measured)
 
 
 def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:
@@ -150,10 +150,10 @@ def _collector_paused() -> Iterator[None]:
 
     They have no cycles, so reference counting still frees them.
     """
-    was_on = gc.isenabled()
+    was_enabled = gc.isenabled()
     gc.disable()
     try:
         yield
     finally:
-        if was_on:
+        if was_enabled:
             gc.enable()

@@ -14,7 +14,7 @@ from agendaparse.archive.storage.folder import Store, compress, json_name, open_
 
 ELMBURY, ASHWICK = "Elmbury District Council", "Ashwick Borough Council"
 CABINET, SCRUTINY = "Cabinet", "Scrutiny Committee"
-NASTY = '=HYPERLINK("http://evil.example";"Click")'
+FORMULA = '=HYPERLINK("http://evil.example";"Click")'
 DAYS = (dt.date(2030, 3, 5), dt.date(2030, 6, 4), dt.date(2030, 9, 3), dt.date(2030, 12, 3))
 
 
@@ -70,7 +70,7 @@ def rag(
         cells={"Ref": f"{prefix} 3.1", "Status": status.title()},
         where=at(9),
     )
-    other = m.RagRow(ref=f"{prefix} 3.2", title="Train wardens", status="green", commentary=NASTY, where=at(9))
+    other = m.RagRow(ref=f"{prefix} 3.2", title="Train wardens", status="green", commentary=FORMULA, where=at(9))
     period = f"Quarter {(date.month - 1) // 3 + 1} {date.year}"
     return m.RagTable(title="Action Plan", period=period, columns=("Ref", "Status"), rows=(row, other), where=at(9))
 
@@ -82,7 +82,7 @@ def pack(
     *,
     council: str = ELMBURY,
     earlier_minutes: tuple[m.Minutes, ...] = (),
-    rated: tuple[m.RagTable, ...] = (),
+    rag_tables: tuple[m.RagTable, ...] = (),
     published: dt.date | None = None,
     items: int = 1,
 ) -> m.AgendaPack:
@@ -94,24 +94,26 @@ def pack(
         ),
         agenda=tuple(m.AgendaItem(number=str(n + 1), title=f"Item {n + 1}", where=at(1)) for n in range(items)),
         minutes=earlier_minutes,
-        rag_tables=rated,
+        rag_tables=rag_tables,
         sections=(m.Section(kind="front_sheet", title=name, first_page=1, last_page=2, where=at(1)),),
     )
 
 
 def packs() -> list[m.AgendaPack]:
     spring, summer, autumn, winter = DAYS
-    lit = "The centres opened late; a decision on White Oak is due."
+    opened_late = "The centres opened late; a decision on White Oak is due."
     return [
-        pack("elmbury-06.pdf", CABINET, summer, rated=(rag(summer, "green"),), earlier_minutes=(
-            minutes(CABINET, spring, ["Pett", "Mrs. Hill", "Ann Clark"], lit, mover="Pett"),)),
-        pack("elmbury-06-v2.pdf", CABINET, summer, rated=(rag(summer, "green"),), items=2,
+        pack("elmbury-06.pdf", CABINET, summer, rag_tables=(rag(summer, "green"),), earlier_minutes=(
+            minutes(CABINET, spring, ["Pett", "Mrs. Hill", "Ann Clark"], opened_late, mover="Pett"),)),
+        pack("elmbury-06-v2.pdf", CABINET, summer, rag_tables=(rag(summer, "green"),), items=2,
              published=summer - dt.timedelta(2)),
-        pack("elmbury-09.pdf", CABINET, autumn, rated=(rag(autumn, "amber", title="Repair all lamps along the path"),),
-             earlier_minutes=(minutes(CABINET, summer, ["Robert Pett", "Mrs. Hill", "B. Clark"], lit, mover="Clark"),)),
-        pack("elmbury-12.pdf", CABINET, winter, rated=(rag(winter, "red"),), earlier_minutes=(
+        pack("elmbury-09.pdf", CABINET, autumn,
+             rag_tables=(rag(autumn, "amber", title="Repair all lamps along the path"),),
+             earlier_minutes=(
+                 minutes(CABINET, summer, ["Robert Pett", "Mrs. Hill", "B. Clark"], opened_late, mover="Clark"),)),
+        pack("elmbury-12.pdf", CABINET, winter, rag_tables=(rag(winter, "red"),), earlier_minutes=(
             minutes(SCRUTINY, autumn, ["Hill", "Mr. Hill", "Bella Clark", "Ann Clark"], "Nothing of note."),)),
-        pack("ashwick-12.pdf", CABINET, winter, council=ASHWICK, rated=(rag(winter, "green"),), earlier_minutes=(
+        pack("ashwick-12.pdf", CABINET, winter, council=ASHWICK, rag_tables=(rag(winter, "green"),), earlier_minutes=(
             minutes(CABINET, autumn, ["J. Pett"], "A leisure centre of white stone.", council=ASHWICK),)),
         pack("../../evil.pdf", "=cmd|' /C calc'!A0", winter, council=ASHWICK),
     ]  # fmt: skip

@@ -29,9 +29,9 @@ from tests.models.example import pack as example_pack
 PACK = Path(__file__).resolve().parents[2] / "fixtures/packs/wickmere-parish/agenda.pdf"
 
 
-def query(path: Path, question: str) -> list[tuple[object, ...]]:
+def query(path: Path, sql: str) -> list[tuple[object, ...]]:
     with closing(sqlite3.connect(path)) as db:
-        return db.execute(question).fetchall()
+        return db.execute(sql).fetchall()
 
 
 @pytest.fixture(scope="module")
@@ -41,13 +41,13 @@ def sqlite(archive: Archive, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return path
 
 
-def test_sqlite_has_every_row_and_sound_keys(archive: Archive, sqlite: Path) -> None:
+def test_sqlite_has_every_row_and_valid_keys(archive: Archive, sqlite: Path) -> None:
     for name in TABLES:
         assert query(sqlite, f'select count(*) from "{name}"') == [(len(archive.tables[name]),)]
     assert query(sqlite, "pragma foreign_key_check") == []
     assert query(sqlite, "pragma integrity_check") == [("ok",)]
-    pointing = {row[3]: (row[2], row[4]) for row in query(sqlite, "pragma foreign_key_list(rag_rows)")}
-    assert pointing == {"meeting": ("meetings", "id"), "pack": ("packs", "id")}
+    foreign_keys = {row[3]: (row[2], row[4]) for row in query(sqlite, "pragma foreign_key_list(rag_rows)")}
+    assert foreign_keys == {"meeting": ("meetings", "id"), "pack": ("packs", "id")}
     found = query(sqlite, "select bbox, cells, meeting_date, page from rag_rows where status = 'red'")
     assert found == [
         ("[72.0, 90.0, 523.0, 104.0]", '[{"column": "Ref", "text": "CSAP 3.1"}, {"column": "Status", "text": "Red"}]',
@@ -69,30 +69,30 @@ def test_sqlite_opens_in_datasette(sqlite: Path) -> None:
     metadata = json.loads(sqlite.with_name("packs.metadata.json").read_text())
     datasette = datasette_app.Datasette([str(sqlite)], metadata=metadata)
 
-    async def ask() -> None:
+    async def browse() -> None:
         searched = await datasette.client.get("/packs/paragraphs.json?_search=leisure+stone&_shape=array&_labels=on")
         (row,) = searched.json()
         assert row["text"] == "A leisure centre of white stone."
         assert row["pack"]["label"] == "ashwick-12.pdf"
-        rated = await datasette.client.get("/packs/rag_rows.json?ref=CSAP+3.1&status=red&_shape=array&_labels=on")
-        assert rated.json()[0]["meeting"]["label"] == "Cabinet, 2030-12-03"
+        rag_tables = await datasette.client.get("/packs/rag_rows.json?ref=CSAP+3.1&status=red&_shape=array&_labels=on")
+        assert rag_tables.json()[0]["meeting"]["label"] == "Cabinet, 2030-12-03"
         page = await datasette.client.get("/packs/rag_rows")
         assert page.status_code == 200
         assert "A row of a red/amber/green table" in page.text
 
-    asyncio.run(ask())
+    asyncio.run(browse())
 
 
 def test_csv_escapes_formulas_but_not_numbers(archive: Archive, tmp_path: Path) -> None:
-    (tmp_path / "declarations.csv").write_text("of an earlier export")
+    (tmp_path / "declarations.csv").write_text("left by an earlier export")
     written = export(ArchiveRows(archive), "csv", tmp_path)
     assert {path.name for path in written} == {path.name for path in tmp_path.iterdir()}
     rows = {path.stem: list(csv.DictReader(path.open(encoding="utf-8", newline=""))) for path in written}
     assert {name: len(found) for name, found in rows.items()} == {
         name: len(table) for name, table in archive.tables.items() if len(table)
     }
-    nasty = {row["commentary"] for row in rows["rag_rows"] if row["ref"] == "CSAP 3.2"}
-    assert nasty == {"'" + small.NASTY}
+    formulas = {row["commentary"] for row in rows["rag_rows"] if row["ref"] == "CSAP 3.2"}
+    assert formulas == {"'" + small.FORMULA}
     assert {row["actual"] for row in rows["rag_rows"]} == {"-2.3", ""}
     assert {row["committee"] for row in rows["meetings"]} >= {"'=cmd|' /C calc'!A0"}
 
@@ -105,14 +105,14 @@ def test_no_text_is_a_formula(text: str) -> None:
     cell = escape_formula(text)
     assert cell in (text, f"'{text}")
     if cell.lstrip().startswith(FORMULA_PREFIXES) or cell.startswith(FORMULA_PREFIXES):
-        assert all(letter in "0123456789.,+-%£$€ \t\n" for letter in cell.strip())
-        assert sum(letter in "+-" for letter in cell) == 1  # nothing is worked out
+        assert all(char in "0123456789.,+-%£$€ \t\n" for char in cell.strip())
+        assert sum(char in "+-" for char in cell) == 1  # so it is not an expression
 
 
 @given(st.decimals(allow_nan=False, allow_infinity=False, places=2, min_value=-(10**9), max_value=10**9))
 def test_numbers_are_not_escaped(number: object) -> None:
-    for figure in (f"{number}", f"{number:,}", f"{number:+}%"):
-        assert escape_formula(figure) == figure
+    for text in (f"{number}", f"{number:,}", f"{number:+}%"):
+        assert escape_formula(text) == text
 
 
 @pytest.mark.parametrize("text", ["-2+3", "+44 1234 567890", "-", "--1", "-1,23", "-2.3\n=1", "-A1", "+1e5", "-1 2"])

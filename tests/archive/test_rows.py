@@ -55,12 +55,12 @@ def test_an_id_is_the_path_in_the_json(pack, rows):
         for row in rows[table]:
             prefix, *steps = row["id"].split("/")
             assert pack.source.sha256.startswith(prefix)
-            place = data
+            value = data
             for step in steps:
-                place = place[int(step)] if step.isdecimal() else place[step]
-            assert isinstance(place, dict)
-            if "title" in row and "title" in place:
-                assert row["title"] == place["title"]
+                value = value[int(step)] if step.isdecimal() else value[step]
+            assert isinstance(value, dict)
+            if "title" in row and "title" in value:
+                assert row["title"] == value["title"]
             checked += 1
     assert checked > 8
 
@@ -118,13 +118,13 @@ def test_evidence_is_the_first_page(pack, rows):
             True,
         ),
         (("Elmbury Town Council", "Bishop's Walk Panel"), ("Elmbury Town Council", "Bishop’s Walk Panel"), True),
-        (("Derby City Council", "Cabinet"), ("Derbyshire County Council", "Cabinet"), False),
+        (("Elm City Council", "Cabinet"), ("Elmshire County Council", "Cabinet"), False),
         (("Elmbury Town Council", "Cabinet"), ("Elmbury Town Council", "Cabinet Committee"), False),
     ],
 )
 def test_meeting_keys_ignore_case_and_punctuation(one, other, same):
-    day = dt.date(2020, 1, 2)
-    assert (meeting_key(*one, day) == meeting_key(*other, day)) is same
+    date = dt.date(2020, 1, 2)
+    assert (meeting_key(*one, date) == meeting_key(*other, date)) is same
 
 
 def test_no_key_without_all_three():
@@ -134,7 +134,7 @@ def test_no_key_without_all_three():
 
 
 @pytest.mark.parametrize(
-    ("name", "key"), [("Dr. Canet", "canet"), ("Mr P V Barrington-King", "p v barrington king"), ("Major", "major")]
+    ("name", "key"), [("Dr. Reed", "reed"), ("Mr P V Harbottle-Fenn", "p v harbottle fenn"), ("Major", "major")]
 )
 def test_person_key(name, key):
     assert person_key(name) == key

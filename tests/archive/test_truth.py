@@ -13,7 +13,7 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import open_store
 from tests.archive.small import store_pack
-from tests.archive.truth import Gold, plain, true_answers
+from tests.archive.truth import Gold, normalise, true_answers
 from tests.corpus import has_text, parsed
 from tests.gate.papers import Paper, papers
 
@@ -81,7 +81,7 @@ QUESTIONS = {
 """Question → the number of wrong rows that is tolerated, and its SQL."""
 
 
-def chosen() -> list[Paper]:
+def scored_papers() -> list[Paper]:
     """The papers with gold facts that need neither OCR nor LibreOffice."""
     real = [
         paper for paper in papers() if not paper.wide and paper.suite in SUITES and any(map(paper.gold.get, GOLD_KEYS))
@@ -89,7 +89,7 @@ def chosen() -> list[Paper]:
     return [one for one in real if one.path.suffix not in SLOW and (one.path.suffix != ".pdf" or has_text(one.path))]
 
 
-PAPERS = chosen()
+PAPERS = scored_papers()
 
 
 def is_translation(paper: Paper) -> bool:
@@ -128,7 +128,7 @@ def test_each_fact_counts_once_and_none_is_lost(archive: Archive) -> None:
     truth = true_answers((paper.body, paper.gold) for paper in PAPERS if not is_translation(paper))
     wrong: dict[str, Counter[tuple[str, ...]]] = {}
     for question, (misread, sql) in QUESTIONS.items():
-        rows = [(bodies[council], *map(plain, rest)) for council, *rest in archive.sql(sql).fetchall()]
+        rows = [(bodies[council], *map(normalise, rest)) for council, *rest in archive.sql(sql).fetchall()]
         true, found = truth[question], truth[question].known(rows)
         assert true.covered, question
         differ = (true.rows - found) + (found - true.rows)

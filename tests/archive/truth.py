@@ -16,7 +16,7 @@ Gold = dict[str, Any]
 Row = tuple[str, ...]
 Fact = tuple[str, tuple[object, ...], list[tuple[object, ...]]]
 
-_SMALL = frozenset("the and cllr cllrs councillor alderman mr mrs ms miss dr".split())
+_IGNORED_WORDS = frozenset("the and cllr cllrs councillor alderman mr mrs ms miss dr".split())
 
 
 @dataclass
@@ -35,39 +35,39 @@ class Truth:
 
     def known(self, rows: Iterable[Row]) -> Counter[Row]:
         """Keep only the rows that the gold covers."""
-        minutes_in = (row for row in rows if row not in self.ambiguous)
-        return Counter(row for row in minutes_in if any(row[:size] in self.covered for size in range(1, len(row) + 1)))
+        in_paper = (row for row in rows if row not in self.ambiguous)
+        return Counter(row for row in in_paper if any(row[:size] in self.covered for size in range(1, len(row) + 1)))
 
 
-def plain(value: object) -> str:
+def normalise(value: object) -> str:
     """Normalise a value for comparison: no case, punctuation or honorifics."""
     text = "" if value is None else str(value).casefold().replace("’", "").replace("'", "")
-    return " ".join(word for word in re.findall(r"\w+", text) if word not in _SMALL)
+    return " ".join(word for word in re.findall(r"\w+", text) if word not in _IGNORED_WORDS)
 
 
 def true_answers(papers: Iterable[tuple[str, Gold]]) -> dict[str, Truth]:
     """Map each question to its expected answer, given the council and gold of each paper."""
     found: dict[str, Truth] = defaultdict(Truth)
-    minuted: dict[Row, dict[str, list[str]]] = defaultdict(dict)  # body and day → title of a minute → what was decided
+    minuted: dict[Row, dict[str, list[str]]] = defaultdict(dict)  # council and date → minute title → outcomes
     reported: set[Row] = set()
     for body, gold in papers:
-        minutes_in: dict[str, Counter[Row]] = defaultdict(Counter)
+        in_paper: dict[str, Counter[Row]] = defaultdict(Counter)
         for question, part, values in _facts(gold):
-            place = (body, *map(plain, part))
-            found[question].covered.add(place)
-            minutes_in[question].update((*place, *map(plain, value)) for value in values)
-        for question, rows in minutes_in.items():
+            prefix = (body, *map(normalise, part))
+            found[question].covered.add(prefix)
+            in_paper[question].update((*prefix, *map(normalise, value)) for value in values)
+        for question, rows in in_paper.items():
             found[question].rows |= rows
         for minutes in gold.get("minutes", ()):
             found["who attended"].ambiguous |= {  # a guest among those present
-                (body, plain(minutes.get("date")), plain(one["person"]["name"]))
+                (body, normalise(minutes.get("date")), normalise(one["person"]["name"]))
                 for one in minutes.get("attendance", ())
                 if one.get("status") is None
             }
             for item in minutes.get("items", ()):
-                outcomes = [plain(motion.get("outcome")) for motion in item.get("motions", ())]
-                minuted[body, plain(minutes.get("date"))].setdefault(plain(item.get("title")), outcomes)
-        reported |= {(body, plain(one.get("date")), plain(one.get("title"))) for one in gold.get("reports", ())}
+                outcomes = [normalise(motion.get("outcome")) for motion in item.get("motions", ())]
+                minuted[body, normalise(minutes.get("date"))].setdefault(normalise(item.get("title")), outcomes)
+        reported |= {(body, normalise(one.get("date")), normalise(one.get("title"))) for one in gold.get("reports", ())}
     decided, planned = {row for row in reported if minuted.get(row[:2]) and row[2]}, found["what is planned"].rows
     found["what became of reports"] = Truth(
         Counter((*row, outcome) for row in decided for outcome in minuted[row[:2]].get(row[2]) or [""]), decided
@@ -107,8 +107,8 @@ def _facts(gold: Gold) -> Iterator[Fact]:
 def _minuted(minutes: Gold) -> Iterator[Fact]:
     date = minutes.get("date")
     if "attendance" in minutes:
-        there = [(one["person"]["name"],) for one in minutes["attendance"] if one.get("status") == "present"]
-        yield "who attended", (date,), there
+        present = [(one["person"]["name"],) for one in minutes["attendance"] if one.get("status") == "present"]
+        yield "who attended", (date,), present
     for item in minutes.get("items", ()):
         part = (date, item.get("title") or item.get("number"))
         if "resolutions" in item:

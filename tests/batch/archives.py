@@ -41,7 +41,7 @@ def assert_same(one: Path | str, other: Path | str) -> None:
     left, right = content(one), content(other)
     for name in TABLES:
         ids = [row["id"] for row in left[name]]
-        assert len(set(ids)) == len(ids), f"{name} has rows twice"
+        assert len(set(ids)) == len(ids), f"{name} has duplicate rows"
         assert ids == [row["id"] for row in right[name]], name
         for mine, theirs in zip(left[name], right[name], strict=True):
             differs = {column: (mine[column], theirs[column]) for column in mine if mine[column] != theirs[column]}

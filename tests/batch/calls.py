@@ -23,7 +23,7 @@ def hang_in_c(_):
     sum(range(10**12))  # a single C call, which holds the GIL
 
 
-def eat(_):
+def exhaust_memory(_):
     held = []
     while True:
         held.append(os.urandom(1 << 20) * 16)
@@ -33,7 +33,7 @@ def abort(_):
     os.abort()
 
 
-def chatter(_):
+def print_noise(_):
     print("not a message")
     os.write(1, b"\0\0\0\0\0\0\0\1x")
     return "fine"
@@ -43,5 +43,5 @@ def fail(_):
     raise KeyError("a reason")
 
 
-def family(_):
+def start_subprocess(_):
     return subprocess.Popen([sys.executable, "-c", "import time; time.sleep(600)"]).pid

@@ -13,14 +13,14 @@ from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress
 from fixtures.archive import make
 
-BUDGET = {"timeout": 300.0, "memory": 300}
+LIMITS = {"timeout": 300.0, "memory": 300}
 """Limits that only `glutton.pdf` exceeds, however busy the machine is."""
 
 
 @pytest.fixture(scope="session")
-def heap(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def samples(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder of 59 good and broken files. The file that hangs is beside it, so that only one test waits for it."""
-    folder = tmp_path_factory.mktemp("input") / "heap"
+    folder = tmp_path_factory.mktemp("input") / "samples"
     make(folder)
     (folder / "broken/hangs.pdf").rename(folder.with_name("hangs.pdf"))
     return folder
@@ -42,8 +42,8 @@ def shared_workers(engine: Local, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="session")
-def undisturbed(heap: Path, engine: Local, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The archive of `heap`, from a run without interruptions."""
-    out = tmp_path_factory.mktemp("undisturbed") / "archive"
-    run_batch([str(heap)], out, engine=engine, progress=Progress(), **BUDGET)
+def reference_archive(samples: Path, engine: Local, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The archive of `samples`, from a run without interruptions."""
+    out = tmp_path_factory.mktemp("reference_archive") / "archive"
+    run_batch([str(samples)], out, engine=engine, progress=Progress(), **LIMITS)
     return out

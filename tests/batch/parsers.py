@@ -20,8 +20,8 @@ def quick(source: str | BinaryIO, **_: Any) -> models.AgendaPack:
     return models.AgendaPack(source=pack, meeting=meeting, agenda=(models.AgendaItem(title=text[:40] or "-"),))
 
 
-def wild(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
-    """Do what the file says: hang, eat, crash, fail, or be parsed."""
+def misbehaving(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
+    """Misbehave as the first word of the file asks: hang, eat (memory), crash, crash once, fail or print noise."""
     text = open_source(source).content().decode(errors="replace")
     if text.startswith("hang"):
         time.sleep(600)
@@ -32,9 +32,9 @@ def wild(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
     elif text.startswith("crash"):
         os.abort()
     elif text.startswith("once"):  # crashes the first time only
-        mark = Path(text.split()[1])
-        if not mark.exists():
-            mark.touch()
+        marker = Path(text.split()[1])
+        if not marker.exists():
+            marker.touch()
             os._exit(9)
     elif text.startswith("fail"):
         raise ZeroDivisionError("a defect")

@@ -1,6 +1,6 @@
 """Measure batch: `python -m tests.batch.rates FILE... [--times 12] [--workers 1 2 1 2]`.
 
-Every file is taken several times, each time with another comment at its end, so that no two have the same content.
+Every file is copied several times, each copy with a different trailing comment, so that none is a duplicate.
 """
 
 from __future__ import annotations
@@ -23,21 +23,21 @@ def main() -> None:
     parser.add_argument("--times", type=int, default=12)
     parser.add_argument("--workers", type=int, nargs="+", default=[1, 2, 1, 2])
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as place:
-        heap = Path(place, "heap")
-        heap.mkdir()
+    with tempfile.TemporaryDirectory() as folder:
+        papers = Path(folder, "papers")
+        papers.mkdir()
         for number in range(options.times):
             for file in options.files:
                 name = f"{number}-{file.parent.name}-{file.name}"
-                (heap / name).write_bytes(file.read_bytes() + b"\n%% %d\n" % number)
-        for turn, workers in enumerate(options.workers):
+                (papers / name).write_bytes(file.read_bytes() + b"\n%% %d\n" % number)
+        for run_number, workers in enumerate(options.workers):
             before = resource.getrusage(resource.RUSAGE_CHILDREN)
-            began = time.perf_counter()
-            summary = run_batch([str(heap)], Path(place, f"out{turn}"), workers=workers, progress=Progress())
-            seconds = time.perf_counter() - began
+            started = time.perf_counter()
+            summary = run_batch([str(papers)], Path(folder, f"out{run_number}"), workers=workers, progress=Progress())
+            seconds = time.perf_counter() - started
             after = resource.getrusage(resource.RUSAGE_CHILDREN)
             spent = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-            size = sum(path.stat().st_size for path in Path(place, f"out{turn}").rglob("*") if path.is_file())
+            size = sum(path.stat().st_size for path in Path(folder, f"out{run_number}").rglob("*") if path.is_file())
             print(
                 f"{workers} workers: {summary.parsed} files, {summary.pages} pages, {len(summary.failed)} failed in "
                 f"{seconds:.1f} s: {summary.parsed / seconds:.2f} files/s, {summary.pages / seconds:.1f} pages/s; "

@@ -13,14 +13,14 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same
-from tests.batch.conftest import BUDGET
+from tests.batch.conftest import LIMITS
 
 distributed = pytest.importorskip("distributed")
 killed: list[int] = []
 
 
 @pytest.mark.slow
-def test_losing_a_dask_worker_gives_the_same_archive(heap, undisturbed, tmp_path):
+def test_losing_a_dask_worker_gives_the_same_archive(samples, reference_archive, tmp_path):
     out = tmp_path / "archive"
     with (
         distributed.LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as cluster,
@@ -30,12 +30,18 @@ def test_losing_a_dask_worker_gives_the_same_archive(heap, undisturbed, tmp_path
         killer = threading.Thread(target=kill_when_busy, args=(out, next(iter(pids.values()))))
         killer.start()
         summary = run_batch(
-            [str(heap)], out, engine="dask", cluster=cluster.scheduler_address, chunk=8, progress=Progress(), **BUDGET
+            [str(samples)],
+            out,
+            engine="dask",
+            cluster=cluster.scheduler_address,
+            chunk=8,
+            progress=Progress(),
+            **LIMITS,
         )
         killer.join()
         assert killed, "the worker was not killed in time"
     assert summary.parsed == 52
-    assert_same(out, undisturbed)
+    assert_same(out, reference_archive)
     assert list(open_store(out).names("staging")) == []
 
 

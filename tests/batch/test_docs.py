@@ -56,11 +56,11 @@ def run_page(name, failures):
 
 
 @pytest.mark.usefixtures("shared_workers")
-def test_examples_run_in_page_order(heap, tmp_path, monkeypatch):
+def test_examples_run_in_page_order(samples, tmp_path, monkeypatch):
     for module in ("duckdb", "openpyxl", "polars"):
         pytest.importorskip(module)
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "heap").symlink_to(heap)
+    (tmp_path / "samples").symlink_to(samples)
     (tmp_path / "fixtures").symlink_to(FIXTURES)
     ashcombe.make(tmp_path / "ashcombe")
     shutil.copy(FIXTURES / "packs/wickmere-parish/agenda.pdf", tmp_path / "pack.pdf")

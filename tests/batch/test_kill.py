@@ -16,20 +16,20 @@ import psutil
 import pytest
 
 from tests.batch.archives import assert_same, files, wait_for_packs
-from tests.batch.conftest import BUDGET
+from tests.batch.conftest import LIMITS
 
 KILLS = int(os.environ.get("AGENDAPARSE_KILLS", "2"))
 
-SLOWLY = """
+SLOW_RUN = """
 import sys
 from agendaparse.batch import run_batch
 print(run_batch([sys.argv[1]], sys.argv[2], workers=2, parser="tests.batch.parsers:slow", chunk=8).interrupted)
 """
 
 
-def start(heap, out):
-    options = ["--timeout", str(BUDGET["timeout"]), "--memory", str(BUDGET["memory"]), "--workers", "2"]
-    command = [sys.executable, "-m", "agendaparse", "batch", str(heap), "--out", str(out), *options]
+def start(samples, out):
+    options = ["--timeout", str(LIMITS["timeout"]), "--memory", str(LIMITS["memory"]), "--workers", "2"]
+    command = [sys.executable, "-m", "agendaparse", "batch", str(samples), "--out", str(out), *options]
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
 
@@ -41,25 +41,25 @@ def children_of(process):
 
 
 @pytest.mark.slow
-def test_kill_9_loses_and_duplicates_nothing(heap, undisturbed, tmp_path):
+def test_kill_9_loses_and_duplicates_nothing(samples, reference_archive, tmp_path):
     out = tmp_path / "archive"
-    chance = random.Random(2031)
-    for parsed in sorted(chance.sample(range(1, 45), KILLS)):
-        process = start(heap, out)
+    rng = random.Random(2031)
+    for parsed in sorted(rng.sample(range(1, 45), KILLS)):
+        process = start(samples, out)
         wait_for_packs(process, out, parsed)
-        time.sleep(chance.uniform(0, 0.05))  # so that the kill does not always follow a write
+        time.sleep(rng.uniform(0, 0.05))  # so that the kill does not always follow a write
         orphans = children_of(process)
         process.send_signal(signal.SIGKILL)
         process.communicate()
         assert process.returncode == -signal.SIGKILL
         assert not psutil.wait_procs(orphans, timeout=60)[1], "children outlive a killed parent"
-    process = start(heap, out)
+    process = start(samples, out)
     _, errors = process.communicate(timeout=600)
     assert process.returncode == 0, errors
-    assert_same(out, undisturbed)
+    assert_same(out, reference_archive)
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere it ends when it first waits for a call")
+@pytest.mark.skipif(sys.platform != "linux", reason="on other systems the child exits when it first waits for a call")
 def test_a_child_whose_parent_has_exited_imports_nothing(tmp_path):
     (tmp_path / "heavy.py").write_text("open('imported', 'w').close()")
     command = [sys.executable, "-m", "agendaparse.batch.child", "heavy"]
@@ -70,11 +70,11 @@ def test_a_child_whose_parent_has_exited_imports_nothing(tmp_path):
 
 @pytest.mark.slow
 def test_ctrl_c_keeps_finished_files(tmp_path):
-    heap, out = tmp_path / "heap", tmp_path / "archive"
-    heap.mkdir()
+    papers, out = tmp_path / "papers", tmp_path / "archive"
+    papers.mkdir()
     for number in range(40):
-        (heap / f"{number}.pdf").write_text(f"Item {number}")
-    command = [sys.executable, "-c", SLOWLY, str(heap), str(out)]
+        (papers / f"{number}.pdf").write_text(f"Item {number}")
+    command = [sys.executable, "-c", SLOW_RUN, str(papers), str(out)]
     paths = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=paths)
     wait_for_packs(process, out, 5)

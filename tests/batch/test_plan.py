@@ -28,7 +28,7 @@ from agendaparse.batch.jobs import Outcome
 from agendaparse.batch.progress import Progress
 
 class Simulated:
-    "Hashes files, and takes them for parsed."
+    "Hashes files, and reports them as parsed."
     width, committed = 2, 0
     def submit(self, function, *args):
         future = Future()
@@ -45,22 +45,22 @@ class Simulated:
     def interrupt(self): pass
     def close(self): pass
 
-heap = Path(sys.argv[1])
+papers = Path(sys.argv[1])
 for number in range(10_000):
     if number % 500 == 0:
-        folder = heap / str(number)
+        folder = papers / str(number)
         folder.mkdir(parents=True)
     (folder / f"{number}.pdf").write_text(str(number))
-summary = run_batch([str(heap)], sys.argv[2], engine=Simulated(), progress=Progress())
-# VmHWM, for ru_maxrss would begin with what the process that started this one held.
+summary = run_batch([str(papers)], sys.argv[2], engine=Simulated(), progress=Progress())
+# VmHWM, because ru_maxrss starts from the peak of the parent process.
 peak = next(line.split()[1] for line in open("/proc/self/status") if line.startswith("VmHWM"))
 print(summary.parsed, Simulated.committed, int(peak) // 1024)
 """
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="memory is counted otherwise there")
+@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 def test_the_parent_needs_little_memory_for_ten_thousand_packs(tmp_path):
-    command = [sys.executable, "-c", SIMULATION, str(tmp_path / "heap"), str(tmp_path / "archive")]
+    command = [sys.executable, "-c", SIMULATION, str(tmp_path / "papers"), str(tmp_path / "archive")]
     output = subprocess.run(command, capture_output=True, text=True, check=True, timeout=120).stdout
     parsed, committed, megabytes = map(int, output.split())
     assert parsed == committed == 10_000
@@ -129,13 +129,13 @@ def test_ocr_needs_tesseract(tmp_path, monkeypatch):
 
 
 def test_an_archive_on_a_filesystem_that_is_not_local(tmp_path, engine):
-    (tmp_path / "heap").mkdir()
+    (tmp_path / "papers").mkdir()
     for number in range(5):
-        (tmp_path / "heap" / f"{number}.pdf").write_text(str(number))
+        (tmp_path / "papers" / f"{number}.pdf").write_text(str(number))
     storage = {"path": str(tmp_path), "target_protocol": "file"}
     for expected in (5, 0):
         summary = run_batch(
-            [f"file://{tmp_path}/heap/*.pdf"], "dir://archive", storage=storage, engine=engine, chunk=2,
+            [f"file://{tmp_path}/papers/*.pdf"], "dir://archive", storage=storage, engine=engine, chunk=2,
             parser="tests.batch.parsers:quick", progress=Progress(),
         )  # fmt: skip
         assert summary.parsed == expected
@@ -144,15 +144,15 @@ def test_an_archive_on_a_filesystem_that_is_not_local(tmp_path, engine):
     assert load_catalogue(store).rows("files") == 5
 
 
-def test_the_command(heap, tmp_path):
-    some = sorted(map(str, (heap / "larkholme/2031").iterdir()))
-    arguments = ["batch", "-", str(heap / "broken/noise.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1"]
+def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
+    some = sorted(map(str, (samples / "larkholme/2031").iterdir()))
+    arguments = ["batch", "-", str(samples / "broken/noise.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1"]
     result = CliRunner().invoke(app, arguments, input="\n".join(some))
     assert result.exit_code == 0, result.output
     assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed, 1 not-a-pdf" in result.output
 
 
-def test_the_command_refuses_a_folder_that_is_not_an_archive(heap):
-    result = CliRunner().invoke(app, ["batch", str(heap), "--out", str(heap)])
+def test_the_command_refuses_a_folder_that_is_not_an_archive(samples):
+    result = CliRunner().invoke(app, ["batch", str(samples), "--out", str(samples)])
     assert result.exit_code == 2
     assert "not empty" in result.output

@@ -29,19 +29,19 @@ engine.close()
 """
 
 
-def start(heap: Path, out: Path) -> subprocess.Popen[str]:
+def start(papers: Path, out: Path) -> subprocess.Popen[str]:
     paths = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
-    command = [sys.executable, "-c", RUN, str(heap), str(out)]
+    command = [sys.executable, "-c", RUN, str(papers), str(out)]
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=paths)
 
 
 @pytest.fixture
-def many(tmp_path: Path) -> Path:
-    heap = tmp_path / "heap"
-    heap.mkdir()
+def papers(tmp_path: Path) -> Path:
+    papers = tmp_path / "papers"
+    papers.mkdir()
     for number in range(40):
-        (heap / f"{number}.pdf").write_text(f"Item {number}")
-    return heap
+        (papers / f"{number}.pdf").write_text(f"Item {number}")
+    return papers
 
 
 class SilentEngine:
@@ -66,15 +66,15 @@ class SilentEngine:
     def close(self) -> None: ...
 
 
-def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(many: Path, tmp_path: Path) -> None:
-    assert run_batch([str(many)], tmp_path / "archive", engine=SilentEngine(), progress=Progress()).interrupted
+def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(papers: Path, tmp_path: Path) -> None:
+    assert run_batch([str(papers)], tmp_path / "archive", engine=SilentEngine(), progress=Progress()).interrupted
 
 
 @pytest.mark.slow
-def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(many: Path, tmp_path: Path) -> None:
+def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(papers: Path, tmp_path: Path) -> None:
     pytest.importorskip("ray", reason="needs agendaparse[ray]")
     out = tmp_path / "archive"
-    process = start(many, out)
+    process = start(papers, out)
     wait_for_packs(process, out, 5)
     process.send_signal(signal.SIGINT)
     output, errors = process.communicate(timeout=600)

@@ -18,10 +18,10 @@ from agendaparse.errors import UsageError
 from tests.batch.archives import content, files, table
 
 QUICK = "tests.batch.parsers:quick"
-WILD = "tests.batch.parsers:wild"
+MISBEHAVING = "tests.batch.parsers:misbehaving"
 
 
-class Notes(Progress):
+class RecordingProgress(Progress):
     """Records its messages."""
 
     def __init__(self):
@@ -33,8 +33,8 @@ class Notes(Progress):
 
 
 @pytest.fixture
-def heap(tmp_path):
-    folder = tmp_path / "heap"
+def papers(tmp_path):
+    folder = tmp_path / "papers"
     folder.mkdir()
     for number in range(7):
         (folder / f"{number}.pdf").write_text(f"Item {number}")
@@ -45,108 +45,108 @@ def heap(tmp_path):
 def run(engine):
     """Run `batch` on a folder with the shared workers."""
 
-    def go(heap, tmp_path, **options):
+    def run_on(papers, tmp_path, **options):
         options = {"engine": engine, "chunk": 3, "parser": QUICK, "progress": Progress(), "ocr": False, **options}
-        return run_batch([str(heap)], tmp_path / "archive", **options)
+        return run_batch([str(papers)], tmp_path / "archive", **options)
 
-    return go
+    return run_on
 
 
-def test_only_papers_whose_corrections_changed_are_parsed_again(run, heap, tmp_path):
-    run(heap, tmp_path)
-    saved = {"sha256": sha256((heap / "3.pdf").read_bytes()).hexdigest(), "changes": []}
+def test_only_papers_whose_corrections_changed_are_parsed_again(run, papers, tmp_path):
+    run(papers, tmp_path)
+    saved = {"sha256": sha256((papers / "3.pdf").read_bytes()).hexdigest(), "changes": []}
     saved["changes"] = [{"action": "correct", "path": "agenda[0].title", "value": "Item three"}]
     (tmp_path / "saved.json").write_text(json.dumps(saved))
-    parsed = [run(heap, tmp_path, corrections=tmp_path / "saved.json").parsed for _ in range(2)]
+    parsed = [run(papers, tmp_path, corrections=tmp_path / "saved.json").parsed for _ in range(2)]
     assert parsed == [1, 0]
-    assert run(heap, tmp_path).parsed == 0
+    assert run(papers, tmp_path).parsed == 0
 
 
-def test_a_run_adds_files_and_rewrites_none(run, heap, tmp_path):
-    run(heap, tmp_path)
+def test_a_run_adds_files_and_rewrites_none(run, papers, tmp_path):
+    run(papers, tmp_path)
     out = tmp_path / "archive"
     before = {path: path.read_bytes() for path in out.rglob("*") if path.is_file()}
-    (heap / "new.pdf").write_text("New")
-    summary = run(heap, tmp_path)
+    (papers / "new.pdf").write_text("New")
+    summary = run(papers, tmp_path)
     assert (summary.parsed, summary.skipped) == (1, 7)
     after = {path: path.read_bytes() for path in out.rglob("*") if path.is_file()}
     assert before.items() <= after.items()
     assert len(table(open_store(out), "agenda_items")) == 8
 
 
-def test_since_run_selects_the_papers_of_the_last_run(run, heap, tmp_path):
-    run(heap, tmp_path)
-    (heap / "new.pdf").write_text("Item of tonight")
-    run(heap, tmp_path)
+def test_since_run_selects_the_papers_of_the_last_run(run, papers, tmp_path):
+    run(papers, tmp_path)
+    (papers / "new.pdf").write_text("Item of tonight")
+    run(papers, tmp_path)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         query = "select title from agenda_items"
         assert archive.sql(query, since_run=True).fetchall() == [("Item of tonight",)]
         assert len(archive.sql(query).fetchall()) == 8
         assert [hit.text for hit in archive.search("item", since_run=True)] == ["Item of tonight"]
-    run(heap, tmp_path)
-    run(heap, tmp_path, redo=True)
+    run(papers, tmp_path)
+    run(papers, tmp_path, redo=True)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         assert archive.sql(query, since_run=True).fetchall() == archive.search("item", since_run=True) == []
 
 
-def test_a_resumed_run_counts_as_the_interrupted_one(run, heap, tmp_path):
-    run(heap, tmp_path)
+def test_a_resumed_run_counts_as_the_interrupted_one(run, papers, tmp_path):
+    run(papers, tmp_path)
     store = open_store(tmp_path / "archive")
     store.remove(list(store.names("runs"))[-1])  # as if it had been interrupted
-    (heap / "new.pdf").write_text("Item of tonight")
-    run(heap, tmp_path)
+    (papers / "new.pdf").write_text("Item of tonight")
+    run(papers, tmp_path)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         assert archive.sql("select count(*) from agenda_items", since_run=True).fetchall() == [(8,)]
 
 
-def test_a_changed_file_is_parsed_and_its_old_content_stays(run, heap, tmp_path):
-    run(heap, tmp_path)
-    (heap / "3.pdf").write_text("Item 3, corrected")
-    summary = run(heap, tmp_path)
+def test_a_changed_file_is_parsed_and_its_old_content_stays(run, papers, tmp_path):
+    run(papers, tmp_path)
+    (papers / "3.pdf").write_text("Item 3, corrected")
+    summary = run(papers, tmp_path)
     assert (summary.parsed, summary.skipped) == (1, 6)
     rows = [row for row in table(open_store(tmp_path / "archive"), "files") if row["name"] == "3.pdf"]
     assert len(rows) == len({row["pack"] for row in rows}) == 2
 
 
-def test_a_touched_file_is_not_parsed_again(run, heap, tmp_path):
-    run(heap, tmp_path)
-    os.utime(heap / "3.pdf", (1, 1))
-    summary = run(heap, tmp_path)
+def test_a_touched_file_is_not_parsed_again(run, papers, tmp_path):
+    run(papers, tmp_path)
+    os.utime(papers / "3.pdf", (1, 1))
+    summary = run(papers, tmp_path)
     assert (summary.parsed, summary.skipped) == (0, 7)
 
 
-def test_a_copy_is_a_duplicate_in_this_run_or_a_later_one(run, heap, tmp_path):
-    (heap / "copy.pdf").write_text("Item 1")
-    run(heap, tmp_path)
-    (heap / "later.pdf").write_text("Item 1")
-    run(heap, tmp_path)
+def test_a_copy_is_a_duplicate_in_this_run_or_a_later_one(run, papers, tmp_path):
+    (papers / "copy.pdf").write_text("Item 1")
+    run(papers, tmp_path)
+    (papers / "later.pdf").write_text("Item 1")
+    run(papers, tmp_path)
     rows = files(tmp_path / "archive")
-    first = rows[str(heap / "1.pdf")]
+    first = rows[str(papers / "1.pdf")]
     for name in ("copy.pdf", "later.pdf"):
-        assert rows[str(heap / name)]["status"] == "duplicate"
-        assert rows[str(heap / name)]["duplicate_of"] == first["id"]
+        assert rows[str(papers / name)]["status"] == "duplicate"
+        assert rows[str(papers / name)]["duplicate_of"] == first["id"]
     assert len(table(open_store(tmp_path / "archive"), "agenda_items")) == 7
 
 
-def test_an_older_version_is_parsed_again_in_place_of_the_old(run, heap, tmp_path):
-    run(heap, tmp_path, version="1.0")
+def test_an_older_version_is_parsed_again_in_place_of_the_old(run, papers, tmp_path):
+    run(papers, tmp_path, version="1.0")
     old = content(tmp_path / "archive")
-    (heap / "6.pdf").unlink()
-    summary = run(heap, tmp_path, version="1.1")
+    (papers / "6.pdf").unlink()
+    summary = run(papers, tmp_path, version="1.1")
     assert (summary.parsed, summary.upgraded, summary.skipped) == (6, 6, 0)
     new = content(tmp_path / "archive")
     assert [row["id"] for row in new["agenda_items"]] == [row["id"] for row in old["agenda_items"]]
     versions = {row["name"]: row["version"] for row in new["files"]}
     assert versions.pop("6.pdf") == "1.0"  # the file is gone, but its result stays
     assert set(versions.values()) == {"1.1"}
-    assert run(heap, tmp_path, version="1.1").skipped == 6
-    assert run(heap, tmp_path, version="1.0").parsed == 0
+    assert run(papers, tmp_path, version="1.1").skipped == 6
+    assert run(papers, tmp_path, version="1.0").parsed == 0
 
 
-def test_redo_parses_everything_and_keeps_every_row_once(run, heap, tmp_path):
-    run(heap, tmp_path)
+def test_redo_parses_everything_and_keeps_every_row_once(run, papers, tmp_path):
+    run(papers, tmp_path)
     before = content(tmp_path / "archive")
-    assert run(heap, tmp_path, redo=True).parsed == 7
+    assert run(papers, tmp_path, redo=True).parsed == 7
     assert content(tmp_path / "archive") == before
     store = open_store(tmp_path / "archive")
     assert len(load_catalogue(store).replaced) == 3
@@ -155,21 +155,21 @@ def test_redo_parses_everything_and_keeps_every_row_once(run, heap, tmp_path):
     assert content(tmp_path / "archive") == before
 
 
-def test_the_old_result_stays_if_a_new_version_fails(run, heap, tmp_path):
-    (heap / "odd.pdf").write_text("fail")
-    run(heap, tmp_path, version="1.0")
-    summary = run(heap, tmp_path, version="1.1", parser=WILD)
+def test_the_old_result_stays_if_a_new_version_fails(run, papers, tmp_path):
+    (papers / "odd.pdf").write_text("fail")
+    run(papers, tmp_path, version="1.0")
+    summary = run(papers, tmp_path, version="1.1", parser=MISBEHAVING)
     assert summary.failed == {"defect": 1}
-    row = files(tmp_path / "archive")[str(heap / "odd.pdf")]
+    row = files(tmp_path / "archive")[str(papers / "odd.pdf")]
     assert (row["status"], row["version"]) == ("parsed", "1.0")
 
 
-def test_files_that_misbehave_are_recorded_and_stop_nothing(run, heap, tmp_path):
+def test_files_that_misbehave_are_recorded_and_stop_nothing(run, papers, tmp_path):
     for text in ("hang", "eat", "crash", "fail", "noise"):
-        (heap / f"{text}.pdf").write_text(text)
-    (heap / "once.pdf").write_text(f"once {tmp_path / 'mark'}")
-    progress = Notes()
-    summary = run(heap, tmp_path, parser=WILD, timeout=1.5, memory=250, progress=progress)
+        (papers / f"{text}.pdf").write_text(text)
+    (papers / "once.pdf").write_text(f"once {tmp_path / 'mark'}")
+    progress = RecordingProgress()
+    summary = run(papers, tmp_path, parser=MISBEHAVING, timeout=1.5, memory=250, progress=progress)
     assert summary.failed == {"timeout": 1, "memory": 1, "crashed": 1, "defect": 1}
     assert summary.parsed == 9
     rows = {row["name"]: row for row in files(tmp_path / "archive").values()}
@@ -180,14 +180,14 @@ def test_files_that_misbehave_are_recorded_and_stop_nothing(run, heap, tmp_path)
     assert "ZeroDivisionError" in rows["fail.pdf"]["message"]
     assert sum("will be retried" in note for note in progress.notes) == 4
     assert sum(note.startswith("failed") for note in progress.notes) == 4
-    assert run(heap, tmp_path, parser=WILD).skipped == 13
+    assert run(papers, tmp_path, parser=MISBEHAVING).skipped == 13
 
 
-def test_retry_parses_failed_files_again(run, heap, tmp_path):
-    (heap / "odd.pdf").write_text("fail")
-    run(heap, tmp_path, parser=WILD)
-    assert run(heap, tmp_path, parser=QUICK).parsed == 0
-    summary = run(heap, tmp_path, parser=QUICK, retry=True)
+def test_retry_parses_failed_files_again(run, papers, tmp_path):
+    (papers / "odd.pdf").write_text("fail")
+    run(papers, tmp_path, parser=MISBEHAVING)
+    assert run(papers, tmp_path, parser=QUICK).parsed == 0
+    summary = run(papers, tmp_path, parser=QUICK, retry=True)
     assert (summary.parsed, summary.skipped) == (1, 7)
     assert len(table(open_store(tmp_path / "archive"), "files")) == 8
     with agendaparse.open_archive(tmp_path / "archive") as archive:  # it is new to queries
@@ -195,11 +195,11 @@ def test_retry_parses_failed_files_again(run, heap, tmp_path):
         assert [hit.text for hit in archive.search("fail", since_run=True)] == ["fail"]
 
 
-def test_a_failing_file_is_tried_once_for_each_version(run, heap, tmp_path):
-    (heap / "odd.pdf").write_text("fail")
-    run(heap, tmp_path, parser=WILD, version="1.0")
-    assert run(heap, tmp_path, parser=WILD, version="1.1").failed == {"defect": 1}
-    assert run(heap, tmp_path, parser=WILD, version="1.1").skipped == 8
+def test_a_failing_file_is_tried_once_for_each_version(run, papers, tmp_path):
+    (papers / "odd.pdf").write_text("fail")
+    run(papers, tmp_path, parser=MISBEHAVING, version="1.0")
+    assert run(papers, tmp_path, parser=MISBEHAVING, version="1.1").failed == {"defect": 1}
+    assert run(papers, tmp_path, parser=MISBEHAVING, version="1.1").skipped == 8
 
 
 def test_a_missing_source_is_recorded(run, tmp_path):
@@ -208,7 +208,7 @@ def test_a_missing_source_is_recorded(run, tmp_path):
     assert run(tmp_path / "nowhere", tmp_path).skipped == 1
 
 
-@pytest.mark.skipif(os.name == "nt", reason="names are Unicode here")
+@pytest.mark.skipif(os.name == "nt", reason="file names are always Unicode on Windows")
 def test_a_name_that_is_not_utf_8_does_not_block_its_chunk(run, tmp_path):
     folder = tmp_path / "in"
     folder.mkdir()
@@ -221,17 +221,17 @@ def test_a_name_that_is_not_utf_8_does_not_block_its_chunk(run, tmp_path):
         assert {pack.source.name for pack in archive.packs()} == {"a.pdf", "caf\N{REPLACEMENT CHARACTER}.pdf"}
 
 
-def test_two_runs_do_not_write_at_once(run, heap, tmp_path):
-    run(heap, tmp_path)
+def test_two_runs_do_not_write_at_once(run, papers, tmp_path):
+    run(papers, tmp_path)
     store = open_store(tmp_path / "archive")
     with locked(store) as token:
         check_token(store, token)
         with pytest.raises(UsageError, match="Another run"):
-            run(heap, tmp_path)
+            run(papers, tmp_path)
 
 
-def test_a_superseded_run_cannot_commit(run, heap, tmp_path):
-    run(heap, tmp_path)
+def test_a_superseded_run_cannot_commit(run, papers, tmp_path):
+    run(papers, tmp_path)
     store = open_store(tmp_path / "archive")
     with pytest.raises(Superseded):
         check_token(store, "an old token")
@@ -239,8 +239,8 @@ def test_a_superseded_run_cannot_commit(run, heap, tmp_path):
         check_token(store, "an old token")
 
 
-def test_half_written_chunks_are_invisible_and_swept_away(run, heap, tmp_path):
-    run(heap, tmp_path)
+def test_half_written_chunks_are_invisible_and_deleted(run, papers, tmp_path):
+    run(papers, tmp_path)
     store = open_store(tmp_path / "archive")
     before = content(tmp_path / "archive")
     part = next(store.names("tables/agenda_items"))
@@ -251,10 +251,10 @@ def test_half_written_chunks_are_invisible_and_swept_away(run, heap, tmp_path):
     assert content(tmp_path / "archive") == before
 
 
-def test_damaged_json_is_parsed_again_by_the_next_run(run, heap, tmp_path):
+def test_damaged_json_is_parsed_again_by_the_next_run(run, papers, tmp_path):
     from agendaparse.archive.build.writer import write_chunk
 
-    run(heap, tmp_path)
+    run(papers, tmp_path)
     store = open_store(tmp_path / "archive")
     row = next(row for row in table(store, "files") if row["json"])
     store.write("packs/00/broken.json.zst", b"not compressed")
@@ -263,14 +263,14 @@ def test_damaged_json_is_parsed_again_by_the_next_run(run, heap, tmp_path):
     assert "c-new" not in load_catalogue(store).chunks
 
 
-def test_a_folder_of_other_files_is_not_an_archive(heap):
+def test_a_folder_of_other_files_is_not_an_archive(papers):
     with pytest.raises(UsageError, match="not empty"):
-        run_batch([str(heap)], heap, parser=QUICK, progress=Progress())
+        run_batch([str(papers)], papers, parser=QUICK, progress=Progress())
 
 
 def test_a_paper_without_a_council_gets_the_users(run, tmp_path):
     paper = tmp_path / "wall.md"
-    paper.write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat the wall be mended.\n")
+    paper.write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat the wall be repaired.\n")
     run(paper, tmp_path, council="The Elmbury Town Council", parser="agendaparse.api:parse")
     (row,) = files(tmp_path / "archive").values()
     assert (row["council"], row["council_from"]) == ("Elmbury Town Council", "user")
@@ -279,7 +279,7 @@ def test_a_paper_without_a_council_gets_the_users(run, tmp_path):
 def test_papers_of_an_archive_get_the_users_council_without_being_parsed_again(run, tmp_path):
     papers, archive, options = tmp_path / "papers", tmp_path / "archive", {"parser": "agendaparse.api:parse"}
     papers.mkdir()
-    (papers / "wall.md").write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat it be mended.\n")
+    (papers / "wall.md").write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat it be repaired.\n")
     (papers / "agenda.md").write_text("# Ashcombe Town Council\n\n## Agenda\n\n3 May 2031\n\n1. Apologies\n2. Budget\n")
     run(papers, tmp_path, **options)
     runs = [run(papers, tmp_path, council="Elmbury Town Council", **options) for _ in range(2)]

@@ -16,7 +16,7 @@ from agendaparse.batch.progress import Progress
 from tests.archive import small
 
 pytest.importorskip("s3fs", reason="needs agendaparse[s3]")
-moto = pytest.importorskip("moto.server", reason="needs a server that speaks S3")
+moto = pytest.importorskip("moto.server", reason="needs moto's S3 server")
 QUICK = "tests.batch.parsers:quick"
 
 

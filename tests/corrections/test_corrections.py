@@ -1,4 +1,4 @@
-"""Saved corrections: applied to the paper they are of, found again in another reading, and never in silence."""
+"""Saved corrections apply to their own paper, follow records that moved, and are reported when they do not fit."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ def pack(*names: str, decided: str = "That the pond be cleaned in May.") -> Agen
     return AgendaPack(source=Source(sha256="0" * 64), minutes=(minutes,))
 
 
-def change(action: str, path: str, **said: Any) -> Change:
-    return Change.model_validate({"action": action, "path": path, **said})
+def change(action: str, path: str, **values: Any) -> Change:
+    return Change.model_validate({"action": action, "path": path, **values})
 
 
 DECIDED = {"kind": "resolved", "text": "That the pond be cleaned in May."}
@@ -49,16 +49,21 @@ JUNE = change(
 )  # fmt: skip
 
 
-def codes(found: AgendaPack) -> list[str]:
-    return [diagnostic.code for diagnostic in found.diagnostics]
+def codes(corrected: AgendaPack) -> list[str]:
+    return [diagnostic.code for diagnostic in corrected.diagnostics]
 
 
 def test_a_correction_keeps_the_parsed_value() -> None:
-    found = correct(pack("Ann Hale"), [JUNE])
-    assert found.minutes[0].decisions()[0].text == JUNE.value
-    (mark,) = found.corrections
-    assert (mark.action, mark.path, mark.read, mark.where) == ("correct", JUNE.path, DECIDED["text"], JUNE.where)
-    assert codes(found) == []
+    corrected = correct(pack("Ann Hale"), [JUNE])
+    assert corrected.minutes[0].decisions()[0].text == JUNE.value
+    (correction,) = corrected.corrections
+    assert (correction.action, correction.path, correction.read, correction.where) == (
+        "correct",
+        JUNE.path,
+        DECIDED["text"],
+        JUNE.where,
+    )
+    assert codes(corrected) == []
 
 
 @pytest.mark.parametrize(
@@ -69,9 +74,9 @@ def test_a_correction_keeps_the_parsed_value() -> None:
     ],
 )
 def test_a_changed_parse_is_reported(decided: str, code: str, text: str) -> None:
-    found = correct(pack("Ann Hale", decided=decided), [JUNE])
-    assert codes(found) == [code]
-    assert found.minutes[0].decisions()[0].text == text
+    corrected = correct(pack("Ann Hale", decided=decided), [JUNE])
+    assert codes(corrected) == [code]
+    assert corrected.minutes[0].decisions()[0].text == text
 
 
 def test_a_moved_record_is_found() -> None:
@@ -82,41 +87,44 @@ def test_a_moved_record_is_found() -> None:
         ),
         change("strike", "minutes[0].attendance[1]", record={**tom, "person": {"name": "Ann Hale"}}, where=at(100)),
     ]
-    found = correct(pack("Ann Hale", "Ann Hall", "Tom Reed"), changes)
-    assert [(one.person.name, one.status) for one in found.minutes[0].attendance] == [
+    corrected = correct(pack("Ann Hale", "Ann Hall", "Tom Reed"), changes)
+    assert [(one.person.name, one.status) for one in corrected.minutes[0].attendance] == [
         ("Ann Hall", "present"), ("Tom Reed", "apologies"),
     ]  # fmt: skip
-    assert [mark.path for mark in found.corrections] == ["minutes[0].attendance[1].status", "minutes[0].attendance[0]"]
-    assert "Ann Hale" in str(found.corrections[1].read)
+    assert [correction.path for correction in corrected.corrections] == [
+        "minutes[0].attendance[1].status",
+        "minutes[0].attendance[0]",
+    ]
+    assert "Ann Hale" in str(corrected.corrections[1].read)
 
 
 def test_deleting_a_record_that_is_gone_deletes_no_other() -> None:
     gone = change("strike", "minutes[0].attendance[0]", record={"person": {"name": "A Hale"}, "status": "present"})
-    found = correct(pack("T Hale"), [gone])
-    assert len(found.minutes[0].attendance) == 1
-    assert codes(found) == ["correction-agreed"]
+    corrected = correct(pack("T Hale"), [gone])
+    assert len(corrected.minutes[0].attendance) == 1
+    assert codes(corrected) == ["correction-agreed"]
 
 
 def test_another_item_in_the_same_place_is_not_the_one_corrected() -> None:
     (minutes,) = pack().minutes
     ducks = (MinuteItem(number="2", title="The ducks", where=at(300)),)
-    found = pack().model_copy(update={"minutes": (minutes.model_copy(update={"items": ducks}),)})
+    corrected = pack().model_copy(update={"minutes": (minutes.model_copy(update={"items": ducks}),)})
     record = {"number": "1", "title": "The pond"}
     title = change("correct", "minutes[0].items[0].title", value="The mill pond", record=record, where=at(300))
-    assert codes(correct(found, [title])) == ["correction-unplaced"]
+    assert codes(correct(corrected, [title])) == ["correction-unplaced"]
 
 
 def test_a_record_is_added_once_and_in_printed_order() -> None:
-    said = {
+    values = {
         "text": "That a bench be bought.",
         "kind": "resolved",
         "where": [{"page": 1, "label": None, "bbox": [70, 200, 500, 212]}],
     }
-    added = change("add", "minutes[0].items[0].resolutions", value=said, record={"number": "1", "title": "The pond"})
-    found = correct(pack("Ann Hale"), [added])
-    assert [one.text for one in found.minutes[0].decisions()] == [said["text"], DECIDED["text"]]
-    assert found.corrections[0].path == "minutes[0].items[0].resolutions[0]"
-    assert codes(correct(found, [added])) == ["correction-agreed"]
+    added = change("add", "minutes[0].items[0].resolutions", value=values, record={"number": "1", "title": "The pond"})
+    corrected = correct(pack("Ann Hale"), [added])
+    assert [one.text for one in corrected.minutes[0].decisions()] == [values["text"], DECIDED["text"]]
+    assert corrected.corrections[0].path == "minutes[0].items[0].resolutions[0]"
+    assert codes(correct(corrected, [added])) == ["correction-agreed"]
 
 
 def test_an_invalid_value_is_an_error() -> None:
@@ -147,18 +155,18 @@ def test_the_paper_is_identified_by_its_hash(tmp_path: Path) -> None:
 
 
 def test_a_person_is_matched_by_the_saved_fields() -> None:
-    seen = {
+    values = {
         "read": {"name": "Ann Hall"},
         "value": {"name": "Ann Hale", "office": None, "post_nominals": [], "where": []},
     }
     known = {"person": {"name": "Ann Hall"}, "status": "present"}
-    person = change("correct", "minutes[0].attendance[0].person", record=known, where=at(100), **seen)
+    person = change("correct", "minutes[0].attendance[0].person", record=known, where=at(100), **values)
     result = correct(pack("Ann Hall"), [person])
     assert result.minutes[0].attendance[0].person.name == "Ann Hale"
     assert codes(correct(result, [person])) == ["correction-agreed"]
 
 
-def test_a_count_of_votes_and_a_whole_vote_are_corrected() -> None:
+def test_a_vote_count_and_an_entire_vote_are_corrected() -> None:
     votes = tuple(
         Motion(text=text, vote=vote) for text, vote in (("In May", Vote(ayes=VoteSide(count=3))), ("In June", None))
     )
@@ -170,37 +178,37 @@ def test_a_count_of_votes_and_a_whole_vote_are_corrected() -> None:
         change("correct", f"{path}[0].vote.ayes.count", read=3, value=0, record={"text": "In May"}),
         change("correct", f"{path}[1].vote", value={"noes": {"count": 2}}, record={"text": "In June"}),
     ]
-    found = correct(known, changes)
-    may, june = (motion.vote for motion in found.minutes[0].items[0].motions)
+    corrected = correct(known, changes)
+    may, june = (motion.vote for motion in corrected.minutes[0].items[0].motions)
     assert may is not None
     assert june is not None
     assert (may.ayes.count, june.noes.count) == (0, 2)
-    assert [mark.read for mark in found.corrections] == ["3", None]
-    assert codes(correct(found, changes)) == ["correction-agreed"] * 2
+    assert [correction.read for correction in corrected.corrections] == ["3", None]
+    assert codes(correct(corrected, changes)) == ["correction-agreed"] * 2
 
 
 def test_files_for_one_paper_are_merged(tmp_path: Path) -> None:
     bench = {"text": "That a bench be bought.", "kind": "resolved"}
     known = {"number": "1", "title": "The pond"}
     added = change("add", "minutes[0].items[0].resolutions", value=bench, record=known)
-    mended = added.model_copy(update={"value": {**bench, "text": "That two benches be bought."}})
+    amended = added.model_copy(update={"value": {**bench, "text": "That two benches be bought."}})
 
     def save(name: str, changes: list[Change], saved: str, *follows: str) -> None:
         one = Corrections(sha256="0" * 64, changes=tuple(changes), saved=saved, follows=follows)
         (tmp_path / name).write_text(one.model_dump_json())
 
     def decided() -> list[str]:
-        found = correct(pack("Ann Hale"), load_corrections(tmp_path)["0" * 64].changes)
-        return [one.text for one in found.minutes[0].decisions()]
+        corrected = correct(pack("Ann Hale"), load_corrections(tmp_path)["0" * 64].changes)
+        return [one.text for one in corrected.minutes[0].decisions()]
 
     save("a (1).json", [added], "2031-05-01")
     save("b.json", [added.model_copy(update={"where": at(9)}), JUNE], "2031-05-02")
     assert decided() == [JUNE.value, bench["text"]]
-    save("a.json", [mended, JUNE], "2031-05-03", "2031-05-01", "2031-05-02")
+    save("a.json", [amended, JUNE], "2031-05-03", "2031-05-01", "2031-05-02")
     assert decided() == [JUNE.value, "That two benches be bought."]
 
 
-def test_a_result_is_judged() -> None:
+def test_a_result_is_compared_with_a_correction() -> None:
     result = pack("Ann Hale").model_dump(mode="json")
     assert judge(result, JUNE).state == "wrong"
     assert judge(correct(pack("Ann Hale"), [JUNE]).model_dump(mode="json"), JUNE).state == "right"

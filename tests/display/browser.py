@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-QUIET = (
+FLAGS = (
     "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
     "--disable-component-update", "--disable-sync",
 )  # fmt: skip
@@ -25,7 +25,7 @@ def chromium(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[
         pytest.skip("chromium and chromedriver are not installed")
     options = webdriver.ChromeOptions()
     options.binary_location = browser
-    for flag in (*QUIET, f"--window-size={width},{height}"):
+    for flag in (*FLAGS, f"--window-size={width},{height}"):
         options.add_argument(flag)
     if hasattr(os, "geteuid") and os.geteuid() == 0:
         options.add_argument("--no-sandbox")  # Chromium does not start as root with it

@@ -26,21 +26,21 @@ pytest.importorskip("PIL")
 
 def test_only_the_cited_box_is_highlighted() -> None:
     row = parsed(PACK).rag_tables[0].rows[0]
-    (place,) = row.where
-    assert place.bbox is not None
-    x0, top, x1, bottom = (edge * SCALE for edge in place.bbox)
+    (where,) = row.where
+    assert where.bbox is not None
+    x0, top, x1, bottom = (edge * SCALE for edge in where.bbox)
     picture = agendaparse.show_evidence(PACK, row)
     assert picture.height == pytest.approx(bottom - top + 2 * MARGIN * SCALE, abs=2)
-    places = np.argwhere((np.asarray(picture) == HIGHLIGHT).all(axis=2))
-    (high, left), (_, right) = places.min(axis=0), places.max(axis=0)
+    pixels = np.argwhere((np.asarray(picture) == HIGHLIGHT).all(axis=2))
+    (high, left), (_, right) = pixels.min(axis=0), pixels.max(axis=0)
     assert (left, high, right) == pytest.approx((x0, MARGIN * SCALE, x1), abs=5)
 
 
 def test_a_record_over_two_pages_gives_two_strips() -> None:
     row = next(row for row in parsed(PACK).rag_tables[0].rows if len(row.where) == 2)
-    whole = agendaparse.show_evidence(PACK, row)
-    parts = [agendaparse.show_evidence(PACK.read_bytes(), place) for place in row.where]
-    assert whole.height == sum(part.height for part in parts)
+    combined = agendaparse.show_evidence(PACK, row)
+    parts = [agendaparse.show_evidence(PACK.read_bytes(), where) for where in row.where]
+    assert combined.height == sum(part.height for part in parts)
 
 
 def test_a_record_without_a_position_is_an_error(tmp_path: Path) -> None:
@@ -69,14 +69,14 @@ def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
         agendaparse.show_evidence(FIXTURES / "packs/wickmere-parish/agenda.pdf", hits[0])
 
 
-@pytest.mark.skipif(availability.ocr_missing() is not None, reason="there is no OCR")
+@pytest.mark.skipif(availability.ocr_missing() is not None, reason="needs OCR")
 def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
     data = scanned(stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf").read_bytes(), stamp=False)
     entry = agendaparse.parse(data, pages=range(1, 2)).work_plans[0].entries[0]
     picture = np.asarray(agendaparse.show_evidence(data, entry)).astype(int)
-    assert picture.shape[1] > 1600  # landscape, though the paper was fed in on its side
+    assert picture.shape[1] > 1600  # landscape, although the page was scanned sideways
     marked = picture[:, :, 0] - picture[:, :, 2] > 60
     high, low = np.flatnonzero(marked.any(axis=1))[[0, -1]]
     left = np.flatnonzero(marked.any(axis=0))[0]
     lines = (picture[high:low, left + 8 : left + 300, 1] < 120).any(axis=1)
-    assert 0.3 < lines.mean() < 1.0  # lines of text run across, with white between them
+    assert 0.3 < lines.mean() < 1.0  # horizontal lines of text, with gaps between them

@@ -1,4 +1,4 @@
-"""What a notebook shows, asked of IPython itself."""
+"""The notebook views, as IPython's own formatter produces them."""
 
 from __future__ import annotations
 
@@ -8,20 +8,20 @@ from agendaparse.models import AgendaPack, Minutes, RagTable, Report, WorkPlan
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.corpus import parsed
-from tests.display.rated import TABLES
+from tests.display.rag_tables import TABLES
 
 formatters = pytest.importorskip("IPython.core.formatters")
 
 
 def shown(record: object) -> str | None:
-    """The HTML that a notebook takes for an object."""
+    """The HTML that a notebook displays for an object."""
     data, _ = formatters.DisplayFormatter().format(record)
     return data.get("text/html")
 
 
 @pytest.fixture(scope="module")
 def pack() -> AgendaPack:
-    """A whole pack: agenda, minutes, reports, a rated table and a work plan."""
+    """A full pack: agenda, minutes, reports, a RAG table and a work plan."""
     about = load("brackenshire-scrutiny")
     return parsed(stored(about, next(iter(about.files))))
 
@@ -29,12 +29,12 @@ def pack() -> AgendaPack:
 def test_a_pack_shows_all_its_parts(pack: AgendaPack) -> None:
     html = shown(pack) or ""
     parts = (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans)
-    assert html.count("<details") == 1 + len(parts) + 2  # the agenda before them, the sections and doubts behind
+    assert html.count("<details") == 1 + len(parts) + 2  # the agenda, the papers, the sections and diagnostics
     for item in pack.agenda:
         assert item.title.replace("&", "&amp;") in html
 
 
-def test_each_part_shows_itself_unfolded(pack: AgendaPack) -> None:
+def test_a_part_on_its_own_is_expanded(pack: AgendaPack) -> None:
     parts: list[Minutes | Report | RagTable | WorkPlan]
     parts = [*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans]
     assert len({type(part) for part in parts}) == 4
@@ -52,7 +52,7 @@ def test_status_is_a_word_and_a_colour() -> None:
     assert "7 green" in html
 
 
-def test_nothing_printed_becomes_markup() -> None:
+def test_printed_text_is_escaped() -> None:
     html = shown(RagTable(title="<script>alert(1)</script> & more")) or ""
     assert "<script" not in html
     assert "&lt;script&gt;alert(1)&lt;/script&gt; &amp; more" in html

@@ -1,4 +1,4 @@
-"""The parts of a pack as people see them, and how a terminal prints them."""
+"""The tables that display the parts of a pack, and their terminal output."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ import io
 
 from rich.console import Console
 
-from agendaparse.display.parts import Part, StatusCell, part_of
+from agendaparse.display.parts import DisplayPart, StatusCell, part_of
 from agendaparse.display.summary import print_part
 from agendaparse.models import WorkPlan, WorkPlanEntry
 from agendaparse.models.common import Model
-from tests.display.rated import TABLES
+from tests.display.rag_tables import TABLES
 from tests.extractors.minutes.build import minutes_of
 
 MINUTES = """
@@ -32,7 +32,7 @@ THE MEETING WAS CONCLUDED AT 9.14 PM
 """
 
 
-def part(record: Model) -> Part:
+def part(record: Model) -> DisplayPart:
     found = part_of(record)
     assert found is not None
     return found
@@ -66,11 +66,11 @@ def test_minutes_show_attendance_and_decisions() -> None:
 
 def test_a_rag_table_is_summarised_in_words_and_colours() -> None:
     counts, rows = part(TABLES[1]).grids
-    said = [mark.text for mark in counts.rows[0] if isinstance(mark, StatusCell)]
-    assert said == ["1 red", "4 amber", "12 green", "2 complete", "1 not started", "1 missing", "1 not found"]
+    texts = [cell.text for cell in counts.rows[0] if isinstance(cell, StatusCell)]
+    assert texts == ["1 red", "4 amber", "12 green", "2 complete", "1 not started", "1 missing", "1 not found"]
     assert len(rows.rows) == 22
     assert "2 amber" in printed(TABLES[0])
-    assert "Action number 1" not in printed(TABLES[0])  # only a notebook folds
+    assert "Action number 1" not in printed(TABLES[0])  # details are shown only in a notebook
     assert "\x1b[" in printed(TABLES[0], colour=True)
 
 

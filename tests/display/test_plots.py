@@ -1,6 +1,6 @@
-"""Plots of rated tables, held against pictures that were looked at.
+"""Plots of RAG tables, compared with reference images.
 
-`python -m tests.display.test_plots` draws the pictures anew; look at them before you commit them.
+`python -m tests.display.test_plots` redraws the reference images; check them before you commit them.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse import UsageError
-from tests.display.rated import HISTORY, TABLES, rated
+from tests.display.rag_tables import HISTORY, TABLES, rag_table
 from tests.models.example import pack as example_pack
 
 matplotlib = pytest.importorskip("matplotlib")
@@ -23,7 +23,7 @@ from agendaparse.display.plots import plot_rag_bars, plot_status_timeline  # noq
 
 PICTURES = Path(__file__).parent / "pictures"
 TOLERANCE = 12  # fonts differ a little from machine to machine
-DRAWN: dict[str, Callable[[], Axes]] = {
+PLOTS: dict[str, Callable[[], Axes]] = {
     "bars": lambda: plot_rag_bars(TABLES),
     "shares": lambda: plot_rag_bars(TABLES, share=True),
     "timeline": lambda: plot_status_timeline(HISTORY),
@@ -33,13 +33,13 @@ DRAWN: dict[str, Callable[[], Axes]] = {
 def draw(name: str, folder: Path) -> Path:
     path = folder / f"{name}.png"
     with matplotlib.rc_context({"font.family": "DejaVu Sans", "savefig.dpi": 80}):
-        axes = DRAWN[name]()
+        axes = PLOTS[name]()
         axes.figure.savefig(path, metadata={"Software": None})  # type: ignore[union-attr]
     return path
 
 
-@pytest.mark.parametrize("name", DRAWN)
-def test_pictures(name: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("name", PLOTS)
+def test_a_plot_matches_its_reference_image(name: str, tmp_path: Path) -> None:
     assert compare_images(str(PICTURES / f"{name}.png"), str(draw(name, tmp_path)), TOLERANCE) is None
 
 
@@ -47,8 +47,8 @@ def test_bars_add_up() -> None:
     axes = plot_rag_bars(TABLES)
     drawn: dict[float, float] = {}
     for bar in axes.patches:
-        place = round(bar.get_y() + bar.get_height() / 2)  # type: ignore[attr-defined]
-        drawn[place] = drawn.get(place, 0) + bar.get_width()  # type: ignore[attr-defined]
+        position = round(bar.get_y() + bar.get_height() / 2)  # type: ignore[attr-defined]
+        drawn[position] = drawn.get(position, 0) + bar.get_width()  # type: ignore[attr-defined]
     assert drawn == {0: 9, 1: 22, 2: 1}
 
 
@@ -60,13 +60,13 @@ def test_a_notebook_shows_the_picture_and_it_can_be_saved(tmp_path: Path) -> Non
     assert "<svg" in (tmp_path / "bars.svg").read_text("utf-8")
 
 
-def test_nothing_to_draw() -> None:
+def test_empty_input_gives_an_empty_plot() -> None:
     assert len(plot_rag_bars([]).patches) == 0
-    assert plot_rag_bars([rated("Empty")]) is not None
+    assert plot_rag_bars([rag_table("Empty")]) is not None
     assert plot_status_timeline([]) is not None
 
 
-def test_rows_are_the_same_by_reference() -> None:
+def test_rows_are_matched_by_reference() -> None:
     axes = plot_status_timeline(dict(HISTORY))
     assert len(axes.get_yticks()) == 5
     assert [label.get_text() for label in axes.get_xticklabels()] == ["4 Jun 2030", "10 Sep 2030", "3 Dec 2030"]
@@ -88,5 +88,5 @@ def test_other_arguments_get_a_message_that_says_what_is_needed() -> None:
 
 if __name__ == "__main__":
     PICTURES.mkdir(exist_ok=True)
-    for each in DRAWN:
+    for each in PLOTS:
         print(draw(each, PICTURES))

@@ -54,7 +54,7 @@ def fact(browser: Any, path: str, open_first: str = "") -> Any:
     return browser.find_element("css selector", f'[data-path="{path}"]')
 
 
-def marks(browser: Any) -> list[Any]:
+def highlights(browser: Any) -> list[Any]:
     return browser.find_elements("css selector", ".mark")
 
 
@@ -67,12 +67,12 @@ def test_nothing_is_loaded_from_elsewhere(page: Path) -> None:
 def test_a_fact_highlights_its_source_and_a_click_shows_its_facts(browser: Any, page: Path) -> None:
     browser.get(page.as_uri())
     fact(browser, "meeting.venue").click()
-    (mark,) = marks(browser)
-    sheet = browser.find_element("css selector", '.page[data-page="1"]')
-    assert sheet.size["height"] > 5 * mark.size["height"] > 0
-    place = mark.rect
-    browser.find_element("css selector", "#groups [data-path='agenda'] > summary").click()  # folds it
-    click_at(browser, place["x"] + place["width"] / 2, place["y"] + place["height"] / 2)
+    (highlight,) = highlights(browser)
+    pdf_page = browser.find_element("css selector", '.page[data-page="1"]')
+    assert pdf_page.size["height"] > 5 * highlight.size["height"] > 0
+    box = highlight.rect
+    browser.find_element("css selector", "#groups [data-path='agenda'] > summary").click()  # collapses it
+    click_at(browser, box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
     venue = agendaparse.parse(PACK).meeting.venue
     assert venue in browser.find_element("id", "here").text
     assert [entry for entry in browser.get_log("browser") if entry["level"] == "SEVERE"] == []
@@ -117,16 +117,16 @@ def click_at(browser: Any, x: float, y: float) -> None:
     chain.perform()
 
 
-def test_what_is_corrected_in_the_page_is_saved_and_applied(browser: Any, page: Path, downloads: Path) -> None:
+def test_corrections_made_in_the_page_are_saved_and_applied(browser: Any, page: Path, downloads: Path) -> None:
     browser.get(page.as_uri())
     browser.find_element("id", "edit").click()
     title = fact(browser, "agenda[1].title", open_first="agenda[1]").find_element("css selector", "textarea")
     title.clear()
     title.send_keys("Minutes & <matters> arising\t")
     fact(browser, "agenda[2]").click()
-    browser.execute_script("elementAt(['agenda', 2]).querySelector('.act').click()")  # strikes it out
+    browser.execute_script("elementAt(['agenda', 2]).querySelector('.act').click()")  # deletes it
     browser.execute_script("document.getElementById('pages').scrollTop = 0")
-    click_at(browser, 400, 300)  # where the record to be added stands
+    click_at(browser, 400, 300)  # the position of the record to be added
     browser.execute_script("[...document.querySelectorAll('[data-path=agenda] > .body > .act')].at(-1).click()")
     browser.find_element("id", "save").click()
     saved = downloads / "pack-corrections.json"
@@ -186,10 +186,10 @@ def test_a_url_fragment_selects_a_fact(browser: Any, page: Path) -> None:
     browser.get("about:blank")
     browser.get(f"{page.as_uri()}#minutes[0].items[3].resolutions[0]")
     assert "selected" in fact(browser, "minutes[0].items[3].resolutions[0]").get_attribute("class")
-    assert len(marks(browser)) == 1
+    assert len(highlights(browser)) == 1
     browser.get("about:blank")
     browser.get(f"{page.as_uri()}#nothing[9]")
-    assert marks(browser) == []
+    assert highlights(browser) == []
 
 
 def test_arrow_keys_move_between_facts(browser: Any, page: Path) -> None:
@@ -204,7 +204,7 @@ def test_arrow_keys_move_between_facts(browser: Any, page: Path) -> None:
     finds = browser.find_elements("css selector", "#found button")
     assert all("wardens" in find.text.lower() for find in finds)
     finds[0].send_keys(Keys.ENTER)
-    assert len(marks(browser)) == 1
+    assert len(highlights(browser)) == 1
 
 
 def test_both_panes_are_visible_on_a_phone(browser: Any, page: Path) -> None:
@@ -213,9 +213,9 @@ def test_both_panes_are_visible_on_a_phone(browser: Any, page: Path) -> None:
     try:
         browser.get(page.as_uri())
         fact(browser, "meeting.venue").click()
-        (mark,) = marks(browser)
+        (highlight,) = highlights(browser)
         facts = browser.find_element("id", "facts").rect
-        assert 0 < mark.rect["y"] < facts["y"]
+        assert 0 < highlight.rect["y"] < facts["y"]
         assert facts["width"] == browser.execute_script("return innerWidth")
     finally:
         browser.set_window_size(wide["width"], wide["height"])
@@ -236,10 +236,10 @@ def test_a_pack_in_parts_is_one_page(browser: Any, tmp_path: Path) -> None:
     arguments = ["review", *(str(FIXTURES / "packs" / part) for part in parts), "-o", str(path)]
     assert CliRunner().invoke(app, arguments).exit_code == 0
     browser.get(f"{path.as_uri()}#reports[0].title")
-    sheets = browser.find_elements("css selector", ".page")
-    mark = marks(browser)[0]
-    assert mark.find_element("xpath", "..") == next(
-        sheet for sheet in sheets if sheet.get_dom_attribute("data-page") == "2"
+    pdf_pages = browser.find_elements("css selector", ".page")
+    highlight = highlights(browser)[0]
+    assert highlight.find_element("xpath", "..") == next(
+        pdf_page for pdf_page in pdf_pages if pdf_page.get_dom_attribute("data-page") == "2"
     )
     assert "page 1 of report.pdf" in browser.execute_script("return quoteOf(['reports', 0, 'title'])")
 
@@ -260,7 +260,7 @@ def test_three_hundred_pages_are_drawn_as_they_come_into_view(browser: Any, tmp_
     assert browser.execute_script(drawn) < 10
 
 
-def test_a_page_is_drawn_the_way_it_was_read() -> None:
+def test_a_page_is_drawn_in_the_orientation_in_which_it_was_read() -> None:
     with pikepdf.new() as pdf:
         pdf.add_blank_page(page_size=(842, 595))
         pdf.add_blank_page(page_size=(14400, 7200))
@@ -271,10 +271,10 @@ def test_a_page_is_drawn_the_way_it_was_read() -> None:
     assert sizes == [(893, 1263), (2000, 1000)]
 
 
-def test_only_what_no_field_holds_is_shaded() -> None:
-    laid = lay_out(read(PACK))
-    passages = [passage for page in page_blocks(laid, gather(laid)) for passage in page["blocks"]]
-    lost = {text for _, text, state in passages if state == "unclaimed"}
+def test_only_text_that_is_in_no_field_is_shaded() -> None:
+    layout = lay_out(read(PACK))
+    blocks = [block for page in page_blocks(layout, gather(layout)) for block in page["blocks"]]
+    lost = {text for _, text, state in blocks if state == "unclaimed"}
     assert "(The public may attend while these items are considered)" in lost
     assert not lost & {"Membership:", "Pages", "(Pages 1 - 2)", "Answer", "THE MEETING WAS CONCLUDED AT 8.47 PM"}
     assert not any("ready for floods" in text for text in lost)

@@ -27,7 +27,7 @@ def inspect(*arguments: object) -> Result:
 
 
 def test_each_block_has_the_fields_that_hold_it(roles: Roles) -> None:
-    found = {taken.block.text: taken for taken in roles.on(1)}
+    found = {explained.block.text: explained for explained in roles.on(1)}
     assert found["Work Plan"].fields == ["agenda[6].title"]
     assert found["(Pages 3 - 4)"].fields == ["agenda[4].pages"]
     assert found["UNRESTRICTED ITEMS"].fields[0] == "agenda[0].group"
@@ -44,9 +44,9 @@ def test_item_headings_give_their_reason(roles: Roles) -> None:
 
 
 def test_a_block_is_explained_by_its_words_or_number(roles: Roles) -> None:
-    told = roles.explain(None, "declarations of interest")
-    assert "agenda[2].title" in told
-    assert "also in   11 on PDF page 3" in told
+    explanation = roles.explain(None, "declarations of interest")
+    assert "agenda[2].title" in explanation
+    assert "also in   11 on PDF page 3" in explanation
     assert "minutes[0].items[1].title" in roles.explain(3, "11")
     assert "THE MEETING WAS CONCLUDED AT 8.47 PM" in roles.explain(None, "minutes[0].concluded")
     for page, wanted in ((3, "99"), (None, "no such words"), (3, "0")):
@@ -81,4 +81,4 @@ def test_sources_without_pages_are_one_list(tmp_path: Path) -> None:
     ],
 )
 def test_a_block_has_the_role_that_it_is_read_as(roles: Roles, page: int, words: str, role: str) -> None:
-    assert next(taken.name for taken in roles.on(page) if taken.block.text.startswith(words)) == role
+    assert next(explained.name for explained in roles.on(page) if explained.block.text.startswith(words)) == role

@@ -30,7 +30,7 @@ def test_files_named_in_a_page_exist(page: str) -> None:
     files = regex.findall(r"(?:[\w-]+/)+[\w-]+\.(?:py|[ch])\b", text)
     files += regex.findall(r"\]\(([^)#:]+)(?:#[^)]*)?\)", text)
     modules = [name.replace(".", "/") for name in regex.findall(r"python -m ([\w.]+)", text)]
-    places = (ROOT, ROOT / "docs", ROOT / "src", ROOT / "src/agendaparse")
+    folders = (ROOT, ROOT / "docs", ROOT / "src", ROOT / "src/agendaparse")
     for name in [*files, *modules]:
-        found = [place / (name + end) for place in places for end in ("", ".py") if (place / (name + end)).exists()]
+        found = [folder / (name + end) for folder in folders for end in ("", ".py") if (folder / (name + end)).exists()]
         assert found, f"{page} names {name}"

@@ -17,18 +17,18 @@ NAME = "brackenshire-scrutiny"
 
 
 @pytest.fixture(scope="module")
-def whole_bytes() -> bytes:
+def pack_bytes() -> bytes:
     pack = load(NAME)
     return stored(pack, next(iter(pack.files))).read_bytes()
 
 
 @pytest.fixture(scope="module")
-def whole(whole_bytes: bytes) -> AgendaPack:
-    return agendaparse.parse(whole_bytes)
+def full_pack(pack_bytes: bytes) -> AgendaPack:
+    return agendaparse.parse(pack_bytes)
 
 
 def part(data: bytes, first: int, last: int) -> bytes:
-    """Some pages as a file of their own."""
+    """Extract some pages as a separate PDF."""
     with pikepdf.open(io.BytesIO(data)) as source, pikepdf.new() as target:
         target.pages.extend(source.pages[first - 1 : last])
         out = io.BytesIO()
@@ -45,48 +45,50 @@ def parts(data: bytes, pack: AgendaPack) -> list[bytes]:
     return [part(data, min(pages), max(pages)) for pages in ranges.values()]
 
 
-def test_separate_papers_merge_into_the_pack(whole_bytes: bytes, whole: AgendaPack) -> None:
-    merged = agendaparse.parse(parts(whole_bytes, whole))
-    assert [item.number for item in merged.agenda] == [item.number for item in whole.agenda]
+def test_separate_papers_merge_into_the_pack(pack_bytes: bytes, full_pack: AgendaPack) -> None:
+    merged = agendaparse.parse(parts(pack_bytes, full_pack))
+    assert [item.number for item in merged.agenda] == [item.number for item in full_pack.agenda]
     assert [(r.title, r.agenda_item, r.pages) for r in merged.reports] == [
-        (r.title, r.agenda_item, r.pages) for r in whole.reports
+        (r.title, r.agenda_item, r.pages) for r in full_pack.reports
     ]
-    assert [(m.date, m.agenda_item) for m in merged.minutes] == [(m.date, m.agenda_item) for m in whole.minutes]
-    assert [len(t.rows) for t in merged.rag_tables] == [len(t.rows) for t in whole.rag_tables]
-    assert len(merged.source.files) == len(parts(whole_bytes, whole))
+    assert [(m.date, m.agenda_item) for m in merged.minutes] == [(m.date, m.agenda_item) for m in full_pack.minutes]
+    assert [len(t.rows) for t in merged.rag_tables] == [len(t.rows) for t in full_pack.rag_tables]
+    assert len(merged.source.files) == len(parts(pack_bytes, full_pack))
 
 
-def test_all_evidence_names_its_file(whole_bytes: bytes, whole: AgendaPack) -> None:
-    files = parts(whole_bytes, whole)
+def test_all_evidence_names_its_file(pack_bytes: bytes, full_pack: AgendaPack) -> None:
+    files = parts(pack_bytes, full_pack)
     merged = agendaparse.parse(files)
-    assert {place.file for item in merged.agenda for place in item.where} == {"file 1"}
-    assert all(place.file for report in merged.reports for place in report.where)
-    assert len({place.file for report in merged.reports for place in report.where}) == len(merged.reports)
-    assert not any(place.file for item in whole.agenda for place in item.where)
+    assert {where.file for item in merged.agenda for where in item.where} == {"file 1"}
+    assert all(where.file for report in merged.reports for where in report.where)
+    assert len({where.file for report in merged.reports for where in report.where}) == len(merged.reports)
+    assert not any(where.file for item in full_pack.agenda for where in item.where)
 
 
-def test_a_paper_in_the_pack_and_in_its_own_file_is_kept_once(whole_bytes: bytes, whole: AgendaPack) -> None:
-    merged = agendaparse.parse([whole_bytes, *parts(whole_bytes, whole)[1:]])
-    assert len(merged.reports) == len(whole.reports)
-    assert len(merged.minutes) == len(whole.minutes)
-    assert len(merged.rag_tables) == len(whole.rag_tables)
-    assert len(merged.work_plans) == len(whole.work_plans)
-    assert sum(d.code == "document-repeated" for d in merged.diagnostics) >= len(whole.reports) + len(whole.minutes)
+def test_a_paper_in_the_pack_and_in_its_own_file_is_kept_once(pack_bytes: bytes, full_pack: AgendaPack) -> None:
+    merged = agendaparse.parse([pack_bytes, *parts(pack_bytes, full_pack)[1:]])
+    assert len(merged.reports) == len(full_pack.reports)
+    assert len(merged.minutes) == len(full_pack.minutes)
+    assert len(merged.rag_tables) == len(full_pack.rag_tables)
+    assert len(merged.work_plans) == len(full_pack.work_plans)
+    assert sum(d.code == "document-repeated" for d in merged.diagnostics) >= len(full_pack.reports) + len(
+        full_pack.minutes
+    )
     assert not any(d.code == "files-disagree" for d in merged.diagnostics)
 
 
-def test_the_same_file_twice(whole_bytes: bytes, whole: AgendaPack) -> None:
-    merged = agendaparse.parse([whole_bytes, whole_bytes])
-    assert len(merged.agenda) == len(whole.agenda)
+def test_a_file_given_twice_is_kept_once(pack_bytes: bytes, full_pack: AgendaPack) -> None:
+    merged = agendaparse.parse([pack_bytes, pack_bytes])
+    assert len(merged.agenda) == len(full_pack.agenda)
     assert len(merged.source.files) == 1
     assert merged.diagnostics[0].code == "document-repeated"
 
 
-def test_one_file_in_a_list_is_that_file(whole_bytes: bytes, whole: AgendaPack) -> None:
-    assert agendaparse.parse([whole_bytes]) == whole
+def test_one_file_in_a_list_is_that_file(pack_bytes: bytes, full_pack: AgendaPack) -> None:
+    assert agendaparse.parse([pack_bytes]) == full_pack
 
 
-def test_no_file() -> None:
+def test_an_empty_list_is_an_error() -> None:
     with pytest.raises(UsageError):
         agendaparse.parse([])
 

@@ -11,7 +11,7 @@ from agendaparse.diagnostics import CATALOGUE, entry_for, explain
 from agendaparse.errors import UsageError
 from agendaparse.models import Diagnostic
 
-# The codes that the data model says must exist.
+# The codes that users rely on.
 REQUIRED = [
     "rag-summary-mismatch",
     "vote-count-mismatch",
@@ -48,7 +48,7 @@ def test_every_code_is_documented(code: str) -> None:
 
 
 @pytest.mark.parametrize("code", CATALOGUE)
-def test_severity_is_the_catalogue_s_unless_said(code: str) -> None:
+def test_severity_defaults_to_that_of_the_catalogue(code: str) -> None:
     found = Diagnostic(code=code, message="Something.")
     assert found.severity == CATALOGUE[code].severity
     assert found.explain() == explain(code)

@@ -1,4 +1,4 @@
-"""The models hold what the data model says, cannot be changed, and survive JSON and pickle."""
+"""The models validate their fields, are immutable, and survive JSON and pickle."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_json_round_trip_is_exact(pack: m.AgendaPack) -> None:
     assert list(again.reports[0].header) == ["Status", "Key Decision"]
 
 
-def test_json_forms_are_those_of_the_data_model(pack: m.AgendaPack) -> None:
+def test_json_has_the_documented_representations(pack: m.AgendaPack) -> None:
     data = pack.model_dump(mode="json")
     assert data["meeting"]["date"] == "2031-04-01"
     assert data["meeting"]["time"] == "09:05"
@@ -84,7 +84,7 @@ def test_python_types_are_kept_outside_json(pack: m.AgendaPack) -> None:
 
 @pytest.mark.parametrize("model", MODELS, ids=lambda model: model.__name__)
 class TestEveryModel:
-    def test_carries_where_last(self, model: type[m.Model]) -> None:
+    def test_where_is_the_last_field(self, model: type[m.Model]) -> None:
         if model in WITHOUT_EVIDENCE:
             assert "where" not in model.model_fields
         else:

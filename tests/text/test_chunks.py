@@ -56,7 +56,7 @@ def test_a_stored_pack_gives_the_same_chunks_with_distinct_ids():
     assert len({chunk.id for chunk in twice}) == 2
 
 
-def test_minutes_without_pages_are_cut_at_each_item():
+def test_minutes_without_pages_are_split_at_each_item():
     chunks = by_item(agendaparse.parse(MINUTES.encode()))
     assert [number for number, _ in chunks] == [None, "1", "2"]
     assert chunks[1][1] == "1. Apologies\n\nNone were received."

@@ -1,4 +1,4 @@
-"""The Markdown and the chunks of every fixture have the words that `pdftotext` finds, each passage once."""
+"""The Markdown and the chunks of every fixture have the words that `pdftotext` finds, each once."""
 
 from __future__ import annotations
 

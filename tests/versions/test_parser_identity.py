@@ -1,3 +1,5 @@
+"""The parser version changes whenever the output does, so that `batch` parses stored files again."""
+
 from agendaparse.batch.plan import is_older
 from agendaparse.version import PARSER_VERSION
 from tests.versions.identity import output_digest, recorded
@@ -9,6 +11,6 @@ def test_the_output_is_that_recorded_for_this_parser_version():
     )
 
 
-def test_what_the_earlier_releases_stored_is_parsed_again():
+def test_results_of_earlier_releases_are_parsed_again():
     assert is_older("0.1.0", PARSER_VERSION)
     assert is_older("0.1.0+ocr", PARSER_VERSION)

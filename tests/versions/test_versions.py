@@ -29,12 +29,12 @@ HERE = Path(__file__).parent
 FIRST_PACK = (HERE / "pack-1.0.json").read_text("utf-8")
 
 
-def holds(now: Any, before: Any) -> bool:
+def contains(now: Any, before: Any) -> bool:
     """Whether everything in the old value is in the new one, whatever was added."""
     if isinstance(before, dict) and isinstance(now, dict):
-        return all(name in now and holds(now[name], value) for name, value in before.items())
+        return all(name in now and contains(now[name], value) for name, value in before.items())
     if isinstance(before, list) and isinstance(now, list):
-        return len(now) == len(before) and all(map(holds, now, before))
+        return len(now) == len(before) and all(map(contains, now, before))
     return bool(now == before)
 
 
@@ -47,11 +47,11 @@ def first(tmp_path: Path) -> Path:
     return tmp_path / "archive"
 
 
-def test_the_first_json_opens_with_all_it_held() -> None:
+def test_the_first_json_opens_with_all_its_values() -> None:
     before = json.loads(FIRST_PACK)
     now = AgendaPack.from_json(FIRST_PACK).model_dump(mode="json")
     assert before.pop("schema_version") == "1.0"
-    assert holds(now, before)
+    assert contains(now, before)
 
 
 def test_json_of_a_later_version_is_read_without_what_it_added() -> None:
@@ -68,7 +68,7 @@ def test_json_of_a_later_version_is_read_without_what_it_added() -> None:
         AgendaPack.model_validate(data | {"schema_version": "2.0"})
 
 
-def test_the_first_archive_opens_with_every_column_of_today(first: Path) -> None:
+def test_the_first_archive_opens_with_every_current_column(first: Path) -> None:
     with agendaparse.open_archive(first) as archive:
         assert {pack.source.name for pack in archive.packs()} == {"pack.pdf", "elmbury-06.pdf"}
         for name, table in TABLES.items():
@@ -101,9 +101,9 @@ def test_a_later_format_is_refused_by_every_entry_point(tmp_path: Path) -> None:
     archive = agendaparse.open_archive(tmp_path)
     (manifest,) = tmp_path.glob("manifests/c3.json")
     manifest.write_text(json.dumps(json.loads(manifest.read_text()) | {"schema_version": SCHEMA_VERSION + 1}))
-    for door in (archive.refresh, lambda: agendaparse.open_archive(tmp_path)):
+    for entry_point in (archive.refresh, lambda: agendaparse.open_archive(tmp_path)):
         with pytest.raises(SourceError, match="later version"):
-            door()
+            entry_point()
 
 
 def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None:
@@ -120,7 +120,7 @@ def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None
         before = archive.tables.rag_rows.to_arrow()
         assert "weather" not in archive.sql("select * from rag_rows").columns
         assert "weather" not in before.column_names
-    again = small.packs()[0]  # parsed anew by this version, beside what the later one wrote
+    again = small.packs()[0]  # parsed again by this version, beside the later version's rows
     (row,) = [row for row in archive.tables.files.rows() if row["pack"] == again.source.sha256]
     small.write_chunk(store, "c4", [row], replaces=["c1"])
     kept = pq.read_table(tmp_path / "tables/rag_rows/c4.parquet")

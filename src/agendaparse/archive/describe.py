@@ -19,7 +19,7 @@ from agendaparse.archive.definitions.columns import (
     TEXT,
     TEXTS,
     TIMESTAMP,
-    Column,
+    ArchiveColumn,
 )
 from agendaparse.archive.definitions.schema import TABLES
 
@@ -44,7 +44,7 @@ def markdown() -> str:
     return "\n".join(lines)
 
 
-def _column_table(columns: Iterable[Column]) -> list[str]:
+def _column_table(columns: Iterable[ArchiveColumn]) -> list[str]:
     lines = ["| column | type | meaning |", "| --- | --- | --- |"]
     for column in columns:
         reference = f" → `{column.references}`" if column.references else ""

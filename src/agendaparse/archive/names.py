@@ -84,7 +84,7 @@ def is_whole_council(committee: str) -> bool:
 def meeting_key(council: str | None, committee: str | None, date: dt.date | None) -> str | None:
     """Return the key that all documents of a meeting share: "council|committee|date", or None if a part is unknown.
 
-    Only case, punctuation, "&" and articles are normalised, so that "Derby City Council" never matches "Derbyshire
+    Only case, punctuation, "&" and articles are normalised, so that "Elm City Council" never matches "Elmshire
     County Council".
     """
     if not council or not committee or date is None:
@@ -97,7 +97,7 @@ def person_key(name: str) -> str:
 
     Two people can have the same key.
     """
-    words = _words(name)
+    words = _normalised_words(name)
     kept = [word for word in words if word not in _TITLES]
     return " ".join(kept or words)
 
@@ -115,8 +115,8 @@ def name_patterns(words: str | None) -> list[str]:
     """Return case-insensitive patterns, for Arrow or `regex`, that must all match a name containing some words.
 
     Args:
-        words: Words or prefixes as a user types them ("kings lynn", "Ynys Mon", "stoke-on-trent"), or the initials of
-            the full name in upper case ("KCC").
+        words: Words or prefixes as a user types them ("queens ferry", "Ynys For", "stow-on-elm"), or the initials of
+            the full name in upper case ("EDC").
 
     Returns:
         A pattern for each word. Accents and apostrophes are ignored.
@@ -126,7 +126,9 @@ def name_patterns(words: str | None) -> list[str]:
     """
     check_name(words)
     plain = "".join(char for char in unicodedata.normalize("NFKD", words or "") if not unicodedata.combining(char))
-    patterns = [rf"(?:^|[^\p{{L}}\p{{M}}\p{{N}}]){''.join(map(_letter_pattern, word))}" for word in _words(plain)]
+    patterns = [
+        rf"(?:^|[^\p{{L}}\p{{M}}\p{{N}}]){''.join(map(_letter_pattern, word))}" for word in _normalised_words(plain)
+    ]
     if _INITIALS.fullmatch(plain.strip()):
         initials = rf"{_SMALL_WORDS}[^\p{{L}}]+".join(rf"{letter}[\p{{L}}'’]*" for letter in plain.strip())
         return [rf"{patterns[0]}|^{initials}$"]
@@ -143,9 +145,9 @@ def _letter_pattern(char: str) -> str:
 
 def normalise_name(name: str) -> str:
     """Remove case, punctuation and articles, for comparison."""
-    return " ".join(word for word in _words(name.replace("&", " and ")) if word not in _ARTICLES)
+    return " ".join(word for word in _normalised_words(name.replace("&", " and ")) if word not in _ARTICLES)
 
 
-def _words(text: str) -> list[str]:
+def _normalised_words(text: str) -> list[str]:
     plain = unicodedata.normalize("NFKC", text).casefold()
     return _NOT_A_WORD.sub(" ", _APOSTROPHE.sub("", plain)).split()

@@ -82,19 +82,19 @@ def run_batch(
         from agendaparse.archive.inputs.sources import find
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
-        from agendaparse.batch.jobs import PROFILED, Budget, Setup
+        from agendaparse.batch.jobs import PROFILED, FileLimits, Setup
         from agendaparse.batch.progress import suitable
-        from agendaparse.batch.run import FILES_PER_CHUNK, Run
+        from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.profiles import as_profile
     loaded = None if profile is None else as_profile(profile)
-    if ocr and engine == "local" and (lacking := ocr_missing()):
-        raise UsageError(f"OCR needs {lacking}, which is not installed.", remedy=INSTALL)
+    if ocr and engine == "local" and (missing := ocr_missing()):
+        raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)
     listed = list(lines)
     store = open_store(out, create=True, **(storage or {}))
     uses_ocr = ocr or (ocr is None and ocr_missing() is None)
     stored_version = version + "+ocr" * uses_ocr + (f"{PROFILED}{loaded.digest}" if loaded else "")
     setup = Setup(
-        store, stored_version, Budget(timeout, memory), "auto" if ocr is None else ocr, parser,
+        store, stored_version, FileLimits(timeout, memory), "auto" if ocr is None else ocr, parser,
         corrections={} if corrections is None else load_corrections(corrections),
         council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
@@ -104,7 +104,7 @@ def run_batch(
         with reporter:
             reporter.count(lambda: find(sources, listed))
             empty: list[str] = []
-            summary = Run(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
+            summary = BatchRun(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
                 reporter.passing(_find_tracking_empty(sources, listed, empty)), redo=redo, retry=retry
             )
             rejected = summary.failed or summary.left

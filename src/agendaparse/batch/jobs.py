@@ -23,7 +23,7 @@ KILLED: Final = frozenset({"timeout", "memory", "crashed"})
 
 
 @dataclass(frozen=True, slots=True)
-class Budget:
+class FileLimits:
     """The limits for one file.
 
     Attributes:
@@ -54,7 +54,7 @@ class Setup:
 
     store: Store
     version: str
-    budget: Budget = Budget()
+    budget: FileLimits = FileLimits()
     ocr: Ocr = False
     parser: str = "agendaparse.api:parse"
     recycle: int = 200

@@ -27,7 +27,7 @@ Submit = Callable[..., Future[list[str | SourceError]]]
 
 
 @dataclass(slots=True)
-class Plan:
+class Planner:
     """Decides what to do with each input file.
 
     Attributes:

@@ -16,7 +16,7 @@ from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import begin_run, end_run, load_catalogue, new_chunk, sweep
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup
-from agendaparse.batch.plan import KnownFiles, Plan
+from agendaparse.batch.plan import KnownFiles, Planner
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, read_staged, reassign
@@ -96,7 +96,7 @@ class _Chunk:
     outcomes: list[Outcome] = field(default_factory=list)
 
 
-class Run:
+class BatchRun:
     """One batch run. Call `execute` once."""
 
     def __init__(self, setup: Setup, engine: Engine, progress: Progress, *, chunk: int = FILES_PER_CHUNK) -> None:
@@ -141,7 +141,7 @@ class Run:
                 self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council
             ).load(catalogue)
             self._parsed_before, self._from_older_parser = known.parsed, known.from_older_parser
-            plan = Plan(
+            plan = Planner(
                 known, {} if redo or retry else read_staged(store), self._engine.submit, ahead=2 * self._engine.width
             )
             try:
@@ -296,7 +296,7 @@ class Run:
 
 
 @contextmanager
-def _handle_interrupts(run: Run) -> Iterator[None]:
+def _handle_interrupts(run: BatchRun) -> Iterator[None]:
     """Stop the run cleanly on the first Ctrl-C or SIGTERM, and immediately on the second."""
 
     def on_signal(number: int, frame: object) -> None:

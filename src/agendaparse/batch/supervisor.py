@@ -17,7 +17,7 @@ from typing import Any, TypeVar
 import psutil
 
 from agendaparse.batch.child import READY, receive, send
-from agendaparse.batch.jobs import Budget
+from agendaparse.batch.jobs import FileLimits
 
 T = TypeVar("T")
 
@@ -61,7 +61,7 @@ class Supervisor:
         self._calls = 0
         self._stopped = False
 
-    def call(self, function: Callable[..., T], *args: object, budget: Budget) -> T:
+    def call(self, function: Callable[..., T], *args: object, budget: FileLimits) -> T:
         """Call a module-level function in the child, and return its result. The function and arguments are pickled.
 
         Raises:
@@ -90,7 +90,7 @@ class Supervisor:
         result: T = value
         return result
 
-    def _wait_for_reply(self, gauge: _MemoryGauge, budget: Budget, started: float) -> tuple[bool, Any]:
+    def _wait_for_reply(self, gauge: _MemoryGauge, budget: FileLimits, started: float) -> tuple[bool, Any]:
         """Wait for the result of a call. Kill the child if it exceeds the budget or the run is interrupted."""
         peak = 0
         while True:

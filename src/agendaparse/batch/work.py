@@ -13,7 +13,7 @@ from agendaparse.archive.build.writer import set_council, write_chunk
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
-from agendaparse.batch.jobs import Budget, Job, Outcome, Setup, file_id
+from agendaparse.batch.jobs import FileLimits, Job, Outcome, Setup, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
 from agendaparse.readers import FORMS
@@ -35,7 +35,7 @@ _PRELOADED_MODULES = {
         "agendaparse.roles.report",
     )
 }
-_UNBOUNDED = Budget(seconds=86_400.0, memory_mb=1 << 20)
+_UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)
 
 
 def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome:

@@ -44,7 +44,7 @@ def _version(requested: bool) -> None:
         raise typer.Exit
 
 
-def _spare_the_collector() -> None:
+def _freeze_imported_objects() -> None:
     """Keep the cycle collector from scanning the imported modules, which is a third of the time for a short paper."""
     gc.set_threshold(ALLOCATIONS_PER_COLLECTION)
     atexit.register(gc.freeze)  # the operating system frees the memory
@@ -57,7 +57,7 @@ def main(
     ] = False,
 ) -> None:
     """Turn UK council agenda packs into typed, cited data."""
-    _spare_the_collector()
+    _freeze_imported_objects()
     # JSON is UTF-8 whatever the terminal's own encoding is.
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):

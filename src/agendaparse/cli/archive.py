@@ -119,7 +119,7 @@ def search(
 
     \b
     Examples:
-      agendaparse search archive white oak leisure centre
+      agendaparse search archive leisure centre contract
       agendaparse search archive '"leisure centre"' --council brackenshire --since 2019-01-01
       agendaparse search archive budget --kind resolution --format json
       agendaparse search archive budget --review proof.html

@@ -109,7 +109,7 @@ def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> 
     similar = [one for one in known if similarity(rest, one.record) == 1.0 and _may_overlap(one, sought)]
     overlapping = [one for one in known if overlap(one.where, sought.where) >= MIN_OVERLAP]
     overlapping = [
-        one for one in overlapping if not any(_words(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
+        one for one in overlapping if not any(_words_of_value(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
     ]
     return next((found[0] for found in (similar, overlapping) if len(found) == 1), None)
 
@@ -120,8 +120,8 @@ def similarity(record: Json, other: Mapping[str, Any]) -> float:
     theirs: Counter[str] = Counter()
     for name, value in record.items():
         if not is_empty(value) and not _PROVENANCE_FIELD.search(name):
-            ours.update(_words(value))
-            theirs.update(_words(other.get(name), value))
+            ours.update(_words_of_value(value))
+            theirs.update(_words_of_value(other.get(name), value))
     both = (ours | theirs).total()
     return (ours & theirs).total() / both if both else 0.0
 
@@ -131,15 +131,15 @@ def is_empty(value: Any) -> bool:
     return value is None or value is False or value in ("", [], {})
 
 
-def _words(value: Any, like: Any = None) -> Iterator[str]:
+def _words_of_value(value: Any, like: Any = None) -> Iterator[str]:
     """The words of a value. For a nested record, only those of the fields that `like` fills."""
     if isinstance(value, dict):
         for name, child in value.items():
             if not _PROVENANCE_FIELD.search(name) and (not isinstance(like, dict) or like.get(name)):
-                yield from _words(child, like.get(name) if isinstance(like, dict) else None)
+                yield from _words_of_value(child, like.get(name) if isinstance(like, dict) else None)
     elif isinstance(value, list):
         for child in value:
-            yield from _words(child)
+            yield from _words_of_value(child)
     elif value is not None:
         yield from _WORD.findall(str(value).casefold())
 

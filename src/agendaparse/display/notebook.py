@@ -5,7 +5,7 @@ from __future__ import annotations
 from lxml.html import HtmlElement
 from lxml.html.builder import E
 
-from agendaparse.display.parts import Part, describe_quality, meeting_lines, part_of, parts_of
+from agendaparse.display.parts import DisplayPart, describe_quality, meeting_lines, part_of, parts_of
 from agendaparse.display.tables import collapsible, markup, table
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import Model
@@ -26,5 +26,5 @@ def to_html(record: Model) -> str | None:
     return None if found is None else markup(_part(found, opened=True))
 
 
-def _part(part: Part, *, opened: bool) -> HtmlElement:
+def _part(part: DisplayPart, *, opened: bool) -> HtmlElement:
     return collapsible(part.title, *(table(grid.heading, grid.rows) for grid in part.grids if grid.rows), opened=opened)

@@ -50,7 +50,7 @@ Cell = str | StatusCell | list[str] | None
 """The content of a cell. A list is shown one text per line."""
 
 
-class Grid(NamedTuple):
+class DisplayTable(NamedTuple):
     """A table. The terminal summary leaves out those with `details` set."""
 
     heading: tuple[str, ...]
@@ -58,11 +58,11 @@ class Grid(NamedTuple):
     details: bool = False
 
 
-class Part(NamedTuple):
+class DisplayPart(NamedTuple):
     """One part of a pack: a title and its tables."""
 
     title: str
-    grids: tuple[Grid, ...]
+    grids: tuple[DisplayTable, ...]
 
 
 def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
@@ -77,11 +77,11 @@ def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
     return bodies, joined((meeting.date, clock, meeting.venue, extra))
 
 
-def parts_of(pack: AgendaPack) -> Iterator[Part]:
+def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
     """The parts of a pack, in display order."""
     if pack.agenda:
         rows = [(item.number, _agenda_title(item), str(item.pages or "")) for item in pack.agenda]
-        yield Part("Agenda", (Grid(("", "item", "printed pages"), rows),))
+        yield DisplayPart("Agenda", (DisplayTable(("", "item", "printed pages"), rows),))
     for record in (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans):
         part = part_of(record)
         assert part is not None
@@ -104,7 +104,7 @@ def _agenda_title(item: AgendaItem) -> str:
     return item.title + " (exempt)" * item.exempt + " (withdrawn)" * item.withdrawn
 
 
-def _diagnostics_part(diagnostics: Sequence[Diagnostic]) -> Part:
+def _diagnostics_part(diagnostics: Sequence[Diagnostic]) -> DisplayPart:
     """One row for each code, most serious first, with its first message."""
     counts = Counter(one.code for one in diagnostics)
     first: dict[str, Diagnostic] = {}
@@ -112,10 +112,10 @@ def _diagnostics_part(diagnostics: Sequence[Diagnostic]) -> Part:
         first.setdefault(one.code, one)
     rows = [(str(counts[code]), one.severity, code, one.message, cited(one.where)) for code, one in first.items()]
     heading = ("count", "severity", "code", "first message", "")
-    return Part("Diagnostics (agendaparse explain CODE)", (Grid(heading, rows),))
+    return DisplayPart("Diagnostics (agendaparse explain CODE)", (DisplayTable(heading, rows),))
 
 
-def sections_part(sections: Iterable[Section]) -> Part:
+def sections_part(sections: Iterable[Section]) -> DisplayPart:
     """The sections of a pack, each with its main reason for review if it has one."""
     rows = [
         (
@@ -127,17 +127,17 @@ def sections_part(sections: Iterable[Section]) -> Part:
         )
         for one in sections
     ]
-    return Part("Sections", (Grid(("PDF pages", "kind", "item", "title", "needs review"), rows),))
+    return DisplayPart("Sections", (DisplayTable(("PDF pages", "kind", "item", "title", "needs review"), rows),))
 
 
 @singledispatch
-def part_of(record: Model) -> Part | None:
+def part_of(record: Model) -> DisplayPart | None:
     """The tables for a record, or None if it is too small to need any."""
     return None
 
 
 @part_of.register
-def _minutes(minutes: Minutes) -> Part:
+def _minutes(minutes: Minutes) -> DisplayPart:
     times = " to ".join(f"{time:%H:%M}" for time in (minutes.commenced, minutes.concluded) if time)
     by_status = minutes.attendance_by_status()
     details = [
@@ -153,22 +153,29 @@ def _minutes(minutes: Minutes) -> Part:
     items = [(item.number, item.title, list(_outcome_lines(item)), cited(item.where)) for item in minutes.items]
     draft = "draft, not yet confirmed" if minutes.draft else None
     title = joined((f"Minutes of {minutes.date or 'an undated meeting'}", minutes.committee or minutes.council, draft))
-    return Part(title, (Grid((), [row for row in details if row[1]]), Grid(("", "minute", "decisions", ""), items)))
-
-
-@part_of.register
-def _report(report: Report) -> Part:
-    recommendations = [(f"To {one.to}" if one.to else "Recommended", one.text) for one in report.recommendations]
-    header = [("Item", report.agenda_item), ("By", report.author), ("For", report.committee)]
-    implications = [(one.kind, one.text) for one in report.implications]
-    title = joined((report.title or "Untitled report", cited(report.where)))
-    return Part(
-        title, (Grid((), [row for row in [*header, *recommendations] if row[1]]), Grid((), implications, details=True))
+    return DisplayPart(
+        title,
+        (DisplayTable((), [row for row in details if row[1]]), DisplayTable(("", "minute", "decisions", ""), items)),
     )
 
 
 @part_of.register
-def _rag_table(table: RagTable) -> Part:
+def _report(report: Report) -> DisplayPart:
+    recommendations = [(f"To {one.to}" if one.to else "Recommended", one.text) for one in report.recommendations]
+    header = [("Item", report.agenda_item), ("By", report.author), ("For", report.committee)]
+    implications = [(one.kind, one.text) for one in report.implications]
+    title = joined((report.title or "Untitled report", cited(report.where)))
+    return DisplayPart(
+        title,
+        (
+            DisplayTable((), [row for row in [*header, *recommendations] if row[1]]),
+            DisplayTable((), implications, details=True),
+        ),
+    )
+
+
+@part_of.register
+def _rag_table(table: RagTable) -> DisplayPart:
     counts = [StatusCell(status, f"{count} {status_word(status)}") for status, count in ordered_counts(table)]
     rows = [
         (row.ref, row.title, StatusCell(row.status, status_word(row.status)), ARROWS[row.direction], row.due,
@@ -177,14 +184,14 @@ def _rag_table(table: RagTable) -> Part:
     ]  # fmt: skip
     heading = ("ref", "action or measure", "status", "", "due", "commentary", "")
     title = joined((table.title or "Untitled table", table.period))
-    return Part(title, (Grid((), [counts] if counts else []), Grid(heading, rows, details=True)))
+    return DisplayPart(title, (DisplayTable((), [counts] if counts else []), DisplayTable(heading, rows, details=True)))
 
 
 @part_of.register
-def _work_plan(plan: WorkPlan) -> Part:
+def _work_plan(plan: WorkPlan) -> DisplayPart:
     rows = [(str(entry.date or entry.date_raw or ""), list(entry.items)) for entry in plan.entries]
     as_at = f"as at {plan.as_at}" if plan.as_at else None
-    return Part(joined((plan.title or "Work plan", as_at)), (Grid(("meeting", "items"), rows),))
+    return DisplayPart(joined((plan.title or "Work plan", as_at)), (DisplayTable(("meeting", "items"), rows),))
 
 
 def _outcome_lines(item: MinuteItem) -> Iterator[str]:

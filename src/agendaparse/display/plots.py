@@ -83,7 +83,7 @@ def plot_status_timeline(
     history: Mapping[datetime.date, RagTable] | Iterable[tuple[datetime.date, RagTable] | AgendaPack] | AgendaPack,
     ax: Axes | None = None,
 ) -> Axes:
-    """Draw how each row of a table was rated from one meeting to the next.
+    """Draw the status of each row of a table from one meeting to the next.
 
     Rows are matched by their reference or, without one, by their title.
 

@@ -7,7 +7,15 @@ from rich.panel import Panel
 from rich.table import Table
 from rich.text import Text
 
-from agendaparse.display.parts import Cell, Grid, Part, StatusCell, describe_quality, meeting_lines, parts_of
+from agendaparse.display.parts import (
+    Cell,
+    DisplayPart,
+    DisplayTable,
+    StatusCell,
+    describe_quality,
+    meeting_lines,
+    parts_of,
+)
 from agendaparse.display.status import COLOURS, DARK
 from agendaparse.models import AgendaPack
 
@@ -28,7 +36,7 @@ def print_summary(pack: AgendaPack, console: Console) -> None:
         print_part(part, console)
 
 
-def print_part(part: Part, console: Console) -> None:
+def print_part(part: DisplayPart, console: Console) -> None:
     """Print a part without its details."""
     console.print(Text(part.title, style="bold"))
     for grid in part.grids:
@@ -37,7 +45,7 @@ def print_part(part: Part, console: Console) -> None:
     console.print()
 
 
-def _table(grid: Grid) -> Table:
+def _table(grid: DisplayTable) -> Table:
     table = Table(box=None, header_style="dim", pad_edge=False, show_header=bool(grid.heading))
     columns = [list(map(_text, column)) for column in zip(*grid.rows, strict=True)]
     kept = [index for index, column in enumerate(columns) if any(column)]

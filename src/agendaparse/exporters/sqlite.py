@@ -12,7 +12,7 @@ from typing import Any, Final
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import ArchiveTable, Column
+from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.errors import SourceError
 from agendaparse.exporters.atomic import atomic_write
@@ -109,7 +109,7 @@ def _create(table: ArchiveTable) -> str:
     return f"create table {_quoted(table.name)} (\n    {(',' + chr(10) + '    ').join(lines)}\n)"
 
 
-def _column(column: Column) -> str:
+def _column(column: ArchiveColumn) -> str:
     line = f"{_quoted(column.name)} {_type(column.type)}"
     if column.name == "id":
         line += " primary key"

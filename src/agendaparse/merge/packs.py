@@ -116,7 +116,9 @@ def _drop_copies(records: Sequence[R], diagnostics: list[Diagnostic]) -> tuple[R
         if not _same_words(known, record):
             differs = f"{_describe(record)} differs between two files; the fuller version was kept."
             diagnostics.append(merge_diagnostic("files-disagree", differs, known, record))
-        first, second = (known, record) if _words(known).total() >= _words(record).total() else (record, known)
+        first, second = (
+            (known, record) if _word_counts(known).total() >= _word_counts(record).total() else (record, known)
+        )
         assignment = {
             name: getattr(second, name) for name in ("agenda_item", "pages", "report") if hasattr(second, name)
         }
@@ -138,11 +140,11 @@ def _is_copy(a: R, b: R) -> bool:
 
 
 def _same_words(a: R, b: R) -> bool:
-    first, second = _words(a), _words(b)
+    first, second = _word_counts(a), _word_counts(b)
     return 2 * (first & second).total() >= MIN_COPY_SIMILARITY * (first.total() + second.total())
 
 
-def _words(record: R) -> Counter[str]:
+def _word_counts(record: R) -> Counter[str]:
     """Count the words of a record, ignoring the fields that come from the surrounding pack."""
     unassigned = record.model_copy(update={"agenda_item": None, "report": None})
     return Counter(word for text in texts_in(unassigned) for word in _WORD.findall(fold(text)))

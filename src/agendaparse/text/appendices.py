@@ -10,7 +10,7 @@ from typing import NamedTuple
 from agendaparse.grammar.reports.appendices import APPENDIX, names_appendix, read_appendix
 from agendaparse.models import AgendaPack
 
-HEAD_BLOCKS = 3  # blocks at the start of a file that may be its heading
+HEADING_BLOCKS = 3  # blocks at the start of a file that may be its heading
 MAX_HEADING_CHARS = 200
 MIN_TITLE_WORDS = 2  # a title of one word ("Map") fits too many appendices
 _WORD = re.compile(r"[^\W_]+")
@@ -34,7 +34,7 @@ def appendix_heading(pack: AgendaPack) -> str | None:
     if first is None or pack.meeting or pack.agenda or first.kind == "minutes":
         return None
     name = " ".join(_WORD.findall(PurePosixPath(pack.source.name or "").stem))
-    opening = [block.text for block in first.blocks[:HEAD_BLOCKS] if len(block.text) <= MAX_HEADING_CHARS]
+    opening = [block.text for block in first.blocks[:HEADING_BLOCKS] if len(block.text) <= MAX_HEADING_CHARS]
     titled = first.kind == "appendix" or any(map(names_appendix, (first.title or "", *opening[:1])))
     is_report = any(report.recommendations for report in pack.reports)  # "Report and Appendix 1.pdf"
     if not titled and (is_report or not _IN_FILE_NAME.search(name.casefold())):
@@ -44,10 +44,10 @@ def appendix_heading(pack: AgendaPack) -> str | None:
 
 def match_by_title(heading: str, reports: Sequence[ListedReport]) -> list[int]:
     """Return the indexes of the reports that list the appendix by its title, or else whose title it repeats."""
-    words, label = set(_words(heading)), _label(heading)
+    words, label = set(_significant_words(heading)), _label(heading)
 
     def repeats(title: str | None) -> bool:
-        wanted = _words(title or "")
+        wanted = _significant_words(title or "")
         return len(wanted) >= MIN_TITLE_WORDS and words.issuperset(wanted)
 
     def lists(entry: str) -> bool:
@@ -84,5 +84,5 @@ def _labels(entries: Iterable[str]) -> set[str]:
     return {label for entry in entries for label in _LABEL.findall(entry.casefold())}
 
 
-def _words(text: str) -> list[str]:
+def _significant_words(text: str) -> list[str]:
     return [word for word in _WORD.findall(text.casefold()) if word not in _SMALL_WORDS]

@@ -22,7 +22,7 @@ _WORD = re.compile(r"[^\W_]+")
 Item = AgendaItem | MinuteItem
 
 
-class Position(NamedTuple):
+class TextPosition(NamedTuple):
     """A point in a section: the index of a block, and a row of its table or a character of its text."""
 
     block: int
@@ -39,69 +39,71 @@ class _Match(IntEnum):
     EXACT = 4  # the text starts with the number and title, or is the whole title of an unnumbered item
 
 
-class _Line:
+class _SectionLine:
     """A block of text, or one row of a table."""
 
-    def __init__(self, position: Position, block: SectionBlock, text: str) -> None:
+    def __init__(self, position: TextPosition, block: SectionBlock, text: str) -> None:
         self.position, self.block, self.text = position, block, text
 
     @cached_property
     def words(self) -> list[str]:
-        return _words(self.text)
+        return _folded_words(self.text)
 
-    def position_of(self, word: int) -> Position:
+    def position_of(self, word: int) -> TextPosition:
         """Where a word starts. A table row is not divided."""
         if word == 0 or self.block.table is not None:
             return self.position
         start = next(islice(_WORD.finditer(self.text), word, None)).start()
         start = self.text.rfind(" ", 0, start) + 1  # keep an opening bracket with its word
         label_length = len(self.text) - len(self.block.text)
-        return Position(self.position.block, max(0, start - label_length))
+        return TextPosition(self.position.block, max(0, start - label_length))
 
 
-def item_starts(blocks: Sequence[SectionBlock], items: Sequence[Item]) -> list[tuple[int, Position]]:
+def item_starts(blocks: Sequence[SectionBlock], items: Sequence[Item]) -> list[tuple[int, TextPosition]]:
     """Locate items in printed order.
 
     Returns:
         The index and the start of each item that was found. The starts are in increasing order.
     """
     lines = list(_lines(blocks))
-    starts: list[tuple[int, Position]] = []
+    starts: list[tuple[int, TextPosition]] = []
     first_line = 0
     for index, item in enumerate(items):
-        found = _find(item, lines, first_line, after=starts[-1][1] if starts else Position(-1))
+        found = _find(item, lines, first_line, after=starts[-1][1] if starts else TextPosition(-1))
         if found is not None:
             first_line, position = found
             starts.append((index, _with_group_heading(blocks, position, item, starts[-1][1] if starts else None)))
     return starts
 
 
-def agenda_end(blocks: Sequence[SectionBlock], last: AgendaItem, start: Position) -> Position:
+def agenda_end(blocks: Sequence[SectionBlock], last: AgendaItem, start: TextPosition) -> TextPosition:
     """Find where the last item of an agenda ends and the notices after it begin."""
-    printed = " ".join(_words(f"{last.group or ''} {last.number or ''} {last.title} {last.description or ''}"))
+    printed = " ".join(_folded_words(f"{last.group or ''} {last.number or ''} {last.title} {last.description or ''}"))
     for index in range(start.block + 1, len(blocks)):
         block = blocks[index]
         inside = any(_overlap(own, other) for own in block.where for other in last.where)
-        if not inside and " ".join(_words(block.full_text)) not in printed:
-            return Position(index)
-    return Position(len(blocks))
+        if not inside and " ".join(_folded_words(block.full_text)) not in printed:
+            return TextPosition(index)
+    return TextPosition(len(blocks))
 
 
-def _lines(blocks: Sequence[SectionBlock]) -> Iterator[_Line]:
+def _lines(blocks: Sequence[SectionBlock]) -> Iterator[_SectionLine]:
     for index, block in enumerate(blocks):
         if block.table is None:
-            yield _Line(Position(index), block, block.full_text)
+            yield _SectionLine(TextPosition(index), block, block.full_text)
             continue
-        yield _Line(Position(index), block, " ".join((block.table.title or "", *block.table.columns)))
+        yield _SectionLine(TextPosition(index), block, " ".join((block.table.title or "", *block.table.columns)))
         for row, cells in enumerate(block.table.rows):
-            yield _Line(Position(index, row), block, " ".join(cells))
+            yield _SectionLine(TextPosition(index, row), block, " ".join(cells))
 
 
-def _find(item: Item, lines: Sequence[_Line], first_line: int, after: Position) -> tuple[int, Position] | None:
+def _find(
+    item: Item, lines: Sequence[_SectionLine], first_line: int, after: TextPosition
+) -> tuple[int, TextPosition] | None:
     """The index of the line that matches the item's heading best, and the start of the heading in it."""
-    number, title = _words(item.number or ""), _words(_opening_text(item))
+    number, title = _folded_words(item.number or ""), _folded_words(_opening_text(item))
     evidence = item.where[0] if item.where else None
-    best: tuple[_Match, int, Position] | None = None
+    best: tuple[_Match, int, TextPosition] | None = None
     for index in range(first_line, len(lines)):
         line = lines[index]
         if not _may_start_at(line.block, evidence):
@@ -165,14 +167,14 @@ def _overlap(a: Where, b: Where) -> bool:
 
 
 def _with_group_heading(
-    blocks: Sequence[SectionBlock], start: Position, item: Item, previous: Position | None
-) -> Position:
+    blocks: Sequence[SectionBlock], start: TextPosition, item: Item, previous: TextPosition | None
+) -> TextPosition:
     """Move a start back over the heading of the item's group ("Part II"), which is not part of the item before."""
-    before = Position(start.block - 1)
+    before = TextPosition(start.block - 1)
     if start.offset or start.block == 0 or not item.group or (previous is not None and before <= previous):
         return start
-    return before if _words(blocks[before.block].text) == _words(item.group) else start
+    return before if _folded_words(blocks[before.block].text) == _folded_words(item.group) else start
 
 
-def _words(text: str) -> list[str]:
+def _folded_words(text: str) -> list[str]:
     return [word.casefold() for word in _WORD.findall(text)]

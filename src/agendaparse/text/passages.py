@@ -10,7 +10,7 @@ from itertools import pairwise
 from agendaparse.models import AgendaPack, Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import file_of
-from agendaparse.text.item_starts import Position, agenda_end, item_starts
+from agendaparse.text.item_starts import TextPosition, agenda_end, item_starts
 
 _AGENDA_KINDS = ("front_sheet", "supplement_letter")
 
@@ -121,8 +121,8 @@ def _minute_passages(base: Passage, minutes: Minutes, path: str) -> Iterator[Pas
         item_number=None, item_title=None, record=path,
     )  # fmt: skip
     starts = item_starts(base.blocks, minutes.items)
-    bounds = [*(position for _, position in starts), Position(len(base.blocks))]
-    yield replace(base, blocks=_between(base.blocks, Position(0), bounds[0]))
+    bounds = [*(position for _, position in starts), TextPosition(len(base.blocks))]
+    yield replace(base, blocks=_between(base.blocks, TextPosition(0), bounds[0]))
     for (index, _), (start, end) in zip(starts, pairwise(bounds), strict=True):
         item = minutes.items[index]
         yield replace(
@@ -142,7 +142,7 @@ def _agenda_passages(base: Passage, pack: AgendaPack) -> Iterator[Passage]:
     last_index, last_start = starts[-1]
     bounds = [*(position for _, position in starts), agenda_end(base.blocks, pack.agenda[last_index], last_start)]
     numbers = full_numbers(pack.agenda)
-    yield replace(base, blocks=_between(base.blocks, Position(0), bounds[0]))
+    yield replace(base, blocks=_between(base.blocks, TextPosition(0), bounds[0]))
     for (index, _), (start, end) in zip(starts, pairwise(bounds), strict=True):
         yield replace(
             base, blocks=_between(base.blocks, start, end), item_number=numbers[index],
@@ -151,7 +151,7 @@ def _agenda_passages(base: Passage, pack: AgendaPack) -> Iterator[Passage]:
     yield replace(base, blocks=base.blocks[bounds[-1].block :])
 
 
-def _between(blocks: Sequence[SectionBlock], start: Position, end: Position) -> tuple[SectionBlock, ...]:
+def _between(blocks: Sequence[SectionBlock], start: TextPosition, end: TextPosition) -> tuple[SectionBlock, ...]:
     """The blocks from one position up to another, with the first and last cut to fit."""
     found = []
     for index in range(start.block, end.block + (end.offset > 0)):

@@ -80,7 +80,7 @@ def test_a_missing_source_is_reported(given):
     assert found.message
 
 
-@pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="no pipes here")
+@pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="needs named pipes")
 def test_a_pipe_is_not_opened(folder):
     os.mkfifo(folder / "pipe.pdf")
     (pipe,) = [found for found in find([str(folder)]) if found.name == "pipe.pdf"]
@@ -99,8 +99,8 @@ def test_zip_files_are_listed(folder):
     found = [one for one in find([str(folder)]) if one.source.startswith("zip://")]
     assert [one.name for one in found] == ["a.pdf", "z.pdf", "readme.txt"]
     assert digest(found[0]) == hashlib.sha256(b"a").hexdigest()
-    held = fetch(found[0].source, found[0].name)
-    assert (held.read(), held.name) == (b"a", "a.pdf")
+    content = fetch(found[0].source, found[0].name)
+    assert (content.read(), content.name) == (b"a", "a.pdf")
 
 
 @pytest.mark.parametrize("name", ["../../etc/passwd.pdf", "/root/x.pdf", "..\\..\\windows\\x.pdf", "a\nb\x07.pdf"])
@@ -165,7 +165,7 @@ def test_a_file_that_is_too_large_is_not_kept_in_memory(tmp_path, monkeypatch):
 
 
 def contents(*given: object) -> list[tuple[str, bytes]]:
-    """Name and content of all that is found."""
+    """The name and content of each file that is found."""
     found = list(find([str(source) for source in given]))
     assert [one.reason for one in found] == [None] * len(found)
     assert [digest(one) for one in found] == [hashlib.sha256(read(one)).hexdigest() for one in found]
@@ -173,8 +173,8 @@ def contents(*given: object) -> list[tuple[str, bytes]]:
 
 
 def read(found: sources.Found) -> bytes:
-    held = fetch(found.source, found.name)
-    return Path(held).read_bytes() if isinstance(held, str) else held.read()
+    content = fetch(found.source, found.name)
+    return Path(content).read_bytes() if isinstance(content, str) else content.read()
 
 
 @pytest.mark.filterwarnings("ignore:Duplicate name")
@@ -185,8 +185,8 @@ def test_members_with_repeated_or_odd_names_are_all_found(tmp_path: Path) -> Non
     assert contents(tmp_path) == [("Item 4::report.pdf", b"3"), ("a.pdf", b"1"), ("a.pdf", b"2"), ("a.pdf#2", b"no")]
 
 
-@pytest.mark.skipif(os.name == "nt", reason="names are Unicode here")
-def test_a_name_that_is_not_utf_8_has_an_address_in_text(tmp_path: Path) -> None:
+@pytest.mark.skipif(os.name == "nt", reason="file names are always Unicode on Windows")
+def test_a_name_that_is_not_utf_8_has_a_valid_address(tmp_path: Path) -> None:
     odd = Path(os.fsdecode(os.fsencode(tmp_path) + b"/caf\xe9 100%"))
     odd.mkdir()
     (odd / os.fsdecode(b"men\xfc.pdf")).write_bytes(b"1")
@@ -226,8 +226,8 @@ def test_a_web_server_without_ranges(web: tuple[Path, str]) -> None:
 
 
 def test_a_bracket_in_the_name_of_an_object(tmp_path: Path) -> None:
-    place = f"memory://{tmp_path.name}/packs [2031]"
+    folder = f"memory://{tmp_path.name}/packs [2031]"
     for name in ("a[1].pdf", "a1.pdf"):
-        fsspec.filesystem("memory").pipe_file(f"{place}/{name}", name.encode())
-    assert contents(f"{place}/a[1].pdf") == [("a[1].pdf", b"a[1].pdf")]
-    assert contents(f"{place}/") == [("a1.pdf", b"a1.pdf"), ("a[1].pdf", b"a[1].pdf")]
+        fsspec.filesystem("memory").pipe_file(f"{folder}/{name}", name.encode())
+    assert contents(f"{folder}/a[1].pdf") == [("a[1].pdf", b"a[1].pdf")]
+    assert contents(f"{folder}/") == [("a1.pdf", b"a1.pdf"), ("a[1].pdf", b"a[1].pdf")]

@@ -19,10 +19,10 @@ SPRING, SUMMER = small.DAYS[:2]
 HEARD = "The tender was heard."
 
 
-def alone(name: str, earlier_minutes: m.Minutes) -> m.AgendaPack:
+def standalone(name: str, earlier_minutes: m.Minutes) -> m.AgendaPack:
     """A set of minutes published without an agenda."""
-    whole = small.pack(name, small.CABINET, SPRING, earlier_minutes=(earlier_minutes,))
-    return whole.model_copy(update={"meeting": None, "agenda": (), "sections": ()})
+    full = small.pack(name, small.CABINET, SPRING, earlier_minutes=(earlier_minutes,))
+    return full.model_copy(update={"meeting": None, "agenda": (), "sections": ()})
 
 
 def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] = ("Pett", "Hill")) -> m.Minutes:
@@ -32,11 +32,13 @@ def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] 
 
 @pytest.fixture(scope="module")
 def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
-    """The minutes of one meeting as draft, as approved, and in the pack of the next meeting; another meeting's."""
+    """One meeting's minutes three times (draft, approved and in the next pack), and another meeting's once."""
     store = open_store(tmp_path_factory.mktemp("copies") / "archive", create=True)
     later = small.minutes(small.CABINET, SUMMER, ["Pett"], HEARD, mover="Pett")
-    small.add(store, "c1", [alone("draft.pdf", minutes("The tender was not heard.", draft=True, present=("Pett",)))])
-    small.add(store, "c2", [alone("approved.pdf", minutes()), alone("summer.pdf", later)])
+    small.add(
+        store, "c1", [standalone("draft.pdf", minutes("The tender was not heard.", draft=True, present=("Pett",)))]
+    )
+    small.add(store, "c2", [standalone("approved.pdf", minutes()), standalone("summer.pdf", later)])
     small.add(store, "c3", [small.pack("pack.pdf", small.CABINET, SUMMER, earlier_minutes=(minutes(),))])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
@@ -54,7 +56,7 @@ def test_each_fact_counts_once(archive: Archive, table: str, once: int, printed:
     meeting = archive.meeting("Elmbury", "Cabinet", SPRING)
     assert meeting is not None
     assert len(meeting.tables[table]) == (2 if table == "attendance" else 1)
-    assert len(meeting.tellings) == 3
+    assert len(meeting.documents) == 3
 
 
 def test_a_draft_lists_its_differences(archive: Archive) -> None:
@@ -79,7 +81,7 @@ def test_minutes_in_two_languages_count_once_and_are_found_in_both(tmp_path: Pat
     welsh = minutes("Roedd y tendr wedi ei drafod gan y Cabinet.")
     items = tuple(item.model_copy(update={"title": "Canolfan y Dderwen Wen"}) for item in welsh.items)
     translated = welsh.model_copy(update={"items": items})
-    small.add(store, "c1", [alone("english.pdf", minutes()), alone("cymraeg.pdf", translated)])
+    small.add(store, "c1", [standalone("english.pdf", minutes()), standalone("cymraeg.pdf", translated)])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(*) from attendance").fetchall() == [(2,)]
@@ -92,7 +94,7 @@ def test_minutes_of_another_part_of_the_meeting_are_not_a_copy(tmp_path: Path) -
     private = minutes()
     items = tuple(item.model_copy(update={"title": "Sale of Land"}) for item in private.items)
     private = private.model_copy(update={"items": items, "attendance": ()})
-    small.add(store, "c1", [alone("public.pdf", minutes()), alone("private.pdf", private)])
+    small.add(store, "c1", [standalone("public.pdf", minutes()), standalone("private.pdf", private)])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(*) from resolutions").fetchall() == [(2,)]
@@ -100,10 +102,10 @@ def test_minutes_of_another_part_of_the_meeting_are_not_a_copy(tmp_path: Path) -
 
 def test_an_approved_extract_does_not_replace_the_full_draft(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
-    whole = minutes(draft=True)
-    more = tuple(whole.items[0].model_copy(update={"title": f"Matter {n}", "number": str(n)}) for n in range(5))
-    small.add(store, "c1", [alone("draft.pdf", whole.model_copy(update={"items": (*whole.items, *more)}))])
-    small.add(store, "c2", [alone("extract.pdf", minutes())])
+    full = minutes(draft=True)
+    more = tuple(full.items[0].model_copy(update={"title": f"Matter {n}", "number": str(n)}) for n in range(5))
+    small.add(store, "c1", [standalone("draft.pdf", full.model_copy(update={"items": (*full.items, *more)}))])
+    small.add(store, "c2", [standalone("extract.pdf", minutes())])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(distinct title) from minutes").fetchall() == [(6,)]
@@ -113,7 +115,7 @@ def test_undated_minutes_are_copies_only_if_their_text_is_the_same(tmp_path: Pat
     store = open_store(tmp_path / "archive", create=True)
     papers = {"a.pdf": HEARD, "a.docx": HEARD, "b.pdf": "Another evening."}
     undated = {name: minutes(text).model_copy(update={"date": None}) for name, text in papers.items()}
-    small.add(store, "c1", [alone(name, earlier_minutes) for name, earlier_minutes in undated.items()])
+    small.add(store, "c1", [standalone(name, earlier_minutes) for name, earlier_minutes in undated.items()])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(*) from minutes").fetchall() == [(2,)]
@@ -125,6 +127,6 @@ def test_copies_are_rewritten_only_when_something_changed(tmp_path: Path) -> Non
     before = load_catalogue(store).chunks
     update_links(store)
     assert load_catalogue(store).chunks == before
-    small.add(store, "c9", [alone("again.pdf", minutes())])
+    small.add(store, "c9", [standalone("again.pdf", minutes())])
     update_links(store)
     assert len(load_catalogue(store).chunks) > len(before) + 1

@@ -74,7 +74,7 @@ def test_canonical_name_ignores_printed_variants(printed: str, name: str) -> Non
     assert canonical_name(printed) == canonical_name(name) == name
 
 
-def written(store: Store, chunk: str, papers: dict[str, m.AgendaPack]) -> None:
+def write_papers(store: Store, chunk: str, papers: dict[str, m.AgendaPack]) -> None:
     """Write papers at the given paths, as `batch --council` would."""
     rows = []
     for source, one in papers.items():
@@ -86,7 +86,7 @@ def written(store: Store, chunk: str, papers: dict[str, m.AgendaPack]) -> None:
     write_chunk(store, chunk, rows)
 
 
-def test_a_paper_published_alone_takes_the_meeting_that_lists_it(tmp_path: Path) -> None:
+def test_a_paper_published_alone_gets_the_meeting_that_lists_it(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
     agenda = small.pack("agenda.pdf", "Roads and Paths Committee", DAY)
     agenda = agenda.model_copy(update={"agenda": (m.AgendaItem(number="4", title="Mill Lane"),)})
@@ -97,8 +97,8 @@ def test_a_paper_published_alone_takes_the_meeting_that_lists_it(tmp_path: Path)
         "/srv/2030-06-04/c.pdf": nameless,
         "/srv/d.pdf": nameless,
     }
-    written(store, "c1", papers)
-    written(store, "c2", {"/srv/agenda.pdf": agenda})
+    write_papers(store, "c1", papers)
+    write_papers(store, "c2", {"/srv/agenda.pdf": agenda})
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         known = opened.sql("select name, committee, meeting_date, meeting_from from files order by name").fetchall()
@@ -113,7 +113,7 @@ def test_a_paper_published_alone_takes_the_meeting_that_lists_it(tmp_path: Path)
         assert papers_of == (3,)
         meeting = opened.meeting("Elmbury", "Roads", DAY)
         assert meeting is not None
-        assert [telling.kind for telling in meeting.tellings] == ["agenda", "report", "report"]
+        assert [document.kind for document in meeting.documents] == ["agenda", "report", "report"]
     before = load_catalogue(store).chunks
     update_links(store)
     assert load_catalogue(store).chunks == before
@@ -121,13 +121,15 @@ def test_a_paper_published_alone_takes_the_meeting_that_lists_it(tmp_path: Path)
 
 def test_a_report_published_alone_is_found_by_its_meeting(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
-    written(store, "c1", {"/srv/report.pdf": report("The wall along Mill Lane is cracked.", committee="Full Council")})
+    write_papers(
+        store, "c1", {"/srv/report.pdf": report("The wall along Mill Lane is cracked.", committee="Full Council")}
+    )
     small.add(store, "c2", [small.pack("agenda.pdf", "Cabinet", DAY)])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         meeting = opened.meeting("Elmbury", "Full Council", DAY)
         assert meeting is not None
-        assert [telling.kind for telling in meeting.tellings] == ["report"]
+        assert [document.kind for document in meeting.documents] == ["report"]
         assert len(meeting.tables.reports) == 1
         assert opened.search("cracked", council="Elmbury", since=DAY)[0].committee == small.ELMBURY
         assert opened.sql("select council_from from files where name = 'report.pdf'").fetchall() == [("user",)]

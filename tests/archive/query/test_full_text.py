@@ -37,9 +37,9 @@ def archive_of(folder, papers, council=None):
                      "json": json_name(sha, "0"), "council": council})  # fmt: skip
     write_chunk(store, "c1", rows)
     update_links(store)
-    settled = load_catalogue(store).chunks
+    linked = load_catalogue(store).chunks
     update_links(store)
-    assert load_catalogue(store).chunks == settled
+    assert load_catalogue(store).chunks == linked
     return agendaparse.open_archive(store.url)
 
 

@@ -15,14 +15,14 @@ from tests.archive import small
 
 def mention(
     name: str, year: int = 2020, committee: str = "Cabinet", *, part: str = "present", office: str | None = "Cllr.",
-    meeting: str | None = None, record_table: str = "attendance", place: str = "",
+    meeting: str | None = None, record_table: str = "attendance", record_name: str = "",
 ) -> Mention:  # fmt: skip
     date = dt.date(year, 1, 1)
-    sitting = meeting or f"{committee}{year}"
+    meeting_key = meeting or f"{committee}{year}"
     return Mention(
         name=name, office=office, part=part, position=None, party=None, council="Elmbury", committee=committee,
-        date=date, meeting_key=sitting, record_table=record_table, record=f"{sitting}/minutes/0/{place or name}",
-        citation=Citation(pack=sitting),
+        date=date, meeting_key=meeting_key, record_table=record_table,
+        record=f"{meeting_key}/minutes/0/{record_name or name}", citation=Citation(pack=meeting_key),
     )  # fmt: skip
 
 
@@ -30,7 +30,7 @@ def spellings(*mentions: Mention) -> list[set[str]]:
     return [set(person.spellings) for person in resolve_people(mentions)]
 
 
-def test_a_surname_and_a_whole_name_of_one_committee() -> None:
+def test_a_surname_and_a_full_name_of_one_committee_are_merged() -> None:
     (person,) = resolve_people([mention("Pett", 2020), mention("Robert Pett", 2021)])
     assert person.name == "Robert Pett"
     (evidence,) = person.evidence
@@ -56,8 +56,8 @@ def test_spellings_that_are_not_merged(mentions: tuple[Mention, ...]) -> None:
 
 
 def test_initials_that_match_one_person_or_two() -> None:
-    assert spellings(mention("P V Barrington-King"), mention("Peter Barrington-King", 2021)) == [
-        {"Peter Barrington-King", "P V Barrington-King"}
+    assert spellings(mention("P V Harbottle-Fenn"), mention("Peter Harbottle-Fenn", 2021)) == [
+        {"Peter Harbottle-Fenn", "P V Harbottle-Fenn"}
     ]
     people = resolve_people([mention("Ann Clark"), mention("Alan Clark"), mention("A. Clark", 2021)])
     assert [set(person.spellings) for person in people] == [{"Alan Clark"}, {"Ann Clark"}, {"A. Clark"}]

@@ -21,7 +21,7 @@ from agendaparse.archive.reader import Archive
 from agendaparse.cli import app
 from tests.archive import small
 
-SHOWN = {*TABLES, *(f"all_{name}" for name in RECORD_TABLES)}
+TABLE_NAMES = {*TABLES, *(f"all_{name}" for name in RECORD_TABLES)}
 
 
 def run(*arguments: str) -> Result:
@@ -64,10 +64,10 @@ def test_rows_are_filtered_by_value_and_by_expression(archive: Archive) -> None:
 
 
 def test_sql_reads_the_parquet_files(archive: Archive) -> None:
-    answer = archive.sql("select count(*) from rag_rows where status = $status", {"status": "green"})
-    assert answer.fetchall() == [(6,)]
+    result = archive.sql("select count(*) from rag_rows where status = $status", {"status": "green"})
+    assert result.fetchall() == [(6,)]
     assert archive.sql("select 1 from declarations").fetchall() == []  # a table without rows
-    assert {name for (name,) in archive.sql("show tables").fetchall()} == SHOWN
+    assert {name for (name,) in archive.sql("show tables").fetchall()} == TABLE_NAMES
     assert len(archive.sql("pivot rag_rows on status using count(*) group by council").df()) == 2
 
 
@@ -88,23 +88,23 @@ def test_sql_reads_nothing_else_and_writes_nothing(archive: Archive, statement: 
 
 def test_every_table_is_available_to_the_first_query(folder: str) -> None:
     listing = "select count(distinct table_name) from information_schema.tables"
-    for question, answer in (
-        ("select count(*) from (show tables)", [(len(SHOWN),)]),
-        (f"from ({listing}), (select count(*) from FILES)", [(len(SHOWN), 7)]),
+    for query, result in (
+        ("select count(*) from (show tables)", [(len(TABLE_NAMES),)]),
+        (f"from ({listing}), (select count(*) from FILES)", [(len(TABLE_NAMES), 7)]),
         ("with t as (from main.files) select count(*) from t", [(7,)]),
         ("select count(*) > 0 from files, links", [(True,)]),
     ):
         with agendaparse.open_archive(folder) as opened:
-            assert opened.sql(question).fetchall() == answer
+            assert opened.sql(query).fetchall() == result
             assert opened.sql("select count(*) from rag_rows where status = $s", {"s": "green"}).fetchall() == [(6,)]
 
 
 @pytest.mark.parametrize("name", ["council=Elsewhere/ref=7", "packs [2031] *", "it's"])
 def test_special_characters_in_the_archive_path_have_no_effect(archive: Archive, tmp_path: Path, name: str) -> None:
     small.write(tmp_path / name)
-    question = "select council, ref, title from rag_rows order by all"
+    query = "select council, ref, title from rag_rows order by all"
     with agendaparse.open_archive(tmp_path / name) as opened:
-        assert opened.sql(question).fetchall() == archive.sql(question).fetchall()
+        assert opened.sql(query).fetchall() == archive.sql(query).fetchall()
 
 
 def test_sql_does_not_read_other_scratch_files(folder: str) -> None:
@@ -129,8 +129,8 @@ def test_several_threads_can_query_one_archive(folder: str) -> None:
 
 
 def test_a_remote_archive_gives_the_same_results(archive: Archive, remote: Archive) -> None:
-    question = "select id, title, meeting_date from rag_rows where status = 'green' order by id"
-    assert remote.sql(question).fetchall() == archive.sql(question).fetchall()
+    query = "select id, title, meeting_date from rag_rows where status = 'green' order by id"
+    assert remote.sql(query).fetchall() == archive.sql(query).fetchall()
     for name in ("meetings", "people"):
         assert remote.tables[name].to_arrow().equals(archive.tables[name].to_arrow())
     history = remote.rag_history("CSAP 3.1")
@@ -159,7 +159,7 @@ def test_a_meeting_lists_all_its_documents(
     meeting = archive.meeting(council, committee, date)
     assert meeting is not None
     assert (meeting.council, meeting.committee, meeting.date) == (small.ELMBURY, small.CABINET, small.DAYS[1])
-    assert [(telling.kind, telling.citation.file) for telling in meeting.tellings] == [
+    assert [(document.kind, document.citation.file) for document in meeting.tellings] == [
         ("agenda", "elmbury-06.pdf"), ("agenda", "elmbury-06-v2.pdf"), ("minutes", "elmbury-09.pdf"),
     ]  # fmt: skip
     assert [pack.source.name for pack in meeting.packs()] == ["elmbury-06.pdf", "elmbury-06-v2.pdf", "elmbury-09.pdf"]
@@ -192,7 +192,7 @@ def test_a_history_crosses_quarters_rewordings_and_editions(archive: Archive) ->
     assert elmbury.points[2].citation.label == "9"
     assert list(elmbury.to_pandas()["status"]) == ["green", "amber", "red"]
     assert ashwick.council == small.ASHWICK
-    assert archive.rag_history(title="wardens", council="ashwick")[0].points[0].commentary == small.NASTY
+    assert archive.rag_history(title="wardens", council="ashwick")[0].points[0].commentary == small.FORMULA
     assert archive.rag_history("CSAP 31") == []
     with pytest.raises(UsageError, match="reference or a title"):
         archive.rag_history()
@@ -201,7 +201,7 @@ def test_a_history_crosses_quarters_rewordings_and_editions(archive: Archive) ->
 def test_two_actions_with_one_reference_stay_separate(tmp_path: object) -> None:
     store = small.write(f"{tmp_path}/archive")
     other = small.rag(dt.date(2031, 3, 4), "blue", title="Sell the town hall")
-    small.add(store, "c9", [small.pack("later.pdf", small.CABINET, dt.date(2031, 3, 4), rated=(other,))])
+    small.add(store, "c9", [small.pack("later.pdf", small.CABINET, dt.date(2031, 3, 4), rag_tables=(other,))])
     with agendaparse.open_archive(store.url) as opened:
         histories = opened.rag_history("CSAP 3.1", council="elmbury")
     assert [[point.status for point in history.points] for history in histories] == [

@@ -24,7 +24,7 @@ AGENDA
 """
 
 
-def test_a_hit_is_shown_on_its_page_while_the_file_is_there(tmp_path: Path) -> None:
+def test_a_hit_is_shown_on_its_page_until_the_file_changes(tmp_path: Path) -> None:
     paper, out, shown = tmp_path / "paper.txt", tmp_path / "archive", tmp_path / "proof.html"
     paper.write_text(PAPER)
     run_batch([str(paper)], out, workers=1, ocr=False, progress=Progress())

@@ -107,7 +107,7 @@ def test_the_index_adds_new_chunks_and_drops_replaced_ones(tmp_path: Path) -> No
     with agendaparse.open_archive(store.url) as opened:
         assert len(opened.search("september")) == 1
         later = small.pack(
-            "later.pdf", small.CABINET, dt.date(2031, 9, 2), rated=(small.rag(dt.date(2031, 9, 2), "red"),)
+            "later.pdf", small.CABINET, dt.date(2031, 9, 2), rag_tables=(small.rag(dt.date(2031, 9, 2), "red"),)
         )
         small.add(store, "c9", [later])
         assert len(opened.refresh().search("september")) == 2

@@ -97,7 +97,7 @@ def pack(name, *, published=None, supplement=False, minutes=False, items=1, date
     )
 
 
-def put(store, *packs, replaces=()):
+def write_packs(store, *packs, replaces=()):
     rows = []
     for one in packs:
         sha = one.source.sha256
@@ -108,7 +108,7 @@ def put(store, *packs, replaces=()):
     return chunk
 
 
-def linked(store):
+def links_of(store):
     catalogue = load_catalogue(store)
     chunks = [chunk for chunk, manifest in catalogue.chunks.items() if "links" in manifest.tables]
     rows = [row for chunk in chunks for row in read_part(store, "links", chunk).to_pylist()]
@@ -117,34 +117,34 @@ def linked(store):
 
 
 def test_documents_of_one_meeting_are_linked(store):
-    day = dt.date(2031, 3, 20)
-    put(store, pack("first", published=day), pack("second", published=day + dt.timedelta(3)))
-    put(store, pack("extra", supplement=True), pack("report", items=0), pack("other", date=dt.date(2031, 5, 1)))
-    put(store, pack("later", date=dt.date(2031, 6, 1), minutes=True))
+    published = dt.date(2031, 3, 20)
+    write_packs(store, pack("first", published=published), pack("second", published=published + dt.timedelta(3)))
+    write_packs(store, pack("extra", supplement=True), pack("report", items=0), pack("other", date=dt.date(2031, 5, 1)))
+    write_packs(store, pack("later", date=dt.date(2031, 6, 1), minutes=True))
     assert update_links(store) == 3
     expected = [
         ("extra", "supplement", "first"),
         ("later", "minutes", "first"),
         ("second", "republished", "first"),
     ]
-    assert linked(store) == expected
+    assert links_of(store) == expected
     chunks = load_catalogue(store).chunks
     assert update_links(store) == 3
     assert load_catalogue(store).chunks == chunks  # nothing new, nothing written
 
 
 def test_stale_links_are_replaced(store):
-    day = dt.date(2031, 3, 20)
-    put(store, pack("first", published=day), pack("third", published=day + dt.timedelta(6)))
+    published = dt.date(2031, 3, 20)
+    write_packs(store, pack("first", published=published), pack("third", published=published + dt.timedelta(6)))
     update_links(store)
-    put(store, pack("second", published=day + dt.timedelta(3)))
+    write_packs(store, pack("second", published=published + dt.timedelta(3)))
     update_links(store)
-    assert linked(store) == [("second", "republished", "first"), ("third", "republished", "second")]
+    assert links_of(store) == [("second", "republished", "first"), ("third", "republished", "second")]
 
 
 def test_other_rows_of_a_replaced_chunk_are_carried_over(store):
-    old = put(store, pack("one"), pack("two"))
-    put(store, pack("one", items=3), replaces=[old])
+    old = write_packs(store, pack("one"), pack("two"))
+    write_packs(store, pack("one", items=3), replaces=[old])
     catalogue = load_catalogue(store)
     assert len(catalogue.chunks) == 1
     (chunk,) = catalogue.chunks

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from agendaparse import models
 from agendaparse.archive.build.meeting_context import MeetingContext
-from agendaparse.archive.definitions.columns import CELLS, CLAUSES, Column
+from agendaparse.archive.definitions.columns import CELLS, CLAUSES, ArchiveColumn
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import ID_HASH_CHARS, person_key
 from agendaparse.grammar.tables.money_columns import read_money
@@ -206,7 +206,7 @@ def _table_blocks(pack: models.AgendaPack) -> dict[tuple[str, ...], tuple[models
 
 
 @cache  # looking up missing attributes on a model is the slowest step here
-def _matching_columns(kind: type, table: str) -> tuple[Column, ...]:
+def _matching_columns(kind: type, table: str) -> tuple[ArchiveColumn, ...]:
     """The columns of a table for which a type of record has an attribute."""
     fields = getattr(kind, "model_fields", ())
     return tuple(column for column in TABLES[table].columns if column.name in fields or hasattr(kind, column.name))

@@ -165,7 +165,7 @@ def _council_from_text(pack: AgendaPack) -> str | None:
 
 
 def _owns_domain(name: str, domain: str) -> bool:
-    """Whether a domain is the council's: derby.gov.uk is Derby City Council's, derbyshire.gov.uk is not."""
+    """Whether a domain is the council's: elm.gov.uk is Elm City Council's, elmshire.gov.uk is not."""
     place = "".join(regex.escape(word) for word in _NOT_PLACE_NAME.sub(" ", name.casefold()).split())
     return bool(place) and _domain_pattern(place).match(domain) is not None
 

@@ -25,12 +25,12 @@ _FIELDS = (
 )  # fmt: skip
 """The fields that a row takes from its repeat if it lacks them."""
 
-Position = tuple[int, int]
+RowIndex = tuple[int, int]
 """The index of a table in the pack, and of a row in the table."""
 
 
-class _Candidate(NamedTuple):
-    position: Position
+class _ComparedRow(NamedTuple):
+    position: RowIndex
     row: models.RagRow
     columns: tuple[str, ...]
     words: frozenset[str]
@@ -67,7 +67,7 @@ def _as_at(period: str | None, reported: dt.date | None) -> dt.date | None:
     return last_day(period, reported=reported) if period else None
 
 
-def find_repeats(tables: Sequence[models.RagTable], dates: Sequence[dt.date | None]) -> dict[Position, Position]:
+def find_repeats(tables: Sequence[models.RagTable], dates: Sequence[dt.date | None]) -> dict[RowIndex, RowIndex]:
     """Pair the rows that report the same indicator in two tables of one agenda item.
 
     Args:
@@ -77,8 +77,8 @@ def find_repeats(tables: Sequence[models.RagTable], dates: Sequence[dt.date | No
     Returns:
         For the fuller row of each pair, the position of the row that repeats it.
     """
-    pairs: list[tuple[_Candidate, _Candidate]] = []
-    paired: set[Position] = set()
+    pairs: list[tuple[_ComparedRow, _ComparedRow]] = []
+    paired: set[RowIndex] = set()
     for _, one, other in sorted(_candidates(tables, dates), key=lambda candidate: -candidate[0]):
         if not {one.position, other.position} & paired:
             paired |= {one.position, other.position}
@@ -94,14 +94,14 @@ def find_repeats(tables: Sequence[models.RagTable], dates: Sequence[dt.date | No
 
 def _candidates(
     tables: Sequence[models.RagTable], dates: Sequence[dt.date | None]
-) -> Iterator[tuple[float, _Candidate, _Candidate]]:
+) -> Iterator[tuple[float, _ComparedRow, _ComparedRow]]:
     """The pairs of rows with one agenda item, period and status that may be one indicator, with their similarity."""
-    groups: dict[object, dict[int, list[_Candidate]]] = defaultdict(lambda: defaultdict(list))
+    groups: dict[object, dict[int, list[_ComparedRow]]] = defaultdict(lambda: defaultdict(list))
     for number, table in enumerate(tables):
         for index, row in enumerate(table.rows):
             words = frozenset(_WORD.findall(fold(row.title or ""))) - _STOP_WORDS
             if words:
-                candidate = _Candidate((number, index), row, table.columns, words)
+                candidate = _ComparedRow((number, index), row, table.columns, words)
                 groups[table.agenda_item, dates[number], row.status][number].append(candidate)
     for first, second in (pair for group in groups.values() for pair in combinations(group.values(), 2)):
         for one, other in ((one, other) for one in first for other in second):
@@ -109,7 +109,7 @@ def _candidates(
                 yield len(one.words & other.words) / len(one.words | other.words), one, other
 
 
-def _may_be_same(one: _Candidate, other: _Candidate) -> bool:
+def _may_be_same(one: _ComparedRow, other: _ComparedRow) -> bool:
     if len(one.words & other.words) < MIN_TITLE_OVERLAP * min(len(one.words), len(other.words)):
         return False
     values = [(getattr(one.row, name), getattr(other.row, name)) for name in ("ref", "actual", "target")]

@@ -27,7 +27,7 @@ CELLS = pa.list_(pa.struct([("column", TEXT), ("text", TEXT)]))
 
 
 @dataclass(frozen=True, slots=True)
-class Column:
+class ArchiveColumn:
     """A column of a table.
 
     Attributes:
@@ -61,7 +61,7 @@ class ArchiveTable:
 
     name: str
     meaning: str
-    columns: tuple[Column, ...]
+    columns: tuple[ArchiveColumn, ...]
     label: str = "id"
 
     @cached_property
@@ -94,7 +94,7 @@ ColumnSpec = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
 
 def define_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "id") -> ArchiveTable:
     """Build a table from the specifications of its columns."""
-    return ArchiveTable(name, meaning, tuple(Column(*column) for column in columns), label)
+    return ArchiveTable(name, meaning, tuple(ArchiveColumn(*column) for column in columns), label)
 
 
 _PACK = (

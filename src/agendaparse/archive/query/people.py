@@ -69,7 +69,7 @@ class Mention:
 
 
 @dataclass(frozen=True, slots=True)
-class Evidence:
+class MergeEvidence:
     """Why two spellings were merged into one person.
 
     Attributes:
@@ -107,7 +107,7 @@ class ArchivedPerson(NotebookDisplay):
     name: str
     council: str | None
     spellings: tuple[str, ...]
-    evidence: tuple[Evidence, ...]
+    evidence: tuple[MergeEvidence, ...]
     doubts: tuple[str, ...]
     mentions: tuple[Mention, ...] = field(repr=False)
 
@@ -202,7 +202,7 @@ class _Spelling:
     name: str
     fullness: str
     mentions: list[Mention]
-    evidence: list[Evidence] = field(default_factory=list)
+    evidence: list[MergeEvidence] = field(default_factory=list)
 
     @property
     def capacities(self) -> set[str]:
@@ -243,7 +243,7 @@ class _Cluster:
     """The spellings that have been merged into one person so far."""
 
     spellings: list[_Spelling]
-    evidence: list[Evidence] = field(default_factory=list)
+    evidence: list[MergeEvidence] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
 
     @property
@@ -261,7 +261,7 @@ class _Cluster:
                 return False
         return True
 
-    def evidence_for(self, spelling: _Spelling) -> Evidence | None:
+    def evidence_for(self, spelling: _Spelling) -> MergeEvidence | None:
         """Return the evidence for merging a spelling into this person, or None if there is too little."""
         for own in self.spellings:
             kind = same_person(own.name, spelling.name)
@@ -276,7 +276,7 @@ class _Cluster:
             reasons += [f"{meetings} meeting{'s' * (meetings > 1)} in common"] * bool(meetings)
             reasons.append("nobody else of that name matches")
             text = f"{spelling.name!r} is {own.name!r}: {'; '.join(reasons)}."
-            return Evidence((own.name, spelling.name), kind, tuple(sorted(shared)), meetings, text)
+            return MergeEvidence((own.name, spelling.name), kind, tuple(sorted(shared)), meetings, text)
         return None
 
     def to_person(self) -> ArchivedPerson:
@@ -351,7 +351,7 @@ def _with_evidence(spelling: _Spelling) -> _Spelling:
             f"{name!r} is {spelling.name!r}: named in the minutes of {where} whose list has nobody else of that name."
         )
         bodies = tuple(sorted({mention.committee for mention in mentions if mention.committee}))
-        spelling.evidence.append(Evidence((spelling.name, name), kind, bodies, meetings, text))
+        spelling.evidence.append(MergeEvidence((spelling.name, name), kind, bodies, meetings, text))
     return spelling
 
 

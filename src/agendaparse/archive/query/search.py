@@ -246,8 +246,8 @@ class SearchIndex:
         rows: dict[int, dict[str, Any]] = {}
         for number, places in wanted.items():
             part = read_part(self._store, "paragraphs", names[number])
-            taken = part.take(pa.array([row_id & ((1 << _ROW_BITS) - 1) for row_id in places]))
-            rows.update(zip(places, taken.to_pylist(), strict=True))
+            selected = part.take(pa.array([row_id & ((1 << _ROW_BITS) - 1) for row_id in places]))
+            rows.update(zip(places, selected.to_pylist(), strict=True))
         files = file_names(self._tables.catalogue, {row["pack"] for row in rows.values()})
         for row_id, score in found:
             yield from_row(Hit, rows[row_id], files, score=-score, words=terms)
@@ -302,7 +302,7 @@ def to_query(words: str) -> tuple[str, tuple[str, ...]]:
         terms += parts
         plain = plain and found["word"] is not None and not found["prefix"]
     if not wanted:
-        raise UsageError("There is nothing to search for.", remedy='Give words, such as: white oak "leisure centre"')
+        raise UsageError("There is nothing to search for.", remedy='Give words, such as: flood wall "leisure centre"')
     query = " AND ".join(wanted)
     if plain and len(wanted) > 1:
         query = f'("{" ".join(terms)}") OR ({query})'  # adjacent words rank higher

@@ -93,7 +93,7 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
     saved = by_hash.get(pack.source.sha256)
     result = pack.model_dump(mode="json") if saved else {}
     verdicts = [judge(result, change) for change in saved.changes] if saved else []
-    settled = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
+    resolved = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
     changes = []
     for verdict in verdicts:
         if verdict.state in ("wrong", "otherwise") and verdict.found is not None:
@@ -102,7 +102,7 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
                 steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
             changes.append({"action": change.action, "steps": steps, "value": change.value})
     follows = (*saved.follows, saved.saved) if saved else ()
-    return {"changes": changes, "settled": settled, "follows": follows}
+    return {"changes": changes, "settled": resolved, "follows": follows}
 
 
 def _render_html(

@@ -26,18 +26,18 @@ def batch(*arguments: object) -> Result:
 def test_a_missing_source_is_reported_in_every_run(tmp_path: Path) -> None:
     (tmp_path / "empty").mkdir()
     for _ in range(2):
-        ended = batch(tmp_path / "empty", "nosuch\x1b[2J.pdf", "--out", tmp_path / "archive")
-        assert ended.exit_code == NOTHING_READ
-        last = ended.stdout.splitlines()[-1]
+        result = batch(tmp_path / "empty", "nosuch\x1b[2J.pdf", "--out", tmp_path / "archive")
+        assert result.exit_code == NOTHING_READ
+        last = result.stdout.splitlines()[-1]
         assert last == f"Nothing could be read in '{tmp_path / 'empty'}', 'nosuch\\x1b[2J.pdf'."
-        assert "\x1b" not in ended.output
+        assert "\x1b" not in result.output
 
 
 def test_a_folder_of_broken_files(tmp_path: Path) -> None:
     (tmp_path / "in").mkdir()
     (tmp_path / "in" / "noise.pdf").write_bytes(bytes(range(256)))
-    ended = batch(tmp_path / "in", "--out", tmp_path / "archive")
-    assert (ended.exit_code, ended.stdout.splitlines()[-1][:7]) == (NOTHING_READ, "Nothing")
+    result = batch(tmp_path / "in", "--out", tmp_path / "archive")
+    assert (result.exit_code, result.stdout.splitlines()[-1][:7]) == (NOTHING_READ, "Nothing")
 
 
 @pytest.mark.parametrize(
@@ -63,12 +63,12 @@ def test_write_errors_name_their_cause(
 
 def test_a_read_only_archive(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     store = open_store(tmp_path / "archive", create=True)
-    before = Path.open
+    open_path = Path.open
 
     def refuse(path: Path, *arguments: object, **options: object) -> object:
         if path.name == "lock":
             raise PermissionError(errno.EACCES, "Permission denied")
-        return before(path, *arguments, **options)  # type: ignore[arg-type]
+        return open_path(path, *arguments, **options)  # type: ignore[arg-type]
 
     monkeypatch.setattr(Path, "open", refuse)
     with pytest.raises(SourceError, match="No permission to write"), lock.locked(store):

@@ -19,10 +19,10 @@ pytestmark = pytest.mark.usefixtures("shared_workers")
 
 
 def fill(folder: Path) -> None:
-    """Papers in five forms, a spreadsheet, a picture, a table of values, an error page and a broken file."""
+    """Papers in five formats, spreadsheets, pictures, parts of a web page, an error page and a broken file."""
     pack = load("wickmere-parish")
     paper = stored(pack, next(iter(pack.files)))
-    held = {
+    contents = {
         "agenda": paper.read_bytes(),  # without an extension
         "agenda.html": write_form(paper, "html"),
         "agenda.md": write_form(paper, "pipes"),
@@ -38,12 +38,12 @@ def fill(folder: Path) -> None:
         "cut.docx": b"PK\x03\x04 and no more",
         ".DS_Store": b"\0\0\0\1Bud1",
     }
-    for name, data in held.items():
+    for name, data in contents.items():
         (folder / name).write_bytes(data)
 
 
 def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
-    folder = tmp_path / "heap"
+    folder = tmp_path / "papers"
     folder.mkdir()
     fill(folder)
     result = CliRunner().invoke(app, ["batch", str(folder), "--out", str(folder / "archive"), "--workers", "1"])

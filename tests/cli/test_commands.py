@@ -1,4 +1,4 @@
-"""The command: what it prints where, and how it ends."""
+"""The output, messages and exit codes of the commands."""
 
 from __future__ import annotations
 
@@ -11,25 +11,21 @@ from pathlib import Path
 
 import pikepdf
 import pytest
-from typer.testing import CliRunner, Result
 
 import agendaparse
-from agendaparse.cli import app
 from agendaparse.cli.options import page_range
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.errors import EXIT_CODES, UsageError
 from agendaparse.readers.pdf.library import library
 from agendaparse.version import PARSER_VERSION
+from tests.cli.commands import run
+from tests.conftest import FIXTURES
 
-PACK = Path(__file__).resolve().parents[1] / "fixtures/packs/brackenshire-scrutiny/pack.pdf"
-
-
-def run(*arguments: object, **options: object) -> Result:
-    return CliRunner().invoke(app, [str(argument) for argument in arguments], **options)
+PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 
 
 @pytest.fixture
-def bad(tmp_path: Path) -> Path:
+def unknown_format(tmp_path: Path) -> Path:
     path = tmp_path / "bad.pdf"
     path.write_bytes(bytes(range(256)))
     return path
@@ -43,7 +39,7 @@ def locked(tmp_path: Path) -> Path:
     return path
 
 
-def test_version() -> None:
+def test_version_names_the_parser_and_the_page_reader() -> None:
     result = run("--version")
     assert result.exit_code == 0
     assert result.stdout.startswith(f"agendaparse {agendaparse.__version__} (parser {PARSER_VERSION}, ")
@@ -77,8 +73,8 @@ def test_several_files_give_json_lines(tmp_path: Path) -> None:
     assert "--to csv" in run("parse", PACK, "--format", "csv").stderr
 
 
-def test_a_failing_file_does_not_stop_the_others(bad: Path, locked: Path) -> None:
-    result = run("parse", bad, PACK, locked, bad.parent / "none.pdf")
+def test_a_failing_file_does_not_stop_the_others(unknown_format: Path, locked: Path) -> None:
+    result = run("parse", unknown_format, PACK, locked, unknown_format.parent / "none.pdf")
     assert result.exit_code == 5
     assert [json.loads(line)["source"]["name"] for line in result.stdout.splitlines()] == ["pack.pdf"]
     for part in ("web page", "encrypted", "none.pdf", "What to do"):
@@ -98,28 +94,28 @@ def test_a_bug_in_one_file_does_not_stop_the_others(monkeypatch: pytest.MonkeyPa
     assert "report it" in result.stderr
 
 
-def test_password(locked: Path) -> None:
+def test_the_password_comes_from_an_option_or_the_environment(locked: Path) -> None:
     assert run("parse", locked, "--password", "wrong").exit_code == 5
     assert run("parse", locked, "--password", "sesame").exit_code == 0
     assert run("parse", locked, env={"AGENDAPARSE_PASSWORD": "sesame"}).exit_code == 0
 
 
-def test_output_to_file_and_folder(tmp_path: Path, bad: Path) -> None:
+def test_output_to_file_and_folder(tmp_path: Path, unknown_format: Path) -> None:
     target = tmp_path / "pack.json"
     result = run("parse", PACK, "-o", target)
     assert (result.exit_code, result.stdout) == (0, "")
     assert json.loads(target.read_text("utf-8"))["schema_version"]
     folder = tmp_path / "out"
     folder.mkdir()
-    assert run("parse", PACK, bad, "-o", folder).exit_code == 4
+    assert run("parse", PACK, unknown_format, "-o", folder).exit_code == 4
     assert [path.name for path in folder.iterdir()] == ["pack.json"]
     assert run("parse", PACK, "-o", tmp_path / "nowhere" / "pack.json").exit_code == 3
 
 
-def test_nothing_is_written_when_nothing_was_parsed(tmp_path: Path, bad: Path) -> None:
+def test_nothing_is_written_when_nothing_was_parsed(tmp_path: Path, unknown_format: Path) -> None:
     target = tmp_path / "kept.json"
     target.write_text("before")
-    assert run("parse", bad, "-o", target).exit_code == 4
+    assert run("parse", unknown_format, "-o", target).exit_code == 4
     assert target.read_text() == "before"
 
 
@@ -134,7 +130,7 @@ def test_summary_and_sections() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "wanted"),
+    ("text", "expected"),
     [
         (None, None),
         ("7", range(7, 8)),
@@ -147,12 +143,12 @@ def test_summary_and_sections() -> None:
         ("3-3", range(3, 4)),
     ],
 )
-def test_page_ranges(text: str | None, wanted: range | None) -> None:
-    assert page_range(text) == wanted
+def test_page_ranges(text: str | None, expected: range | None) -> None:
+    assert page_range(text) == expected
 
 
 @pytest.mark.parametrize("text", ["", "-", "0", "0-4", "5-2", "a", "1,3", "1-2-3", "1 2", "1.5", "--3", "٣", "1" * 12])
-def test_odd_page_ranges_are_refused(text: str) -> None:
+def test_invalid_page_ranges_are_refused(text: str) -> None:
     with pytest.raises(UsageError):
         page_range(text)
     result = run("parse", PACK, f"--pages={text}")
@@ -183,7 +179,7 @@ def test_inspect_prints_the_blocks() -> None:
     assert "Page 1" in result.stdout
 
 
-def test_inspect_refuses_what_it_cannot_do(tmp_path: Path) -> None:
+def test_inspect_refuses_a_missing_page_and_an_unknown_image_format(tmp_path: Path) -> None:
     assert run("inspect", PACK, "--page", 99).exit_code == 2
     assert run("inspect", PACK, "-o", tmp_path / "page.xyz").exit_code == 2
 
@@ -223,16 +219,18 @@ def test_every_command_that_parses_takes_an_input_format(
 def test_inspect_prints_a_whole_document_without_pages(tmp_path: Path) -> None:
     note = tmp_path / "note.md"
     note.write_text(TEXT)
-    shown = run("inspect", note, "--text").stdout
-    assert "Wickmere Parish Council" in shown
-    assert "Cllr Udall sent apologies." in shown
+    output = run("inspect", note, "--text").stdout
+    assert "Wickmere Parish Council" in output
+    assert "Cllr Udall sent apologies." in output
     drawn = run("inspect", note)
     assert drawn.exit_code == 2
     assert "--text" in drawn.stderr
 
 
-@pytest.mark.parametrize(("form", "name"), [(None, "front.json"), ("jsonl", "front.jsonl"), ("summary", "front.txt")])
-def test_a_merged_pack_is_named_after_its_first_file(form: str | None, name: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("output_format", "name"), [(None, "front.json"), ("jsonl", "front.jsonl"), ("summary", "front.txt")]
+)
+def test_a_merged_pack_is_named_after_its_first_file(output_format: str | None, name: str, tmp_path: Path) -> None:
     first, second = tmp_path / "front.md", tmp_path / "minutes.md"
     first.write_text(TEXT)
     second.write_text(
@@ -241,13 +239,13 @@ def test_a_merged_pack_is_named_after_its_first_file(form: str | None, name: str
     )
     folder = tmp_path / "parsed"
     folder.mkdir()
-    chosen = ("-f", form) if form else ()
-    assert run("parse", first, second, "--merge", *chosen, "-o", folder).exit_code == 0
+    format_option = ("-f", output_format) if output_format else ()
+    assert run("parse", first, second, "--merge", *format_option, "-o", folder).exit_code == 0
     assert [path.name for path in folder.iterdir()] == [name]
     written = (folder / name).read_text("utf8")
-    if form == "jsonl":
+    if output_format == "jsonl":
         assert len(written.splitlines()) == 1
-    if form != "summary":
+    if output_format != "summary":
         assert len(json.loads(written)["minutes"]) == 2
 
 
@@ -255,7 +253,7 @@ def test_schema_is_json() -> None:
     assert json.loads(run("schema").stdout)["$schema"]
 
 
-def test_explain() -> None:
+def test_explain_knows_every_exit_code_and_diagnostic() -> None:
     for entry in EXIT_CODES:
         assert entry.meaning in run("explain", entry.code).stdout
     for code, entry in CATALOGUE.items():
@@ -279,10 +277,10 @@ def test_version_loads_nothing_heavy() -> None:
     assert result.stdout.splitlines()[-1] == "[]"
 
 
-def test_as_a_process(bad: Path) -> None:
+def test_the_process_writes_utf_8_and_closes_its_files(unknown_format: Path) -> None:
     command = [sys.executable, "-X", "dev", "-W", "error::ResourceWarning", "-m", "agendaparse", "parse"]
     result = subprocess.run(
-        [*command, str(PACK), str(bad)],
+        [*command, str(PACK), str(unknown_format)],
         capture_output=True,
         env={**os.environ, "PYTHONIOENCODING": "ascii"},
         check=False,
@@ -301,7 +299,7 @@ def test_progress_bar_only_on_a_terminal_and_for_long_files(monkeypatch: pytest.
         def isatty(self) -> bool:
             return True
 
-    for stream, pages, shown in (
+    for stream, pages, output in (
         (Terminal(), MIN_PAGES_FOR_BAR, True),
         (Terminal(), MIN_PAGES_FOR_BAR - 1, False),
         (io.StringIO(), MIN_PAGES_FOR_BAR, False),
@@ -310,4 +308,4 @@ def test_progress_bar_only_on_a_terminal_and_for_long_files(monkeypatch: pytest.
         with PageBar("pack.pdf") as bar:
             bar.step(1, pages)
             bar.step(2, pages)
-        assert bool(stream.getvalue()) is shown
+        assert bool(stream.getvalue()) is output

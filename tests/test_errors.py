@@ -16,20 +16,20 @@ KINDS = [e.AgendaParseError, e.UsageError, e.SourceError, e.NotAPdfError, e.Encr
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_every_error_has_a_number_and_a_line_in_the_table(kind: type[e.AgendaParseError]) -> None:
+def test_every_error_has_an_exit_code_and_its_remedy(kind: type[e.AgendaParseError]) -> None:
     assert issubclass(kind, e.AgendaParseError)
     entry = next(entry for entry in e.EXIT_CODES if entry.code == kind.exit_code)
     assert entry.name == kind.__name__
     assert kind("x").remedy == entry.remedy
 
 
-def test_the_table_is_in_order_and_has_no_twins() -> None:
+def test_the_table_is_in_order_and_has_no_duplicates() -> None:
     codes = [entry.code for entry in e.EXIT_CODES]
     assert codes == list(range(len(codes)))
     assert len({entry.name for entry in e.EXIT_CODES}) == len(codes)
 
 
-def test_the_remedy_stands_under_the_traceback() -> None:
+def test_the_remedy_is_printed_under_the_traceback() -> None:
     error = e.DamagedError("'a.pdf' has no readable page.", remedy="Fetch it again.")
     assert str(error) == "'a.pdf' has no readable page."
     assert traceback.format_exception(error)[-1] == "What to do: Fetch it again.\n"
@@ -42,7 +42,7 @@ def test_the_remedy_stands_under_the_traceback() -> None:
         (True, "'a.pdf' is encrypted and the password is wrong."),
     ],
 )
-def test_encrypted_tells_a_missing_password_from_a_wrong_one(given: bool, message: str) -> None:
+def test_encrypted_distinguishes_a_missing_password_from_a_wrong_one(given: bool, message: str) -> None:
     error = e.EncryptedError("a.pdf", password_given=given)
     assert str(error) == message
     assert error.password_given is given
@@ -58,11 +58,11 @@ def test_a_source_without_a_name_is_called_the_pdf() -> None:
         e.EncryptedError("a.pdf", password_given=True),
         e.SourceError.for_path("a.pdf", FileNotFoundError(2, "No such file")),
         e.NotAPdfError.for_bytes(b""),
-        e.DamagedError("broken", remedy="mend it"),
+        e.DamagedError("broken", remedy="Repair it."),
     ],
     ids=lambda error: type(error).__name__,
 )
-def test_errors_cross_processes(error: e.AgendaParseError) -> None:
+def test_errors_survive_pickling(error: e.AgendaParseError) -> None:
     again = pickle.loads(pickle.dumps(error))
     assert type(again) is type(error)
     assert str(again) == str(error)
@@ -80,7 +80,7 @@ def test_errors_cross_processes(error: e.AgendaParseError) -> None:
         (OSError(5, "Input/output error"), "'a.pdf' could not be read: Input/output error."),
     ],
 )
-def test_source_error_says_why(reason: OSError, message: str) -> None:
+def test_source_error_gives_the_reason(reason: OSError, message: str) -> None:
     assert str(e.SourceError.for_path("a.pdf", reason)) == message
 
 
@@ -101,7 +101,7 @@ def test_source_error_says_why(reason: OSError, message: str) -> None:
         ),
     ],
 )
-def test_not_a_pdf_says_what_was_found(head: bytes, phrase: str) -> None:
+def test_not_a_pdf_describes_the_content(head: bytes, phrase: str) -> None:
     assert str(e.NotAPdfError.for_bytes(head, "a.pdf")) == f"'a.pdf' cannot be parsed: it {phrase}."
     assert str(e.NotAPdfError.for_bytes(head)) == f"The source cannot be parsed: it {phrase}."
 
@@ -128,7 +128,7 @@ def test_import_is_lazy() -> None:
     assert done.stdout.strip() == "[]"
 
 
-def test_models_pull_in_no_pdf_engine() -> None:
+def test_models_import_no_pdf_engine() -> None:
     code = (
         "import sys; from agendaparse import AgendaPack, AgendaParseError; "
         "heavy = {'pypdfium2', 'pikepdf', 'pdfplumber', 'pandas', 'cv2', 'camelot'}; "

@@ -1,4 +1,4 @@
-"""The archive of the `heap` fixture has every readable file, and a reason for each of the others."""
+"""The archive of the `samples` fixture has every readable file, and a reason for each of the others."""
 
 from __future__ import annotations
 
@@ -15,42 +15,42 @@ from agendaparse.batch.progress import Progress
 from fixtures.archive import FAILURES
 from fixtures.archive.facts import COUNCILS
 from tests.batch.archives import files, table
-from tests.batch.conftest import BUDGET
+from tests.batch.conftest import LIMITS
 
 
 @pytest.fixture(scope="module")
-def store(undisturbed):
-    return open_store(undisturbed)
+def store(reference_archive):
+    return open_store(reference_archive)
 
 
-def test_every_file_is_accounted_for(heap, undisturbed):
-    rows = files(undisturbed)
+def test_every_file_is_accounted_for(samples, reference_archive):
+    rows = files(reference_archive)
     assert len(rows) == 59
     assert {row["status"] for row in rows.values()} == {"parsed", "duplicate", "failed"}
     failed = {name: row["reason"] for name, row in rows.items() if row["status"] == "failed"}
-    assert failed == {str(heap / name): reason for name, reason in FAILURES.items() if reason != "timeout"}
+    assert failed == {str(samples / name): reason for name, reason in FAILURES.items() if reason != "timeout"}
     for row in rows.values():
         assert (row["message"] is not None) == (row["status"] == "failed")
         if row["status"] == "failed":
             assert row["remedy"]
 
 
-def test_only_killed_files_are_tried_twice(undisturbed):
-    attempts = {row["name"]: row["attempts"] for row in files(undisturbed).values()}
+def test_only_killed_files_are_tried_twice(reference_archive):
+    attempts = {row["name"]: row["attempts"] for row in files(reference_archive).values()}
     assert attempts.pop("glutton.pdf") == 2
     assert attempts.pop("agenda (copy).pdf") == 0
     assert set(attempts.values()) == {1}
 
 
-def test_a_pdf_that_hangs_times_out_twice(heap, engine, tmp_path):
-    run_batch([str(heap.with_name("hangs.pdf"))], tmp_path / "out", engine=engine, progress=Progress(), timeout=1)
+def test_a_pdf_that_hangs_times_out_twice(samples, engine, tmp_path):
+    run_batch([str(samples.with_name("hangs.pdf"))], tmp_path / "out", engine=engine, progress=Progress(), timeout=1)
     (row,) = files(tmp_path / "out").values()
     assert (row["status"], row["reason"], row["attempts"]) == ("failed", FAILURES["broken/hangs.pdf"], 2)
     assert "--timeout" in row["remedy"]
 
 
-def test_a_duplicate_in_a_zip_file_points_to_the_file_that_was_parsed(undisturbed):
-    rows = files(undisturbed)
+def test_a_duplicate_in_a_zip_file_points_to_the_file_that_was_parsed(reference_archive):
+    rows = files(reference_archive)
     (copy,) = [row for row in rows.values() if row["status"] == "duplicate"]
     assert copy["source"].startswith("zip://2034/agenda (copy).pdf::")
     (first,) = [row for row in rows.values() if row["id"] == copy["duplicate_of"]]
@@ -96,8 +96,8 @@ def test_the_full_json_is_kept(store):
             assert data["source"]["sha256"] == row["pack"]
 
 
-def test_foreign_keys_hold_in_the_whole_archive(undisturbed):
-    with agendaparse.open_archive(undisturbed) as archive:
+def test_foreign_keys_hold_in_the_whole_archive(reference_archive):
+    with agendaparse.open_archive(reference_archive) as archive:
         rows = {name: table.rows() for name, table in archive.tables.items()}
     ids = {name: {row["id"] for row in found} for name, found in rows.items()}
     for name, found in rows.items():
@@ -111,19 +111,19 @@ def test_foreign_keys_hold_in_the_whole_archive(undisturbed):
         assert not lost
 
 
-def test_a_second_run_does_nothing_and_rewrites_nothing(heap, undisturbed, engine):
+def test_a_second_run_does_nothing_and_rewrites_nothing(samples, reference_archive, engine):
     def state():  # except the markers of runs
-        files = [path for path in undisturbed.rglob("*") if path.is_file() and path.parent.name != "runs"]
+        files = [path for path in reference_archive.rglob("*") if path.is_file() and path.parent.name != "runs"]
         return {path: path.stat().st_mtime_ns for path in files}
 
     before = state()
-    summary = run_batch([str(heap)], undisturbed, engine=engine, progress=Progress(), **BUDGET)
+    summary = run_batch([str(samples)], reference_archive, engine=engine, progress=Progress(), **LIMITS)
     assert (summary.parsed, summary.duplicates, summary.failed) == (0, 0, {})
     assert summary.skipped == 59
     assert state() == before
 
 
-def test_nothing_is_left_in_staging(undisturbed, store):
+def test_nothing_is_left_in_staging(reference_archive, store):
     assert list(store.names("staging")) == []
     assert store.drafts() == []
     assert not store.exists("run")
