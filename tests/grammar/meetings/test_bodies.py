@@ -125,3 +125,21 @@ def test_a_meeting_may_say_in_brackets_how_it_was_held():
 
 def test_the_kind_of_meeting_is_not_part_of_the_committee_name():
     assert body_in_heading("Parks Committee – Blended Meeting") == "Parks Committee"
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["CYNGOR SIR GLANMORFA", "WESTRIDGE FIRE AND RESCUE AUTHORITY", "Downland National Park Authority"],
+)
+def test_welsh_councils_and_other_authorities(name: str) -> None:
+    assert is_council_name(name)
+
+
+def test_the_name_of_a_borough_ends_before_a_committee() -> None:
+    assert find_council_name("LONDON BOROUGH OF MARROW HAMLETS") == "LONDON BOROUGH OF MARROW HAMLETS"
+    assert find_council_name("London Borough of Marrowby Cabinet") == "London Borough of Marrowby"
+
+
+def test_job_titles_are_not_committees() -> None:
+    assert not is_committee("Clerk to the Council")
+    assert not is_committee("Chief Executive")

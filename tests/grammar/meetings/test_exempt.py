@@ -65,3 +65,21 @@ def test_not_exempt(text: str) -> None:
 )
 def test_group_heading(text: str, want: tuple[str, bool] | None) -> None:
     assert group_heading(text) == want
+
+
+@pytest.mark.parametrize(
+    ("text", "exempt"),
+    [
+        ("Part B – Items for information", False),
+        ("Part 2 - Exempt", True),
+        ("PART II", True),
+        ("Section Two", True),
+        ("Section One", False),
+        ("PART B - NOT OPEN TO THE PUBLIC", True),
+        ("Part C – Items to be taken with the press and public excluded", True),
+    ],
+)
+def test_whether_a_part_is_exempt(text: str, exempt: bool) -> None:
+    found = group_heading(text)
+    assert found is not None
+    assert found[1] is exempt

@@ -142,3 +142,10 @@ def test_ranges_and_stamps_round_trip(first: int, length: int) -> None:
     assert (found.first, found.last) == (first, first + length)
     assert page_stamp(f"Page {first}") == str(first) == bare_page_number(f"- {first} -")
     assert item_stamp(f"Agenda Item {first}") == str(first)
+
+
+def test_other_wordings_of_the_blank_notice() -> None:
+    assert is_blank_notice("This page has been intentionally left blank")
+    assert is_blank_notice("This page is intentionally blank.")
+    assert is_blank_notice("[Page deliberately left blank]")
+    assert not is_blank_notice("Leave this page blank if you have no comments")

@@ -77,3 +77,8 @@ def test_lead_ins(text: str, body: str | None) -> None:
 
 def test_a_lead_in_is_split_from_the_rest_of_its_sentence() -> None:
     assert split_lead_in("The Cabinet is asked to approve the plan.") == ("Cabinet", "approve the plan.")
+
+
+def test_the_subject_of_a_recommendation_is_not_its_addressee() -> None:
+    text = "That the scheme attached be recommended to Council for adoption."
+    assert split_lead_in(text) == ("", text)
