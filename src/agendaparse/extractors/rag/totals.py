@@ -8,7 +8,7 @@ from typing import NamedTuple
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.rag.status import directions, read_cell
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
 
 _COUNT = regex.compile(r"(\d{1,4})\s*(?:\(\s*\d+(?:\.\d+)?\s*%\s*\))?")
@@ -84,4 +84,4 @@ def _count(cell: Cell | None) -> int | None:
 
 
 def _significant_words(text: str) -> set[str]:
-    return {*regex.findall(r"[\p{L}\p{N}]+", fold(text))} - _STOP_WORDS
+    return {*folded_words(text)} - _STOP_WORDS

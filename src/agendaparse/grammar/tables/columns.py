@@ -7,7 +7,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.periods import is_only_period, is_period
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import fold, words_in
 
 ColumnRole = Literal[
     "ref", "group", "title", "status", "previous_status", "direction", "due", "lead", "partners", "target", "actual",
@@ -195,7 +195,7 @@ _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, ColumnRole] = {fold(word): role for role, words in HEADERS.items() for word in words}
-_COMMON = frozenset(word for header in _SYNONYMS for word in regex.findall(r"[\p{L}\p{N}]+", header)) | frozenset(
+_COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) | frozenset(
     """a accountable action agency agreed aim ambr an and annual arrow arrows body brag business change coch code
     comment commentary comments contextual core corporate council deadline deliver deliverable deliverables delivery
     dot dots end estimated evidence exception finish for form frame full goal going gwyrdd id in indicator

@@ -89,7 +89,7 @@ class TaggedTables:
         rows = by_row(cell for cell in cells if cell.row < MAX_HEADER_ROWS)
         for number, row in rows.items():
             pages = sorted({page for cell in row for page in cell.runs})
-            if len(pages) < 2 or any(_words(row, page) != _words(row, pages[0]) for page in pages[1:]):
+            if len(pages) < 2 or any(_words_by_cell(row, page) != _words_by_cell(row, pages[0]) for page in pages[1:]):
                 break
             repeated.add(number)
             for cell in row:
@@ -165,7 +165,7 @@ def _is_one_paragraph(cell: Tag) -> bool:
     return child.role == "P" and not any(isinstance(one, Tag) for one in child.children)
 
 
-def _words(cells: Iterable[TaggedCell], page: int) -> list[list[str]]:
+def _words_by_cell(cells: Iterable[TaggedCell], page: int) -> list[list[str]]:
     return [[word for run in cell.runs.get(page, ()) for word in run.text.split()] for cell in cells]
 
 

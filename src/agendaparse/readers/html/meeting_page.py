@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Item, Notice, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import folded_words
 from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
 from agendaparse.readers.html.item_table import ItemRow
 
@@ -24,7 +24,6 @@ _TAKES_STOP = regex.compile(r"[A-Za-z]?[\d.]*[a-z]?|[ivx]+")  # "7", "7a", "b", 
 _NOTE_TITLE = regex.compile(
     r"^(?:\S+ )?notes?:?$|^note\b|(?: \S+){5}\.$", regex.IGNORECASE
 )  # "Clerk's note", a sentence
-_WORD = regex.compile(r"\w+")
 _DECISION_CUE = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
 _RESOLUTION_START = regex.compile(r"(?i:resolved|penderfynwyd)\b|.*\b(?:RESOLVED|AGREED)\b")
 _PROPOSAL = regex.compile(r"^To \p{Ll}|\b(?:recommend|will\b|should\b|(?:is|are) (?:asked|invited))", regex.IGNORECASE)
@@ -134,8 +133,8 @@ def _is_note(row: ItemRow) -> bool:
 
 def _with_decision(row: ItemRow) -> list[Item]:
     """The minutes of an item, with its decision unless they repeat it."""
-    minuted = set(_words(row.minutes))
-    decided = _words(row.decision)
+    minuted = set(_words_of_items(row.minutes))
+    decided = _words_of_items(row.decision)
     is_repeated = sum(word in minuted for word in decided) >= MIN_REPEATED_SHARE * len(decided)
     if not decided or (is_repeated and not row.shortened and _quotes_decision(row.minutes, row.decision)):
         return row.minutes
@@ -146,14 +145,14 @@ def _with_decision(row: ItemRow) -> list[Item]:
     return [*row.minutes, *label, *row.decision]
 
 
-def _words(items: Sequence[Item]) -> list[str]:
-    return [word for item in items for word in _WORD.findall(fold(item.text))]
+def _words_of_items(items: Sequence[Item]) -> list[str]:
+    return [word for item in items for word in folded_words(item.text)]
 
 
 def _quotes_decision(minutes: Sequence[Item], decision: Sequence[Item]) -> bool:
     """Whether the minutes have the longest paragraph of a decision word for word."""
     longest = max(decision, key=lambda item: len(item.text))
-    return " ".join(_words([longest])) in " ".join(_words(minutes))
+    return " ".join(_words_of_items([longest])) in " ".join(_words_of_items(minutes))
 
 
 def _under_title(row: ItemRow, content: Sequence[Item]) -> Iterator[Item]:

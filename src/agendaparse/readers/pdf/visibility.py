@@ -120,7 +120,7 @@ def split_by_visibility(
     objects = {bindings.character_owner(characters.address, start) for _, _, start in suspects}
     rendering = _Rendering(handle, page, Box.around(run.box for run, _, _ in suspects), objects - {None})
     for part in suspects:
-        words = _words(part, characters, to_page)
+        words = _word_boxes(part, characters, to_page)
         seen = [rendering.differs(box) for _, _, box in words]
         if all(seen) or not any(seen):
             yield ([part], []) if all(seen) else ([], [part])
@@ -134,7 +134,7 @@ def split_by_visibility(
         yield stretches[True], stretches[False]
 
 
-def _words(part: Part, characters: TextPage, to_page: Matrix) -> list[tuple[int, int, Box]]:
+def _word_boxes(part: Part, characters: TextPage, to_page: Matrix) -> list[tuple[int, int, Box]]:
     """The start, end and box of each word of a part; text that is not level counts as one word."""
     run, raw, start = part
     words = []

@@ -94,7 +94,7 @@ def set_paragraph(
     line = _OpenLine(x=max(indent + formatting.get("first", 0.0), 0.0))
     stops = _stops(formatting, left, indent)
     spacing = min(max(formatting.get("line", 1.0), 0.7), 3.0)
-    for word in _words(spans):
+    for word in _unbreakable_units(spans):
         tag, first = word[0]
         text = first.text
         line.size = max(line.size, first.run_format.style.size)
@@ -116,7 +116,7 @@ def set_paragraph(
     yield _finish_line(line, formatting, indent, edge, spacing)
 
 
-def _words(spans: Iterable[tuple[Tag, FormattedText]]) -> Iterator[Sequence[tuple[Tag, FormattedText]]]:
+def _unbreakable_units(spans: Iterable[tuple[Tag, FormattedText]]) -> Iterator[Sequence[tuple[Tag, FormattedText]]]:
     """Split spans into unbreakable units: the spans of one word, or whitespace (including tabs and breaks)."""
     word: list[tuple[Tag, FormattedText]] = []
     for tag, span in spans:
