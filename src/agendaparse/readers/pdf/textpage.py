@@ -33,7 +33,7 @@ class TextPage:
 
     Attributes:
         address: PDFium's handle of the text page, or 0 if it could not be loaded.
-        letters: All characters, each at its PDFium index.
+        chars: All characters, each at its PDFium index.
         after_space: Indices of the text objects that were drawn after one without characters. PDFium drops an object
             that is only a space, and generates a space in its place.
     """
