@@ -139,6 +139,3 @@ BODY = (
     "The Committee considered the report of the Head of Service and thanked the officers for the work that had been "
     "done since the last meeting of the Committee in the spring of the year before."
 )
-
-
-laid = layout_pages

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.layout.breaks import had_room
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.lines import lines_of
 from tests.layout.build import lines
 
@@ -18,4 +18,4 @@ from tests.layout.build import lines
 )
 def test_whether_the_next_word_fitted(above: str, below: str, limit: float, expected: bool) -> None:
     first, second = lines_of(lines(above, below), 1)
-    assert had_room(first, second, limit or first.box.x1) is expected
+    assert next_word_fitted(first, second, limit or first.box.x1) is expected

@@ -23,7 +23,7 @@ def needs_next_word(text: str) -> bool:
     return _OPEN_END.search(text, max(len(text) - _OPEN_END_CHARS, 0)) is not None
 
 
-def had_room(above: Line | Segment, below: Line | Segment, limit: float) -> bool:
+def next_word_fitted(above: Line | Segment, below: Line | Segment, limit: float) -> bool:
     """Whether the first word of the line below would have fitted on the line above, up to the margin `limit`."""
     text = below.text
     character_width = below.box.width / max(len(text), 1)

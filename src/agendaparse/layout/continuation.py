@@ -14,11 +14,11 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
-from agendaparse.layout.breaks import had_room, needs_next_word
+from agendaparse.layout.breaks import needs_next_word, next_word_fitted
 from agendaparse.layout.labels import is_range, is_reference_number, split_label
 from agendaparse.layout.margins import Margins, ends_with_space
 from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
-from agendaparse.layout.plain_text import grid_had_room, is_on_grid
+from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 
 MAX_ROW_LABEL_WORDS = 4
 MIN_PROSE_WORDS = 8  # on a line
@@ -269,9 +269,9 @@ def _was_wrapped(line: NextSegment, paragraph: OpenParagraph, margins: Margins) 
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
-        return not grid_had_room(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO)
+        return not is_manual_break(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO)
     right = margins.right if _has_no_column(line, paragraph, margins) else _right_margin(line, paragraph, margins)
-    return not grid_had_room(last, segment, right)
+    return not is_manual_break(last, segment, right)
 
 
 def _was_wrapped_in_print(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
@@ -361,4 +361,4 @@ def _is_unfinished_prose(last: Segment, margins: Margins) -> bool:
 
 def _next_word_fits(last: Segment, segment: Segment, right: float) -> bool:
     """Whether the first word of `segment` would have fitted on the line above. Authors never start a line with "&"."""
-    return not segment.text.startswith("&") and had_room(last, segment, right - 1)
+    return not segment.text.startswith("&") and next_word_fitted(last, segment, right - 1)

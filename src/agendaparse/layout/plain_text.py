@@ -24,7 +24,7 @@ def is_on_grid(segment: Segment) -> bool:
     return segment.runs[0].style.font == GRID_FONT
 
 
-def grid_had_room(last: Segment, segment: Segment, limit: float) -> bool:
+def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
     """Whether the author broke a line of plain text, because the next word would have fitted on it.
 
     An unfinished sentence continues unless the word clearly fitted. After a finished one, a line that starts in upper

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Line, Segment
-from agendaparse.layout.breaks import had_room
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import is_label, is_reference_number
 from agendaparse.layout.margins import Margins, baseline_of, size_of
 from agendaparse.layout.plain_text import is_on_grid
@@ -69,4 +69,4 @@ def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:
     is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and after.text[-1] not in ".:;?!"
     # A short line in lower case may be the rest of a label ("Portfolio / holder"), unless the label is mid-sentence.
     is_prose = below.box.x1 > after.box.x0 or before.text[:1].islower()
-    return is_next_line and is_unfinished and is_prose and not had_room(after, below, margins.right)
+    return is_next_line and is_unfinished and is_prose and not next_word_fitted(after, below, margins.right)

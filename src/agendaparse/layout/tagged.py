@@ -8,7 +8,7 @@ from itertools import groupby
 from agendaparse.document import Block, BlockKind, Item, Line, Run, Segment, Table, Tag
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
-from agendaparse.layout.breaks import had_room
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import SAME_BASELINE, lines_of
 from agendaparse.layout.margins import size_of
@@ -189,7 +189,7 @@ def _weight_changes(lines: Sequence[Line]) -> bool:
     if not change or max(map(len, weights)) > 1:
         return False
     above, below = lines[change - 1], lines[change]
-    return above.box.width <= SHORT_LINE_PT or had_room(above, below, max(line.box.x1 for line in lines))
+    return above.box.width <= SHORT_LINE_PT or next_word_fitted(above, below, max(line.box.x1 for line in lines))
 
 
 def _size_changes(lines: Sequence[Line]) -> bool:

@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of, table
-from tests.layout.build import laid, page, run
+from tests.layout.build import layout_pages, page, run
 
 OPENING = "Planning and Licensing Committee\n**Present**\nCouncillors Ash, Elm, Fir and Oak"
 ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
@@ -43,7 +43,7 @@ def test_the_site_is_below_its_column_header():
     runs += [run("Address of Premises", 72, 130, bold=True), run("Hours of Opening", 300, 130, bold=True)]
     runs += [run("44 Dock Road", 72, 160), run("From 11pm to 2am", 300, 160)]
     runs += [run("RESOLVED that the application be granted.", 72, 190), run("2. FEES", 72, 220, bold=True)]
-    (item, _) = label_minutes(laid(page([*runs, run("There was nothing to report.", 72, 250)]))[0].items).items
+    (item, _) = label_minutes(layout_pages(page([*runs, run("There was nothing to report.", 72, 250)]))[0].items).items
     assert [(one.site, one.outcome) for one in item.applications] == [("44 Dock Road", "granted")]
 
 

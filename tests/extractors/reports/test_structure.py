@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from tests.extractors.reports import build
-from tests.layout.build import laid, page, run
+from tests.layout.build import layout_pages, page, run
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
 
@@ -51,7 +51,7 @@ def test_bold_words_beside_others_or_before_a_colon_are_not_headings() -> None:
         runs.append(run(text, y=100 + 24 * row, bold=bold))
         if text in beside:
             runs.append(run(beside[text], x=300, y=100 + 24 * row, bold=text.startswith("App")))
-    found = build.report_of(laid(page(runs))[0].items)
+    found = build.report_of(layout_pages(page(runs))[0].items)
     assert (found.status, found.purpose) == ("For decision", "To agree the routes for the winter to come.")
     assert [(one.kind, one.text) for one in found.implications] == [
         ("Financial Advice", "None."),
@@ -143,7 +143,7 @@ def test_manual_line_breaks_separate_fields() -> None:
     lines = ["CABINET – 14 OCTOBER 2031", "RURAL BUS", "FUNDING", "Report by the Head of Roads"]
     runs = [run(text, x=200, y=60 + 13 * row, bold=True) for row, text in enumerate(lines)]
     runs += [run("Summary", y=160, bold=True), run("Eight routes are kept.", y=180)]
-    found = laid(page(runs))[0].items
+    found = layout_pages(page(runs))[0].items
     head = replace(found[0], lines=[line for block in found[:-2] for line in block.lines], text=" ".join(lines))
     report = build.report_of([head, *found[-2:]])
     assert (report.title, report.committee, str(report.date)) == ("RURAL BUS FUNDING", "CABINET", "2031-10-14")

@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse.roles.report import label_report
 from tests.extractors.reports.build import report_of
-from tests.layout.build import laid, page, run
+from tests.layout.build import layout_pages, page, run
 
 PROSE = "The Council grits forty kilometres of footway whenever frost is forecast."
 TITLE, COMMITTEE, DATE = "Winter Gritting of Footways", "Highways Scrutiny Committee", "4 November 2031"
@@ -22,7 +22,7 @@ def items(*rows):
         for index, row in enumerate([*rows, *body])
         for x, text in row
     ]
-    return laid(page(runs))[0].items
+    return layout_pages(page(runs))[0].items
 
 
 GRIDS = {

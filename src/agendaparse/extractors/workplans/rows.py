@@ -15,7 +15,7 @@ from agendaparse.grammar.tables.plan_columns import PlanRole
 from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
-from agendaparse.layout.breaks import had_room
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.tables.cut_rows import join_cells, join_cut_rows
 
 _SEVERAL = regex.compile(
@@ -233,7 +233,7 @@ def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
     parts: list[Block] = []
     for block in (block for block in cell.blocks if has_words(block.text)):
         printed = block.lines
-        broken = [cell.box is not None and had_room(*two, cell.box.x1) for two in pairwise(printed)]
+        broken = [cell.box is not None and next_word_fitted(*two, cell.box.x1) for two in pairwise(printed)]
         starts = [0, *(n for n, is_break in enumerate(broken, 1) if is_break or len(printed) == lines)]
         starts = [n for n in starts if n == 0 or not printed[n].text[:1].islower()]
         if len(starts) == 1:

@@ -17,7 +17,7 @@ from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.plain_text import grid_had_room, is_on_grid
+from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 from agendaparse.roles.minutes.blocks import VALUE, pair, working_copy
 
 _NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
@@ -116,7 +116,7 @@ def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred
     if starts_with_person(after) or _starts_with_name_and_post(after):
         return True
     if is_on_grid(above.segments[-1]):
-        return not centred and grid_had_room(above.segments[-1], below.segments[0], margins.limit(above))
+        return not centred and is_manual_break(above.segments[-1], below.segments[0], margins.limit(above))
     word = after.split(" ", 1)[0]
     needed_width = (len(word) + SPACE_CHARS) * below.box.width / max(len(after), 1) * WIDE_WORD_RATIO
     if centred or _are_centred(above, below):

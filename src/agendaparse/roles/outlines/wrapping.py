@@ -13,7 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.minute_numbers import cell_number
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.grammar.text import join_lines
-from agendaparse.layout.breaks import had_room
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.roles.outlines.numbers import parse_heading_number, step_between
 from agendaparse.roles.outlines.proposals import MAX_SMALL_STEP
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
@@ -88,7 +88,7 @@ def _wraps_into(title: Block, block: Block, margin: float) -> bool:
     unfinished = ends_mid_phrase(title.text) or title.text.count("(") > title.text.count(")")
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
     slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT if same_page else 0.0) * (margin - left)
-    return not had_room(title.lines[-1], block.lines[0], margin - slack)
+    return not next_word_fitted(title.lines[-1], block.lines[0], margin - slack)
 
 
 def _is_next_line(above: Line, below: Line) -> bool:

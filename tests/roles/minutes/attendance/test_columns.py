@@ -9,7 +9,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.models import Attendance
 from agendaparse.split.paper import Paper
 from tests.extractors.minutes.build import read_minutes
-from tests.layout.build import laid, lines, page, run
+from tests.layout.build import layout_pages, lines, page, run
 
 TITLE = "Minutes of the meeting of Hazelmoor Community Council held on 4 May 2031"
 
@@ -23,7 +23,7 @@ def attendance_of(*rows: str) -> list[Attendance]:
                 indent = 5 * (len(text) - len(text.lstrip()))
                 runs.append(run(text.strip(), 72 + 150 * column + indent, 120 + 14 * at))
     runs += lines("1. Finance", "The accounts were approved as they had been sent out.", y=160 + 14 * len(rows))
-    pages = laid(page(runs))
+    pages = layout_pages(page(runs))
     paper = Paper("minutes", None, None, pages, [item for one in pages for item in one.items])
     return list(read_minutes(paper, Context()).attendance)
 

@@ -6,7 +6,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
-from tests.layout.build import laid, lines, page, run
+from tests.layout.build import layout_pages, lines, page, run
 
 FULL_LINE = "The Cabinet Member introduced the report and then answered many questions"
 LONG_TITLE = "REVENUE BUDGET MONITORING REPORT FOR THE QUARTER ENDING SEPTEMBER"
@@ -26,7 +26,9 @@ def item_at(y, number, title):
 
 def headings_on_pages(*pages):
     """The numbers and titles found on pages of runs."""
-    items = [item for one in laid(*(page(runs, number=n) for n, runs in enumerate(pages, 1))) for item in one.items]
+    items = [
+        item for one in layout_pages(*(page(runs, number=n) for n, runs in enumerate(pages, 1))) for item in one.items
+    ]
     return [(heading.number, heading.title) for heading in label_minutes(items).items]
 
 
@@ -34,7 +36,9 @@ def decisions_over_pages(top_of_second_page):
     first = [run("Planning Committee, 10 July 2031", 72, 60), run("1. MILL", 72, 100, bold=True)]
     first += [run("RESOLVED:", 72, 130, bold=True), run("That the mill be let", 72, 160)]
     second = [*top_of_second_page, run("That the pond be filled.", 72, 130), run("2. POND", 72, 160, bold=True)]
-    items = [item for one in laid(page(first), page([*second, run(TEXT, 72, 190)], number=2)) for item in one.items]
+    items = [
+        item for one in layout_pages(page(first), page([*second, run(TEXT, 72, 190)], number=2)) for item in one.items
+    ]
     return [decision.text for decision in label_minutes(items).items[0].decisions]
 
 

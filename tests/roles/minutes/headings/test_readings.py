@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of
-from tests.layout.build import laid, page, run, width_of
+from tests.layout.build import layout_pages, page, run, width_of
 
 CABINET_TITLES = ["Apologies for Absence", "Declarations of Interest", "Library Hours", "Parking Charges"]
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
@@ -19,7 +19,9 @@ def headings_of(*parts):
 
 def headings_on_pages(*pages):
     """The numbers and titles found on pages of runs."""
-    items = [item for one in laid(*(page(runs, number=n) for n, runs in enumerate(pages, 1))) for item in one.items]
+    items = [
+        item for one in layout_pages(*(page(runs, number=n) for n, runs in enumerate(pages, 1))) for item in one.items
+    ]
     return [(heading.number, heading.title) for heading in label_minutes(items).items]
 
 

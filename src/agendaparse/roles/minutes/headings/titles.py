@@ -7,7 +7,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
 from agendaparse.grammar.text import in_capitals
-from agendaparse.layout.breaks import had_room
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.roles.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
 
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
@@ -107,7 +107,7 @@ def _line_break_end(block: Block) -> int:
     if block.number is None or len(block.lines) < 2 or block.lines[1].text.lstrip()[:1].islower():
         return 0
     title = block.lines[0].text.strip().removeprefix(block.label or "").strip()
-    broken = had_room(block.lines[0], block.lines[1], max(below.box.x1 for below in block.lines[1:]))
+    broken = next_word_fitted(block.lines[0], block.lines[1], max(below.box.x1 for below in block.lines[1:]))
     return len(title) if broken and block.text.startswith(title) and not SENTENCE_WORD.search(title) else 0
 
 
