@@ -15,12 +15,10 @@ FIXTURES = ROOT / "fixtures"
 SHARED = ROOT.parent / "shared" / "packs"
 # What `--quick` leaves out: tests that need a browser, a cluster, OCR, LibreOffice, real papers or many processes.
 NOT_QUICK = (
-    "archive", "batch", "benchmark", "display", "docs", "fixtures", "gate", "training", "readers/scan",
-    "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/pdf/test_compiled.py",
-    "readers/pdf/test_engines.py", "readers/test_libreoffice.py", "test_damaged_packs.py", "test_evidence.py",
-    "test_forms.py", "test_odd_characters.py", "cli/test_output.py", "test_patterns.py", "test_placed_forms.py",
-    "test_reprints.py", "test_limits.py", "test_crashes.py", "readers/pdf/test_text_pictures.py",
-    "readers/word/test_against_libreoffice.py", "test_scans.py", "test_twins.py",
+    "archive", "batch", "benchmark", "display", "docs", "fixtures", "gate", "invariance", "robustness", "training",
+    "cli/test_output.py", "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/scan",
+    "readers/pdf/test_compiled.py", "readers/pdf/test_engines.py", "readers/pdf/test_text_pictures.py",
+    "readers/test_libreoffice.py", "readers/word/test_against_libreoffice.py", "test_evidence.py",
 )  # fmt: skip
 MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
 

@@ -1,6 +1,6 @@
 """Interrupts and threads must not crash the interpreter. Each scenario runs in a process of its own.
 
-For a longer run: `python -m tests.test_crashes interrupts 200` or `python -m tests.test_crashes threads 500`.
+For a longer run: `python -m tests.robustness.test_crashes interrupts 200` or `python -m tests.robustness.test_crashes threads 500`.
 """
 
 from __future__ import annotations
@@ -85,7 +85,7 @@ def threads(count: int) -> None:
 @pytest.mark.parametrize(("scenario", "count"), [("interrupts", 150), ("threads", 36)])
 @pytest.mark.skipif(os.name != "posix", reason="needs interval timers")
 def test_the_interpreter_survives(scenario, count):
-    command = [sys.executable, "-m", "tests.test_crashes", scenario, str(count)]
+    command = [sys.executable, "-m", "tests.robustness.test_crashes", scenario, str(count)]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-2000:]
 

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from tests.form_limits import comparable, pdf_within_limits, shared_facts
-from tests.test_forms import NOT_COMPARED, SHARED_FACTS, pdf_of
+from tests.invariance.format_limits import comparable, pdf_within_limits, shared_facts
+from tests.invariance.test_formats import NOT_COMPARED, SHARED_FACTS, pdf_of
 
 COMMANDS = {
     "placed": ("pdftohtml", "-q", "-s", "-i", "-noframes", "-stdout"),

@@ -13,7 +13,7 @@ import pytest
 import agendaparse
 from agendaparse import AgendaPack, AgendaParseError
 from tests.corpus import fixture_pdfs
-from tests.damaged import damaged
+from tests.robustness.damage import damaged
 
 PACKS, ROUNDS = 300, 30
 LARGEST = 90_000  # bytes; larger packs are too slow to use as originals

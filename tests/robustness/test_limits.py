@@ -113,7 +113,7 @@ def run_case(name: str, folder: Path) -> str:
 @pytest.mark.skipif(sys.platform != "linux", reason="reads the peak memory from /proc")
 @pytest.mark.parametrize("name", CASES)
 def test_oversized_input(name, tmp_path):
-    command = [sys.executable, "-m", "tests.test_limits", name, tmp_path]
+    command = [sys.executable, "-m", "tests.robustness.test_limits", name, tmp_path]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-2000:]
     assert CASES[name][1] in done.stdout

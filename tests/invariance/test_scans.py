@@ -1,6 +1,6 @@
 """Degraded scans of fixtures, compared with the same expected facts as their PDFs.
 
-Each floor is the current score, rounded down to two decimals. `python -m tests.test_scans` prints them all.
+Each floor is the current score, rounded down to two decimals. `python -m tests.invariance.test_scans` prints them all.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ from agendaparse.api import assemble
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
 from tests.corpus import fixture_pdfs, name_of
-from tests.odd_characters import insert_odd_characters, with_odd_characters
+from tests.robustness.unusual_characters import insert_odd_characters, with_odd_characters
 
 LARGEST = 300_000  # bytes; scans and whole packs take seconds each
 SHARE = 0.004  # of the characters: one in a few lines

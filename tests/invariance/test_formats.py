@@ -1,6 +1,6 @@
 """Each fixture, converted to each other file format, gives the same facts as its PDF.
 
-`form_limits` lists what each format cannot represent. Plain text must share nearly all facts; the others must be equal.
+`format_limits` lists what each format cannot represent. Plain text must share nearly all facts; the others must be equal.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import agendaparse
 from fixtures.forms.write import FORMS, write_form
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
-from tests.form_limits import comparable, pdf_within_limits, shared_facts
+from tests.invariance.format_limits import comparable, pdf_within_limits, shared_facts
 
 EQUAL = [form for form in FORMS if form != "text"]
 SHARED_FACTS = 0.75  # of plain text, at least
