@@ -1,4 +1,4 @@
-"""Every PDF the tests may read: the fixtures, and the shared packs where they are."""
+"""Every PDF the tests may read: the fixtures, and the shared packs if they are present."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ from agendaparse.readers import read
 from tests.corpus import all_pdfs, name_of, parsed
 
 WORD = regex.compile(r"[^\W_]+")
-SLACK = 2.0  # points around a box
+MARGIN_PT = 2.0  # points around a box
 # Fields that hold the document's own words; ISO dates, kinds and other normalised values are not re-read.
 VERBATIM = frozenset(
     "name raw title description reference exemption venue text interest who heading label question answer "
@@ -28,8 +28,8 @@ VERBATIM = frozenset(
 )
 # Fields that a record inherits from a heading above it. They must occur somewhere in the document.
 INHERITED = frozenset({"group"})
-# Codes that say a value was read from elsewhere than the page's text.
-ELSEWHERE = frozenset({"alternative-text-used", "meeting-from-properties", "council-from-text"})
+# Diagnostics for a value that does not come from the text under its box.
+NOT_FROM_PAGE_TEXT = frozenset({"alternative-text-used", "meeting-from-properties", "council-from-text"})
 
 
 class Pages:
@@ -51,7 +51,7 @@ class Pages:
         text_page = page.get_textpage()
         try:
             x0, top, x1, bottom = where.bbox
-            box = _user_space(page, x0 - SLACK, top - SLACK, x1 + SLACK, bottom + SLACK)
+            box = _user_space(page, x0 - MARGIN_PT, top - MARGIN_PT, x1 + MARGIN_PT, bottom + MARGIN_PT)
             return str(text_page.get_text_bounded(*box))
         finally:
             text_page.close()
@@ -59,7 +59,7 @@ class Pages:
 
 
 def _user_space(page: pypdfium2.PdfPage, x0: float, top: float, x1: float, bottom: float) -> tuple[float, ...]:
-    """A box as read, in the page's own coordinates (left, bottom, right, top)."""
+    """Convert a box to the page's own coordinates (left, bottom, right, top)."""
     left, low, right, high = page.get_bbox()
     return {
         0: (left + x0, high - bottom, left + x1, high - top),
@@ -88,31 +88,31 @@ def by_initials(record: BaseModel) -> bool:
     return isinstance(raw, str) and raw.replace(".", "").isupper() and len(raw.replace(".", "")) < 5 and " " not in raw
 
 
-def squeezed(text: str) -> str:
-    """Letters and digits only: line breaks, hyphens, spacing and raised figures do not matter."""
+def alphanumeric(text: str) -> str:
+    """Letters and digits only: line breaks, hyphens, spacing and superscripts do not matter."""
     return "".join(WORD.findall(unicodedata.normalize("NFKC", text).casefold()))
 
 
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_cited_text_is_under_its_box(path: Path) -> None:
     pack = parsed(path)
-    excused = {where for d in pack.diagnostics if d.code in ELSEWHERE for where in d.where}
+    excused = {where for d in pack.diagnostics if d.code in NOT_FROM_PAGE_TEXT for where in d.where}
     pages, wrong, seen = Pages(path), [], 0
-    everything = squeezed(pages.text())
+    everything = alphanumeric(pages.text())
     try:
         for record in records(pack):
             where = [w for w in record.where if w.bbox is not None and w not in excused]  # type: ignore[attr-defined]
             if not where:
                 continue
-            printed = squeezed(" ".join(pages.under(w) for w in where))
+            printed = alphanumeric(" ".join(pages.under(w) for w in where))
             for name, value in record.__dict__.items():
-                if name in INHERITED and isinstance(value, str) and squeezed(value) not in everything:
-                    wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} stands nowhere")
+                if name in INHERITED and isinstance(value, str) and alphanumeric(value) not in everything:
+                    wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} is not in the document")
                 if name in VERBATIM and isinstance(value, str):
                     seen += 1
                     if name == "name" and by_initials(record):  # the attendance list gives the full name
-                        if squeezed(value) not in everything:
-                            wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} stands nowhere")
+                        if alphanumeric(value) not in everything:
+                            wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} is not in the document")
                         value = record.raw
                     missing = [
                         w for w in WORD.findall(unicodedata.normalize("NFKC", value).casefold()) if w not in printed
@@ -123,7 +123,7 @@ def test_cited_text_is_under_its_box(path: Path) -> None:
                         )
     finally:
         pages.close()
-    assert not wrong, f"{len(wrong)} of {seen} values do not stand where they are cited:\n" + "\n".join(wrong[:20])
+    assert not wrong, f"{len(wrong)} of {seen} values are not under their boxes:\n" + "\n".join(wrong[:20])
 
 
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
@@ -132,7 +132,7 @@ def test_every_record_is_cited(path: Path) -> None:
     assert pack.source.page_count
     for part in (pack.agenda, pack.membership, pack.minutes, pack.reports, pack.rag_tables, pack.work_plans):
         for record in part:
-            assert record.where, f"{record!r} says not where it was read"
+            assert record.where, f"{record!r} has no citation"
 
 
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
@@ -145,18 +145,18 @@ def test_every_page_is_in_one_section(path: Path) -> None:
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_no_word_of_a_page_is_lost(path: Path) -> None:
     """Each word PDFium reads on a page is in a block, a table cell, the furniture or the struck-through texts."""
-    laid = lay_out(read(path))
+    layout = lay_out(read(path))
     kept: Counter[str] = Counter()
-    for page in laid.pages:
+    for page in layout.pages:
         for item in page.items:
             for text in _texts(item):
-                kept.update(squeezed(text))
+                kept.update(alphanumeric(text))
         for furniture in page.furniture:
-            kept.update(squeezed(furniture.text))
+            kept.update(alphanumeric(furniture.text))
     printed: Counter[str] = Counter()
     document = pypdfium2.PdfDocument(path)
     for page in document:
-        printed.update(squeezed(page.get_textpage().get_text_range()))
+        printed.update(alphanumeric(page.get_textpage().get_text_range()))
     document.close()
     # Letters are counted, not words: layout joins words broken at line ends, PDFium does not.
     lost = printed - kept

@@ -1,4 +1,4 @@
-"""Each fixture gives every fact in its expected JSON, and nothing more in the lists that it has."""
+"""Each fixture gives every fact in its expected JSON, and no extra members in its lists."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from fixtures.render.manifest import Pack, load, names
 from fixtures.render.stored import stored
 from tests.corpus import parsed
 
-# Keys of the expected files that are no fields: `numbered_paragraphs` are the numbers of a report's content, and
+# Keys of the expected files that are not fields: `numbered_paragraphs` are the numbers of a report's content, and
 # `diagnostics_expected` the codes that must appear.
 DERIVED = frozenset({"numbered_paragraphs", "diagnostics_expected"})
 
@@ -22,7 +22,7 @@ def cases() -> list[tuple[Pack, str]]:
 
 
 def expected_of(pack: Pack, file: str) -> dict[str, object]:
-    """The facts of a rendered file; a twin may have facts of its own."""
+    """The facts of a rendered file; an untagged copy may have its own."""
     facts: dict[str, object] = json.loads(pack.expected(file).read_text("utf8"))
     return facts
 
@@ -57,7 +57,7 @@ def case_name(value: object) -> str:
 
 
 @pytest.mark.parametrize(("pack", "file"), cases(), ids=case_name)
-def test_fixture_gives_what_is_expected(pack: Pack, file: str) -> None:
+def test_a_fixture_gives_its_expected_facts(pack: Pack, file: str) -> None:
     expected = expected_of(pack, file)
     found = json.loads(parsed(stored(pack, file)).to_json())
     wrong = list(differences(expected, found))

@@ -1,1 +1,1 @@
-"""The quality gate: what is reached on real packs may not be lost again."""
+"""The accuracy gate: scores on real papers must not fall."""

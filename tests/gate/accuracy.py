@@ -18,7 +18,7 @@ from pathlib import Path
 from tests.conftest import ROOT
 from tests.corpus import has_text
 from tests.gate import facts, fields
-from tests.gate.figures import Fact, Figures, integers_in, mean_over_kinds, paper_f1, verdicts_by_kind
+from tests.gate.figures import Fact, Figures, figures_from, mean_over_kinds, paper_f1, verdicts_by_kind
 from tests.gate.papers import Paper, fixture_papers, missing_suites, papers
 from tests.gate.review_flag import print_flag_rates
 from tests.gate.scoring import Evaluation, evaluate
@@ -84,7 +84,7 @@ def _print_figures(counted: dict[Paper, list[Fact]]) -> None:
     everything = [fact for found in counted.values() for fact in found]
     print(f"\n{'fact':24}{'gold':>7}{'precision':>11}{'recall':>8}{'F1':>7}")
     for kind, verdicts in verdicts_by_kind(everything).items():
-        print(_row(kind, integers_in(verdicts)))
+        print(_row(kind, figures_from(verdicts)))
     suites: dict[str, list[list[Fact]]] = defaultdict(list)
     for paper, found in counted.items():
         if not paper.wide:

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from tests.gate import fields as field_scores
 
 SAME_TEXT = 0.9
+SAME_SITE = 0.6  # an address can be shortened in several ways
 # For each record: the facts that it states, each with the fields that must all be right.
 FACTS = {
     "meeting": {"date": ["date"], "committee": ["committee"], "council": ["council"]},
@@ -68,7 +69,7 @@ def stated(record: dict | None, fields: list[str]) -> bool:
 
 
 def same(field: str, gold, found) -> bool:
-    if field == "status" and {gold, found} == {"officer", "also_present"}:  # papers seldom tell these apart
+    if field == "status" and {gold, found} == {"officer", "also_present"}:  # papers seldom distinguish these
         return True
     if field == "text" and isinstance(gold, str) and isinstance(found, str):
         gold, found = LEAD_IN.sub("", gold), LEAD_IN.sub("", found)
@@ -76,19 +77,12 @@ def same(field: str, gold, found) -> bool:
             return False
     if field == "reference":
         return field_scores.fold(gold or "") == field_scores.fold(str(found or ""))
-    return field_scores.value_score(field, gold, found) >= (
-        0.6 if field == "site" else SAME_TEXT
-    )  # an address may be cut in several places
+    return field_scores.value_score(field, gold, found) >= (SAME_SITE if field == "site" else SAME_TEXT)
 
 
 def records(value) -> list[dict]:
-    return (
-        [value]
-        if isinstance(value, dict)
-        else [v for v in value if isinstance(v, dict)]
-        if isinstance(value, list)
-        else []
-    )
+    values = value if isinstance(value, list) else [value]
+    return [one for one in values if isinstance(one, dict)]
 
 
 def movers(motions: list[dict]) -> list[str]:

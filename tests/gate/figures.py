@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from statistics import fmean
 from typing import NamedTuple
 
-FEWEST_FACTS = 10  # a kind with fewer facts is printed but left out of the mean
+MIN_FACTS = 10  # a kind with fewer facts is printed but left out of the mean
 Fact = tuple[str, str, str]
 """Kind of fact, verdict ("right", "false" or "missed") and description."""
 
@@ -21,7 +21,7 @@ class Figures(NamedTuple):
     f1: float
 
 
-def integers_in(verdicts: Counter[str]) -> Figures:
+def figures_from(verdicts: Counter[str]) -> Figures:
     """Compute the figures from the number of right, false and missed facts."""
     right, gold = verdicts["right"], verdicts["right"] + verdicts["missed"]
     precision, recall = right / max(1, right + verdicts["false"]), right / max(1, gold)
@@ -39,18 +39,18 @@ def verdicts_by_kind(facts: Iterable[Fact]) -> dict[str, Counter[str]]:
 def mean_over_kinds(facts: Iterable[Fact]) -> Figures:
     """Average over the kinds of fact, so that long attendance lists do not hide lost decisions."""
     kinds = list(verdicts_by_kind(facts).values())
-    counted = [verdicts for verdicts in kinds if verdicts.total() >= FEWEST_FACTS] or kinds
+    counted = [verdicts for verdicts in kinds if verdicts.total() >= MIN_FACTS] or kinds
     return Figures(
-        gold=sum(integers_in(verdicts).gold for verdicts in kinds),
-        precision=_mean([integers_in(one).precision for one in counted if one["right"] + one["false"]]),
-        recall=_mean([integers_in(one).recall for one in counted if one["right"] + one["missed"]]),
-        f1=_mean([integers_in(one).f1 for one in counted]),
+        gold=sum(figures_from(verdicts).gold for verdicts in kinds),
+        precision=_mean([figures_from(one).precision for one in counted if one["right"] + one["false"]]),
+        recall=_mean([figures_from(one).recall for one in counted if one["right"] + one["missed"]]),
+        f1=_mean([figures_from(one).f1 for one in counted]),
     )
 
 
 def paper_f1(facts: list[Fact]) -> float:
     """F1 over all facts of one paper; 1 where there is nothing to find and nothing is returned."""
-    return integers_in(Counter(verdict for _, verdict, _ in facts)).f1 if facts else 1.0
+    return figures_from(Counter(verdict for _, verdict, _ in facts)).f1 if facts else 1.0
 
 
 def _mean(values: list[float]) -> float:

@@ -15,14 +15,14 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.gate.papers import Paper, papers
-from tests.gate.scoring import gold_hash, reached
+from tests.gate.scoring import gold_hash, scores_of
 
 FLOORS = Path(__file__).with_name("floors.json")
 
 
 @dataclass(frozen=True)
 class Floors:
-    """What may not be lost.
+    """The lowest scores that the gate accepts.
 
     Attributes:
         parts: Part of the result → least score.
@@ -39,26 +39,26 @@ def read_floors() -> dict[str, Floors]:
     return {name: Floors(parts, parts.pop("gold", None)) for name, parts in recorded.items()}
 
 
-def held(found: Iterable[Paper]) -> list[str]:
+def names_with_floors(found: Iterable[Paper]) -> list[str]:
     """The names that have floors: each paper with gold facts, and each round with wide ones."""
     return list(dict.fromkeys(paper.suite if paper.wide else paper.name for paper in found))
 
 
 def shares(scores: Sequence[Mapping[str, float]]) -> dict[str, float]:
-    """Share of papers whose kind, and whose date, comes out right."""
+    """Share of papers whose kind, and whose date, is right."""
     return {part: sum(score[part] for score in scores) / len(scores) for part in ("kind", "date")}
 
 
 def main() -> None:
-    """Write floors.json anew: each part's floor is the higher of the old one and the score reached now."""
+    """Rewrite floors.json: each part's floor is the higher of the old one and the score reached now."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--lower", action="append", default=[], metavar="NAME", help="also lower these floors")
     lowered = parser.parse_args().lower
     old, found = read_floors(), papers()
     new: dict[str, dict[str, object]] = {}
     with ProcessPoolExecutor() as pool:
-        scores = dict(zip(found, pool.map(reached, found), strict=True))
-    for name in held(found):
+        scores = dict(zip(found, pool.map(scores_of, found), strict=True))
+    for name in names_with_floors(found):
         members = [paper for paper in found if name == (paper.suite if paper.wide else paper.name)]
         wide = members[0].wide
         gold = None if wide else gold_hash(members[0])

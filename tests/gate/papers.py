@@ -16,18 +16,18 @@ from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.conftest import ROOT, SHARED
 
-READINGS = Path(__file__).with_name("first-readings.json")
+FIRST_SCORES = Path(__file__).with_name("first-readings.json")
 SUITES = ("packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables")
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
 
 @dataclass(frozen=True)
 class Paper:
-    """A file and the facts that must come out.
+    """A file and its expected facts.
 
     Attributes:
         name: "case/file", unique among all.
-        suite: Where it comes from: "packs", "round 1" …
+        suite: Its suite: "packs", "round 1" …
         path: The file.
         gold: Model-labelled facts by part of the result; of a `wide` paper its `kind` and `date`.
         wide: Whether only kind and date are known.
@@ -70,10 +70,10 @@ def missing_suites() -> list[str]:
 
 
 def opened_rounds() -> list[int]:
-    """Rounds whose first reading is recorded; none where the shared folder is absent."""
+    """Rounds whose first score is recorded; none where the shared folder is absent."""
     if not (SHARED.parent / "unseen").is_dir():
         return []
-    return sorted(int(number) for number in json.loads(READINGS.read_text("utf8")))
+    return sorted(int(number) for number in json.loads(FIRST_SCORES.read_text("utf8")))
 
 
 @cache

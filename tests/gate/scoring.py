@@ -51,7 +51,7 @@ def evaluate(paper: Paper) -> Evaluation:
     return Evaluation(fields.score(paper.gold, found) | {"facts": paper_f1(counted)}, counted, found)
 
 
-def reached(paper: Paper) -> dict[str, float]:
+def scores_of(paper: Paper) -> dict[str, float]:
     """The scores that the gate keeps floors for."""
     return evaluate(paper).scores
 

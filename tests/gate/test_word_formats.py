@@ -10,15 +10,15 @@ import pytest
 
 from agendaparse.readers.libreoffice import find_libreoffice
 from tests.gate.papers import Paper, papers
-from tests.gate.scoring import reached
+from tests.gate.scoring import scores_of
 
-SLACK = 0.02
+TOLERANCE = 0.02
 NAMED = {paper.name: paper for paper in papers()}
 FORMS = ("docx", *(("doc", "rtf", "odt") if find_libreoffice() else ()))
 PAIRS = [
-    (one, NAMED[twin])
+    (one, NAMED[pdf])
     for name, one in NAMED.items()
-    if one.path.suffix[1:] in FORMS and (twin := f"{name.rpartition('.')[0]}.pdf") in NAMED
+    if one.path.suffix[1:] in FORMS and (pdf := f"{name.rpartition('.')[0]}.pdf") in NAMED
 ]
 
 
@@ -35,21 +35,21 @@ def saved_as(form: str, file: Path, folder: Path) -> Path:
         str(folder),
         str(file),
     ]
-    made = folder / f"{file.stem}.{form}"
+    converted = folder / f"{file.stem}.{form}"
     for _ in range(2):  # the first start may do no more than make the profile
-        if not made.exists():
+        if not converted.exists():
             subprocess.run(command, capture_output=True, check=False, timeout=120)
-    return made
+    return converted
 
 
-@pytest.mark.parametrize(("paper", "twin"), PAIRS, ids=lambda paper: paper.name)
-def test_it_scores_as_its_pdf_does(paper: Paper, twin: Paper) -> None:
-    assert reached(paper) == pytest.approx(reached(twin), abs=SLACK)
+@pytest.mark.parametrize(("paper", "pdf"), PAIRS, ids=lambda paper: paper.name)
+def test_a_word_file_scores_the_same_as_its_pdf(paper: Paper, pdf: Paper) -> None:
+    assert scores_of(paper) == pytest.approx(scores_of(pdf), abs=TOLERANCE)
 
 
 @pytest.mark.skipif(not PAIRS, reason="the shared papers are not beside the repository")
 @pytest.mark.parametrize("form", FORMS[1:])
-def test_it_scores_the_same_in_another_form(form: str, tmp_path: Path) -> None:
-    paper, twin = next(pair for pair in PAIRS if pair[0].path.suffix == ".docx")
-    found = reached(replace(paper, path=saved_as(form, paper.path, tmp_path)))
-    assert found == pytest.approx(reached(twin), abs=SLACK)
+def test_a_converted_word_file_scores_the_same_as_its_pdf(form: str, tmp_path: Path) -> None:
+    paper, pdf = next(pair for pair in PAIRS if pair[0].path.suffix == ".docx")
+    found = scores_of(replace(paper, path=saved_as(form, paper.path, tmp_path)))
+    assert found == pytest.approx(scores_of(pdf), abs=TOLERANCE)

@@ -28,14 +28,14 @@ from agendaparse.layout.decoration import decorate
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
 
-COLOURLESS = frozenset({"pipes", "tabs", "text", "placed", "placed-xml"})
-OUTLINELESS = frozenset({"html"})
-HEADED_BY_SYNTAX = frozenset({"pipes"})
-LEVELS_ARE_LUCK = frozenset({"pipes", "tabs", "text"})
+WITHOUT_COLOURS = frozenset({"pipes", "tabs", "text", "placed", "placed-xml"})
+WITHOUT_ICON_OUTLINES = frozenset({"html"})
+WITH_FORCED_HEADERS = frozenset({"pipes"})
+WITHOUT_HEADING_LEVELS = frozenset({"pipes", "tabs", "text"})
 WITHOUT_PROPERTIES = frozenset({"tabs", "text", "placed-xml"})
-WORDS_ALONE = frozenset({"text"})
-UNDRAWN = frozenset({"text", "placed", "placed-xml"})
-FLAT = str.maketrans("⁰¹²³⁴⁵⁶⁷⁸⁹", "0123456789")
+TEXT_ONLY = frozenset({"text"})
+WITHOUT_GRAPHICS = frozenset({"text", "placed", "placed-xml"})
+SUPERSCRIPTS_TO_DIGITS = str.maketrans("⁰¹²³⁴⁵⁶⁷⁸⁹", "0123456789")
 
 
 def pdf_within_limits(file: Path, form: str) -> AgendaPack:
@@ -44,69 +44,69 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
     links = {page.number: [link.box for link in page.links] for page in document.pages}
     if form in WITHOUT_PROPERTIES:
         document.properties = {}
-    if form in WORDS_ALONE:
+    if form in TEXT_ONLY:
         document.outline = []
         for page in document.pages:
             page.links = []
-    for page in document.pages if form in UNDRAWN else ():
+    for page in document.pages if form in WITHOUT_GRAPHICS else ():
         page.images = [replace(image, alt=None) for image in page.images]
 
-    def layout(document: Document) -> DocumentLayout:
-        laid = lay_out_without_colours(document) if form in COLOURLESS else lay_out(document)
-        for cell in cells_in(laid) if form in OUTLINELESS else ():
+    def reduced_layout(document: Document) -> DocumentLayout:
+        layout = lay_out_without_colours(document) if form in WITHOUT_COLOURS else lay_out(document)
+        for cell in cells_in(layout) if form in WITHOUT_ICON_OUTLINES else ():
             cell.drawings = [replace(shape, points=()) for shape in cell.drawings]
-        return with_headings(laid) if form in HEADED_BY_SYNTAX else laid
+        return with_header_rows(layout) if form in WITH_FORCED_HEADERS else layout
 
-    def unstruck(page: Page) -> None:
+    def decorate_within_limits(page: Page) -> None:
         decorate(page)
-        for run in page.runs if form in UNDRAWN else ():
+        for run in page.runs if form in WITHOUT_GRAPHICS else ():
             run.struck = False
             linked = any(box.contains(run.box.mid_x, run.box.mid_y, 1.0) for box in links[page.number])
             run.underlined = run.underlined and not linked
 
-    with patch.object(api, "lay_out", layout), patch.object(stages, "decorate", unstruck):
+    with patch.object(api, "lay_out", reduced_layout), patch.object(stages, "decorate", decorate_within_limits):
         return api.assemble(document)
 
 
-def cells_in(laid: DocumentLayout) -> Iterator[Cell]:
+def cells_in(layout: DocumentLayout) -> Iterator[Cell]:
     """Every cell of a document."""
-    return (cell for page in laid.pages for item in page.items if isinstance(item, Table) for cell in item.cells)
+    return (cell for page in layout.pages for item in page.items if isinstance(item, Table) for cell in item.cells)
 
 
 def lay_out_without_colours(document: Document) -> DocumentLayout:
-    """The document after layout, its tables without fills, drawings and the colours of type."""
-    laid = lay_out(document)
-    for cell in cells_in(laid):
+    """The document after layout, its tables without fills, drawings and text colours."""
+    layout = lay_out(document)
+    for cell in cells_in(layout):
         cell.fill, cell.drawings = None, ()
         for run in (run for block in cell.blocks for line in block.lines for run in line.runs):
             run.style = run.style._replace(colour=0)
-    return laid
+    return layout
 
 
-def with_headings(laid: DocumentLayout) -> DocumentLayout:
-    """The document with plain words over the columns of a table marked as their heading."""
-    for table in (item for page in laid.pages for item in page.items if isinstance(item, Table)):
+def with_header_rows(layout: DocumentLayout) -> DocumentLayout:
+    """Mark a table's first row as its header if it has only words."""
+    for table in (item for page in layout.pages for item in page.items if isinstance(item, Table)):
         first = table.rows[0] if len(table.rows) > 1 else []
         if 1 < len(first) == table.width and all(cell.text.replace(" ", "").isalpha() for cell in first):
             for cell in first:
                 cell.header = True
-    return laid
+    return layout
 
 
 def comparable(pack: AgendaPack, form: str, not_compared: frozenset[str]) -> Any:
     """Return the pack as plain values, without the fields that are not compared or that the format cannot fix."""
-    words = pack.to_json()
-    plain = json.loads(words.translate(FLAT) if form in WORDS_ALONE else words)
-    if form in LEVELS_ARE_LUCK:
+    text = pack.to_json()
+    plain = json.loads(text.translate(SUPERSCRIPTS_TO_DIGITS) if form in TEXT_ONLY else text)
+    if form in WITHOUT_HEADING_LEVELS:
         for part in (part for report in plain["reports"] for part in report["content"]):
             if not (part["number"] or "")[:1].isdigit():
                 del part["level"]
     return _without(plain, not_compared)
 
 
-def shared_facts(found: Any, whole: Any) -> float:
+def shared_facts(found: Any, original: Any) -> float:
     """The share of plain values that two packs have in common, each under the same name."""
-    ours, theirs = Counter(_facts(found)), Counter(_facts(whole))
+    ours, theirs = Counter(_facts(found)), Counter(_facts(original))
     return 2 * (ours & theirs).total() / max(ours.total() + theirs.total(), 1)
 
 

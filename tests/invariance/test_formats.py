@@ -1,6 +1,6 @@
 """Each fixture, converted to each other file format, gives the same facts as its PDF.
 
-`format_limits` lists what each format cannot represent. Plain text must share nearly all facts; the others must be equal.
+`format_limits` lists what each format cannot represent. Plain text must share most facts; the others must be equal.
 """
 
 from __future__ import annotations
@@ -15,10 +15,10 @@ from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.invariance.format_limits import comparable, pdf_within_limits, shared_facts
 
-EQUAL = [form for form in FORMS if form != "text"]
-SHARED_FACTS = 0.75  # of plain text, at least
-DRAWN = frozenset({"ashlow-plans", "dunmarsh-scorecard", "eastvale-kpi-boxes", "marshfold-plan"})
-"""Packs of cards, boxes and headings of several levels, which plain text does not hold."""
+LOSSLESS_FORMATS = [form for form in FORMS if form != "text"]
+MIN_SHARED_FACTS = 0.75  # for plain text
+GRAPHICAL_PACKS = frozenset({"ashlow-plans", "dunmarsh-scorecard", "eastvale-kpi-boxes", "marshfold-plan"})
+"""Packs with cards, boxes or multi-level headers, which plain text cannot represent."""
 
 NOT_COMPARED = frozenset({"where", "source", "sections", "diagnostics", "quality"})
 
@@ -28,7 +28,7 @@ def pdf_of(name: str) -> Path:
     return stored(pack, next(iter(pack.files)))
 
 
-@pytest.mark.parametrize("form", EQUAL)
+@pytest.mark.parametrize("form", LOSSLESS_FORMATS)
 @pytest.mark.parametrize("name", names())
 def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), form))
@@ -36,11 +36,11 @@ def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
     assert comparable(found, form, NOT_COMPARED) == comparable(original, form, NOT_COMPARED)
 
 
-@pytest.mark.parametrize("name", sorted({*names()} - DRAWN))
-def test_plain_text_gives_nearly_the_same(name: str) -> None:
+@pytest.mark.parametrize("name", sorted({*names()} - GRAPHICAL_PACKS))
+def test_plain_text_gives_most_facts(name: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), "text"))
     original = pdf_within_limits(pdf_of(name), "text")
-    assert shared_facts(*(comparable(pack, "text", NOT_COMPARED) for pack in (found, original))) >= SHARED_FACTS
+    assert shared_facts(*(comparable(pack, "text", NOT_COMPARED) for pack in (found, original))) >= MIN_SHARED_FACTS
 
 
 @pytest.mark.parametrize(
@@ -57,4 +57,4 @@ def test_each_format_is_detected(form: str) -> None:
     pack = agendaparse.parse(write_form(pdf_of("wickmere-parish"), form))
     assert pack.source.media_type == {"html": "text/html", "text": "text/plain"}.get(form, "text/markdown")
     if form != "text":  # form feeds separate its pages
-        assert {place.page for item in pack.agenda for place in item.where} == {None}
+        assert {where.page for item in pack.agenda for where in item.where} == {None}

@@ -12,7 +12,7 @@ import pytest
 
 import agendaparse
 from tests.invariance.format_limits import comparable, pdf_within_limits, shared_facts
-from tests.invariance.test_formats import NOT_COMPARED, SHARED_FACTS, pdf_of
+from tests.invariance.test_formats import MIN_SHARED_FACTS, NOT_COMPARED, pdf_of
 
 COMMANDS = {
     "placed": ("pdftohtml", "-q", "-s", "-i", "-noframes", "-stdout"),
@@ -34,9 +34,9 @@ def converted(file: Path, form: str) -> bytes:
 
 @pytest.mark.parametrize("form", COMMANDS)
 @pytest.mark.parametrize("name", TABLES)
-def test_tables_are_nearly_the_same(name: str, form: str) -> None:
+def test_packs_with_tables_give_most_facts(name: str, form: str) -> None:
     packs = agendaparse.parse(converted(pdf_of(name), form)), pdf_within_limits(pdf_of(name), form)
-    assert shared_facts(*(comparable(pack, form, NOT_COMPARED) for pack in packs)) >= SHARED_FACTS
+    assert shared_facts(*(comparable(pack, form, NOT_COMPARED) for pack in packs)) >= MIN_SHARED_FACTS
 
 
 @pytest.mark.parametrize("form", COMMANDS)

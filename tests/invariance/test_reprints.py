@@ -1,7 +1,7 @@
-"""Each invented pack, printed anew by another program, gives what its own untagged PDF gives.
+"""Each fixture, printed again by another program, gives the same facts as its untagged PDF.
 
-Poppler draws the pages through cairo, which writes text, rules and fonts in its own way. What it does not write is
-taken out of the untagged PDF too: bookmarks, properties and links.
+Poppler draws the pages through cairo, which writes text, rules and fonts in its own way. It drops bookmarks, properties
+and links, so these are removed from the original too.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ NOT_COMPARED = frozenset({"where", "source", "blocks", "counts", "quality"})
 pytestmark = pytest.mark.skipif(shutil.which("pdftocairo") is None, reason="Poppler's pdftocairo is not installed")
 
 
-def without_what_is_lost(file: Path) -> AgendaPack:
+def parse_without_metadata(file: Path) -> AgendaPack:
     document = read(file)
     document.outline, document.properties, document.language = [], {}, None
     for page in document.pages:
@@ -41,15 +41,15 @@ def comparable(value: Any) -> Any:
     return list(map(comparable, value)) if isinstance(value, list) else value
 
 
-def diagnosed(pack: AgendaPack) -> AgendaPack:
-    """The pack without a warning that is cairo's own: it names the same transparency twice."""
+def without_repair_warning(pack: AgendaPack) -> AgendaPack:
+    """Remove the warning that cairo causes by defining the same transparency twice."""
     return pack.model_copy(update={"diagnostics": tuple(d for d in pack.diagnostics if d.code != "document-repaired")})
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.parent.name)
-def test_a_reprint_gives_the_same(file: Path, tmp_path: Path) -> None:
+def test_a_reprint_gives_the_same_facts(file: Path, tmp_path: Path) -> None:
     reprint = tmp_path / file.name
     subprocess.run(["pdftocairo", "-pdf", file, reprint], check=True)
-    packs = (diagnosed(assemble(read(reprint))), without_what_is_lost(file))
+    packs = (without_repair_warning(assemble(read(reprint))), parse_without_metadata(file))
     found, original = (comparable(json.loads(pack.to_json())) for pack in packs)
     assert found == original

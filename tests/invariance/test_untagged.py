@@ -20,13 +20,13 @@ from tests.corpus import fixture_pdfs, has_text, name_of, parsed, shared_pdfs
 NOT_COMPARED = frozenset({"where", "diagnostics", "quality", "source", "sections", "council"})
 """Boxes, diagnostics, bookmarks and the alternative text of a logo are not printed text."""
 
-KNOWN = {
-    "combe-fallow-minutes/minutes.pdf": ".minutes[0].items[5].paragraphs",  # a line broken by hand
+KNOWN_DIFFERENCES = {
+    "combe-fallow-minutes/minutes.pdf": ".minutes[0].items[5].paragraphs",  # a manual line break
     "loxdale-decision/decision.pdf": ".reports[0].content[6].paragraphs",  # the same
-    "bristol-report-wpl-2024-09-12/report.pdf": ".reports[0]",  # all of it is one cell of a table made for layout
-    "kent-council-minutes-2025-01-09/minutes.pdf": ".minutes[0].items[3].motions",  # struck words by lines
+    "bristol-report-wpl-2024-09-12/report.pdf": ".reports[0]",  # the report is one cell of a layout table
+    "kent-council-minutes-2025-01-09/minutes.pdf": ".minutes[0].items[3].motions",  # strike-through drawn as lines
 }
-"""Where a difference is known: the file, and the part it is in."""
+"""For each file with a known difference, the part of the result that differs."""
 
 
 def facts(pack: AgendaPack) -> object:
@@ -62,17 +62,17 @@ def untagged(path: Path) -> bytes:
     return out.getvalue()
 
 
-def check(tagged: Path, twin: AgendaPack) -> None:
-    known = KNOWN.get(name_of(tagged), "-")
-    found = [line for line in differences(facts(parsed(tagged)), facts(twin)) if not line.startswith(known)]
+def assert_same_facts(tagged: Path, untagged_pack: AgendaPack) -> None:
+    known = KNOWN_DIFFERENCES.get(name_of(tagged), "-")
+    found = [line for line in differences(facts(parsed(tagged)), facts(untagged_pack)) if not line.startswith(known)]
     assert not found, "\n".join(found)
 
 
 @pytest.mark.parametrize("path", [p for p in fixture_pdfs() if p.stem.endswith("-untagged")], ids=name_of)
-def test_fixtures(path: Path) -> None:
-    check(path.with_stem(path.stem.removesuffix("-untagged")), parsed(path))
+def test_a_fixture_gives_the_same_facts_without_tags(path: Path) -> None:
+    assert_same_facts(path.with_stem(path.stem.removesuffix("-untagged")), parsed(path))
 
 
 @pytest.mark.parametrize("path", [p for p in shared_pdfs() if has_text(p)], ids=name_of)
-def test_real_documents(path: Path) -> None:
-    check(path, agendaparse.parse(untagged(path)))
+def test_a_real_paper_gives_the_same_facts_without_tags(path: Path) -> None:
+    assert_same_facts(path, agendaparse.parse(untagged(path)))

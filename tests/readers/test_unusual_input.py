@@ -44,7 +44,7 @@ def minute_items(pack: AgendaPack) -> list[tuple[str | None, str | None, list[st
     return [(item.number, item.title, [r.text for r in item.resolutions]) for item in pack.minutes[0].items]
 
 
-WHOLE = minute_items(agendaparse.parse(MINUTES.encode()))
+EXPECTED_ITEMS = minute_items(agendaparse.parse(MINUTES.encode()))
 
 
 @pytest.mark.parametrize(
@@ -65,22 +65,22 @@ WHOLE = minute_items(agendaparse.parse(MINUTES.encode()))
     ],
 )
 def test_a_text_reads_the_same_however_it_was_saved(data: bytes) -> None:
-    assert len(WHOLE) == 3
-    assert minute_items(agendaparse.parse(data)) == WHOLE
+    assert len(EXPECTED_ITEMS) == 3
+    assert minute_items(agendaparse.parse(data)) == EXPECTED_ITEMS
 
 
 def test_binary_data_is_not_text() -> None:
     assert decode(bytes(range(32)) * 20) is None
 
 
-def test_the_long_s() -> None:
+def test_a_long_s_is_read_as_s() -> None:
     pack = agendaparse.parse(MINUTES.replace("March", "Auguſt").replace("RESOLVED", "Reſolved").encode())
     assert pack.minutes[0].date == datetime.date(2024, 8, 12)
-    assert minute_items(pack) == WHOLE
+    assert minute_items(pack) == EXPECTED_ITEMS
 
 
 @pytest.mark.parametrize("tag", ["font size=2", "b", "div", "blockquote", "span style='color: black'"])
-def test_elements_that_are_never_closed_cut_nothing_off(tag: str) -> None:
+def test_unclosed_elements_lose_no_text(tag: str) -> None:
     numbers = [str(n) for n in range(1, 401)]
     items = "".join(f"<{tag}><p><b>{n}. Topic {n}</b></p><p>RESOLVED: That {n} be approved.</p>" for n in numbers)
     head = "<h1>Planning Committee</h1><p>Minutes of the meeting held on 12 March 2024</p><p>Present: Cllr Ash</p>"
@@ -115,7 +115,7 @@ def hocr(page: str, words: str) -> bytes:
 
 @pytest.mark.parametrize("value", ["scan_res 0 0", "scan_res 300 300", f"scan_res 1 {'9' * 400}", ""])
 @pytest.mark.parametrize("box", ["0 0 2480 3508", "0 0 0 0", "10 10 5 5", f"0 0 1 {'9' * 400}"])
-def test_pages_of_odd_sizes(value: str, box: str) -> None:
+def test_an_hocr_page_of_an_invalid_size_is_read(value: str, box: str) -> None:
     word = "<span class='ocrx_word' title='bbox 100 100 300 140'>Planning</span>"
     pack = agendaparse.parse(hocr(f"bbox {box}; {value}", word))
     assert pack.source.page_count == 1
@@ -131,13 +131,13 @@ def test_alto_words_without_a_position_are_reported(size: str) -> None:
     assert ("page-incomplete" in codes(pack)) == (size not in ("0", "-5"))
 
 
-def test_a_web_page_named_as_a_pdf(tmp_path: Path) -> None:
+def test_a_web_page_named_as_a_pdf_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "agenda.pdf"
     path.write_text("<html><title>Sign in</title><h1>Sign in</h1><p>This document is kept for members.</p></html>")
     assert "not-as-named" in codes(agendaparse.parse(path))
 
 
-def test_a_minute_that_fails_costs_only_itself(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failure_in_one_minute_loses_only_that_minute(monkeypatch: pytest.MonkeyPatch) -> None:
     read = minutes_label.group_paragraphs
 
     def failing(body: list[object], number: str | None) -> object:
@@ -147,5 +147,5 @@ def test_a_minute_that_fails_costs_only_itself(monkeypatch: pytest.MonkeyPatch) 
 
     monkeypatch.setattr(minutes_label, "group_paragraphs", failing)
     pack = agendaparse.parse(MINUTES.encode())
-    assert minute_items(pack) == [WHOLE[0], WHOLE[2]]
+    assert minute_items(pack) == [EXPECTED_ITEMS[0], EXPECTED_ITEMS[2]]
     assert [d.message for d in pack.diagnostics if d.code == "extractor-failed"]

@@ -7,28 +7,28 @@ from random import Random
 
 from pikepdf import Pdf
 
-MOST_BYTES = 8  # bytes changed in one pack; with more, little of such a small file stays readable
+MAX_CHANGED_BYTES = 8  # bytes changed in one pack; with more, little of such a small file stays readable
 
 
 def damaged(pdf: bytes, random: Random) -> bytes:
-    """Return the pack with pages dropped, doubled, moved or rotated, with bytes changed, or truncated."""
+    """Return the pack with pages dropped, duplicated, moved or rotated, with bytes changed, or truncated."""
     if random.random() < 0.6:
-        pdf = rebound(pdf, random)
+        pdf = with_page_faults(pdf, random)
     if random.random() < 0.5:
-        pdf = changed(pdf, random)
+        pdf = with_changed_bytes(pdf, random)
     return pdf[: random.randrange(len(pdf))] if random.random() < 0.05 else pdf
 
 
-def rebound(pdf: bytes, random: Random) -> bytes:
-    """The pack with one to three faults of binding."""
+def with_page_faults(pdf: bytes, random: Random) -> bytes:
+    """Drop, duplicate, move or rotate one to three pages."""
     with Pdf.open(io.BytesIO(pdf)) as pack:
         for _ in range(random.randint(1, 3)):
             count = len(pack.pages)
             at = random.randrange(count)
-            fault = random.choice(["dropped", "doubled", "moved", "turned"])
+            fault = random.choice(["dropped", "duplicated", "moved", "rotated"])
             if fault == "dropped" and count > 1:
                 del pack.pages[at]
-            elif fault == "doubled":
+            elif fault == "duplicated":
                 pack.pages.insert(random.randrange(count + 1), pack.pages[at])
             elif fault == "moved" and count > 1:
                 page = pack.pages[at]
@@ -41,9 +41,9 @@ def rebound(pdf: bytes, random: Random) -> bytes:
     return out.getvalue()
 
 
-def changed(pdf: bytes, random: Random) -> bytes:
-    """The pack with some bytes changed, anywhere."""
+def with_changed_bytes(pdf: bytes, random: Random) -> bytes:
+    """Overwrite a few random bytes."""
     data = bytearray(pdf)
-    for _ in range(random.randint(1, MOST_BYTES)):
+    for _ in range(random.randint(1, MAX_CHANGED_BYTES)):
         data[random.randrange(len(data))] = random.randrange(256)
     return bytes(data)

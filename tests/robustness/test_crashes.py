@@ -1,6 +1,6 @@
 """Interrupts and threads must not crash the interpreter. Each scenario runs in a process of its own.
 
-For a longer run: `python -m tests.robustness.test_crashes interrupts 200` or `python -m tests.robustness.test_crashes threads 500`.
+For a longer run: `python -m tests.robustness.test_crashes interrupts 200`, or the same with `threads 500`.
 """
 
 from __future__ import annotations

@@ -15,15 +15,15 @@ from agendaparse import AgendaPack, AgendaParseError
 from tests.corpus import fixture_pdfs
 from tests.robustness.damage import damaged
 
-PACKS, ROUNDS = 300, 30
-LARGEST = 90_000  # bytes; larger packs are too slow to use as originals
-SECONDS = 30  # a guard against hangs; an undamaged pack takes under a second
+PACK_COUNT, GROUPS = 300, 30
+MAX_BYTES = 90_000  # bytes; larger packs are too slow to use as originals
+TIMEOUT_SECONDS = 30  # a guard against hangs; an undamaged pack takes under a second
 
 
 @cache
 def originals() -> list[tuple[str, bytes]]:
     """The packs to be damaged."""
-    found = [path for path in fixture_pdfs() if path.stat().st_size < LARGEST]
+    found = [path for path in fixture_pdfs() if path.stat().st_size < MAX_BYTES]
     return [(f"{path.parent.name}/{path.name}", path.read_bytes()) for path in found]
 
 
@@ -32,10 +32,10 @@ def time_limit(what: str) -> Iterator[None]:
     """Fail if the body hangs."""
 
     def on_alarm(*_: object) -> None:
-        raise AssertionError(f"{what} took more than {SECONDS} seconds")
+        raise AssertionError(f"{what} took more than {TIMEOUT_SECONDS} seconds")
 
     before = signal.signal(signal.SIGALRM, on_alarm)
-    signal.alarm(SECONDS)
+    signal.alarm(TIMEOUT_SECONDS)
     try:
         yield
     finally:
@@ -52,9 +52,9 @@ def outcome(pdf: bytes) -> AgendaPack | AgendaParseError:
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="no alarm on this system")
-@pytest.mark.parametrize("offset", range(ROUNDS))
+@pytest.mark.parametrize("offset", range(GROUPS))
 def test_a_damaged_pack_is_refused_or_read(offset: int) -> None:
-    for seed in range(offset, PACKS, ROUNDS):
+    for seed in range(offset, PACK_COUNT, GROUPS):
         name, pdf = originals()[seed % len(originals())]
         which = f"pack {seed} of {name}"
         with time_limit(which):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import cache
 from pathlib import Path
 from random import Random
 
@@ -13,12 +12,12 @@ from agendaparse import AgendaPack
 from agendaparse.api import assemble
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
-from tests.corpus import fixture_pdfs, name_of
-from tests.robustness.unusual_characters import insert_odd_characters, with_odd_characters
+from tests.corpus import fixture_pdfs, name_of, parsed
+from tests.robustness.unusual_characters import insert_unusual_characters, with_unusual_characters
 
-LARGEST = 300_000  # bytes; scans and whole packs take seconds each
+MAX_BYTES = 300_000  # bytes; scans and whole packs take seconds each
 SHARE = 0.004  # of the characters: one in a few lines
-PDFS = [path for path in fixture_pdfs() if path.stat().st_size < LARGEST]
+PDFS = [path for path in fixture_pdfs() if path.stat().st_size < MAX_BYTES]
 TEXTS = sorted((FIXTURES / "forms" / "texts").glob("*.txt"))
 
 
@@ -28,31 +27,25 @@ def failures(pack: AgendaPack) -> list[str]:
     return [one.message for one in pack.diagnostics if one.code == "extractor-failed"]
 
 
-@cache
-def papers(path: Path) -> set[str]:
-    """The kinds of papers of a fixture."""
-    return {section.kind for section in assemble(read(path, ocr=False)).sections}
-
-
 @pytest.mark.parametrize("path", PDFS, ids=name_of)
-def test_the_papers_come_out_of_a_pdf(path: Path) -> None:
+def test_a_pdf_keeps_its_kinds_of_paper(path: Path) -> None:
     document = read(path, ocr=False)
-    insert_odd_characters(document, Random(path.name), SHARE)
+    insert_unusual_characters(document, Random(path.name), SHARE)
     pack = assemble(document)
     assert not failures(pack)
-    assert {section.kind for section in pack.sections} >= papers(path)
+    assert {section.kind for section in pack.sections} >= {section.kind for section in parsed(path).sections}
 
 
 @pytest.mark.parametrize("path", TEXTS[::4], ids=name_of)
-def test_the_papers_come_out_of_a_text(path: Path) -> None:
-    text = with_odd_characters(path.read_text("utf8"), Random(path.name), SHARE)
+def test_a_text_file_is_still_parsed(path: Path) -> None:
+    text = with_unusual_characters(path.read_text("utf8"), Random(path.name), SHARE)
     pack = agendaparse.parse(text.encode("utf8", "replace"))
     assert not failures(pack)
     assert pack.sections
 
 
 @pytest.mark.parametrize("path", PDFS[::6], ids=name_of)
-def test_nothing_fails_where_one_character_in_five_is_odd(path: Path) -> None:
+def test_nothing_fails_if_one_character_in_five_is_unusual(path: Path) -> None:
     document = read(path, ocr=False)
-    insert_odd_characters(document, Random(path.name), 0.2)
+    insert_unusual_characters(document, Random(path.name), 0.2)
     assert not failures(assemble(document))

@@ -6,9 +6,9 @@ from random import Random
 
 from agendaparse.document import Document
 
-ODD = "²¹①½٣Ⅳ😀İıſ\u212a\u00a0\u2028\u200b\u00ad\ufffd\ud83d\u0301\u202eßﬁ\x07"
-"""Digits that are no numbers, letters that patterns which ignore case take for others, halves, marks and blanks."""
-TWINS = {
+UNUSUAL = "²¹①½٣Ⅳ😀İıſ\u212a\u00a0\u2028\u200b\u00ad\ufffd\ud83d\u0301\u202eßﬁ\x07"
+"""Digits that `int` rejects, letters that case-fold to ASCII, a lone surrogate, combining and invisible characters."""
+LOOK_ALIKES = {
     "s": "ſ",
     "i": "ı",
     "I": "İ",
@@ -20,22 +20,22 @@ TWINS = {
     "-": "\u00ad",
     " ": "\u00a0",
 }
-"""What may stand in the place of a character."""
+"""The replacement for each ordinary character."""
 
 
-def with_odd_characters(text: str, random: Random, share: float) -> str:
+def with_unusual_characters(text: str, random: Random, share: float) -> str:
     """Return the text with a share of its characters replaced by look-alikes, or followed by an unusual one."""
-    made = []
+    result = []
     for character in text:
         chance = random.random()
-        made.append(TWINS.get(character, character) if chance < share else character)
+        result.append(LOOK_ALIKES.get(character, character) if chance < share else character)
         if chance > 1 - share / 4:
-            made.append(random.choice(ODD))
-    return "".join(made)
+            result.append(random.choice(UNUSUAL))
+    return "".join(result)
 
 
-def insert_odd_characters(document: Document, random: Random, share: float) -> None:
+def insert_unusual_characters(document: Document, random: Random, share: float) -> None:
     """Change the words of a document that has been read."""
     for page in document.pages:
         for run in page.runs:
-            run.text = with_odd_characters(run.text, random, share)
+            run.text = with_unusual_characters(run.text, random, share)
