@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import tempfile
 from pathlib import Path
 
@@ -21,6 +22,7 @@ NOT_QUICK = (
     "readers/test_libreoffice.py", "readers/word/test_against_libreoffice.py", "test_evidence.py",
 )  # fmt: skip
 MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
+GC_THRESHOLD = 100_000  # allocations between collections; the default is 700
 
 # The time an example takes depends on the machine's load, so it is not checked.
 settings.register_profile("agendaparse", deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -38,6 +40,12 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if config.option.quick:
         items[:] = [item for item in items if not item.get_closest_marker("slow") and not _needs_real_papers(item)]
+
+
+def pytest_collection_finish() -> None:
+    """Keep the cycle collector from scanning the imported modules and the cached papers again and again."""
+    gc.freeze()
+    gc.set_threshold(GC_THRESHOLD)
 
 
 def _needs_real_papers(item: pytest.Item) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+from collections import defaultdict
 from functools import cache
 from pathlib import Path
 
@@ -14,3 +15,17 @@ def source_trees() -> dict[str, ast.Module]:
     """Every module, by its path inside the package."""
     paths = sorted(PACKAGE.rglob("*.py"))
     return {path.relative_to(PACKAGE).as_posix(): ast.parse(path.read_text("utf-8")) for path in paths}
+
+
+def source_nodes(kind: type[ast.AST]) -> list[tuple[str, ast.AST]]:
+    """Every node of one type, with the path of its module."""
+    return _nodes_by_type()[kind]
+
+
+@cache
+def _nodes_by_type() -> dict[type[ast.AST], list[tuple[str, ast.AST]]]:
+    nodes = defaultdict(list)
+    for path, tree in source_trees().items():
+        for node in ast.walk(tree):
+            nodes[type(node)].append((path, node))
+    return nodes

@@ -7,7 +7,7 @@ from graphlib import TopologicalSorter
 
 import pytest
 
-from tests.source_files import source_trees
+from tests.source_files import source_nodes, source_trees
 
 
 def imported(node: ast.AST) -> set[str]:
@@ -59,5 +59,4 @@ def test_extractors_do_not_read_styles() -> None:
 
 
 def test_there_is_one_type_of_block() -> None:
-    classes = [node for tree in source_trees().values() for node in ast.walk(tree) if isinstance(node, ast.ClassDef)]
-    assert [one.name for one in classes if "Block" in map(ast.unparse, one.bases)] == []
+    assert [node.name for _, node in source_nodes(ast.ClassDef) if "Block" in map(ast.unparse, node.bases)] == []

@@ -8,7 +8,7 @@ import warnings
 from bisect import bisect_left
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from agendaparse.document import Box, Document, Table
@@ -72,15 +72,21 @@ def find(name: str, path: Path, number: int) -> Finding:
         if name not in OTHER_FINDERS:
             raise
         return Finding([], time.perf_counter() - started, f"{type(error).__name__}: {error}"[:80])
-    grids.sort(key=lambda grid: (round(grid.box.top), grid.box.x0))
-    return Finding(grids, time.perf_counter() - started)
+    return Finding(top_to_bottom(grids), time.perf_counter() - started)
+
+
+def top_to_bottom(grids: list[Grid]) -> list[Grid]:
+    return sorted(grids, key=lambda grid: (round(grid.box.top), grid.box.x0))
 
 
 def ours(path: Path, number: int) -> list[Grid]:
     """Our finder without the structure tree, as it reads an untagged file."""
-    document = read(path, pages=range(number, number + 1), ocr=False)
-    document.tags = []
-    return _visible_tables(document)
+    return untagged_tables(read(path, pages=range(number, number + 1), ocr=False), number)
+
+
+def untagged_tables(document: Document, number: int) -> list[Grid]:
+    """The tables on one PDF page of a document, found without its other pages and its structure tree."""
+    return _visible_tables(replace(document, pages=[one for one in document.pages if one.number == number], tags=[]))
 
 
 def tagged(path: Path, number: int) -> list[Grid]:

@@ -11,7 +11,7 @@ from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import look_up, make_date, make_time, parse_float, parse_int
-from tests.source_files import source_trees
+from tests.source_files import source_nodes
 
 TEXT_PACKAGES = ("grammar", "layout", "split", "extractors", "checks")
 
@@ -69,9 +69,7 @@ def converts(node: ast.AST) -> bool:
 def test_text_is_converted_to_numbers_in_one_module() -> None:
     found = [
         f"{path}:{node.lineno}"
-        for path, tree in source_trees().items()
-        if path.partition("/")[0] in TEXT_PACKAGES and not path.endswith("/values.py")
-        for node in ast.walk(tree)
-        if converts(node)
+        for path, node in (*source_nodes(ast.Attribute), *source_nodes(ast.Call))
+        if converts(node) and path.partition("/")[0] in TEXT_PACKAGES and not path.endswith("/values.py")
     ]
     assert not found

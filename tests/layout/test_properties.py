@@ -20,60 +20,59 @@ WORDS = st.sampled_from(
         *("DRAFT", "£1.2m", "statu\u00ad", "tory"),
     ]
 )
-TEXTS = st.one_of(WORDS, st.text(min_size=0, max_size=30))
+LINK = Link(Box(0, 0, 300, 200), "https://example.org")
+ROLES = ["Document", "P", "H1", "L", "LI", "Lbl", "LBody", "Link", "Table", "TR", "TD", "Div"]
 
 
-@st.composite
-def runs(draw: st.DrawFn, upright: bool = False) -> Run:
-    result = run(
-        draw(TEXTS),
-        x=draw(st.sampled_from([20, 72, 90, 300, 400, 560]) | st.floats(-50, 900)),
-        y=draw(st.sampled_from([30, 50, 100, 114, 128, 142, 400, 800]) | st.floats(-50, 900)),
-        size=draw(st.sampled_from([0.5, 6, 7, 12, 24, 80])),
-        bold=draw(st.booleans()),
-        rotation=0 if upright else draw(st.sampled_from([0, 0, 0, 0, 90, 180, 270])),
-        mcid=draw(st.none() | st.integers(0, 6)),
-        in_xobject=draw(st.booleans()),
-    )
-    result.hidden = draw(st.integers(0, 9)) == 0
+def make_run(*, hidden: bool, **arguments) -> Run:
+    result = run(**arguments)
+    result.hidden = hidden
     return result
 
 
-@st.composite
-def shapes(draw: st.DrawFn) -> Shape:
-    x, y = draw(st.floats(0, 600)), draw(st.floats(0, 850))
-    width, height = draw(st.sampled_from([0.0, 0.5, 60.0, 500.0])), draw(st.sampled_from([0.0, 0.5, 14.0, 700.0]))
-    kind = draw(st.sampled_from(["rule", "area", "frame", "drawing"]))
-    return Shape(kind, Box(x, y, x + width, y + height), fill=draw(st.none() | st.just(0xFF00)))
+def runs(rotations: list[int]) -> st.SearchStrategy[Run]:
+    return st.builds(
+        make_run,
+        text=WORDS | st.text(max_size=30),
+        x=st.sampled_from([20, 72, 90, 300, 400, 560]) | st.floats(-50, 900),
+        y=st.sampled_from([30, 50, 100, 114, 128, 142, 400, 800]) | st.floats(-50, 900),
+        size=st.sampled_from([0.5, 6, 7, 12, 24, 80]),
+        bold=st.booleans(),
+        rotation=st.sampled_from(rotations),
+        mcid=st.sampled_from([None] * 7 + [*range(7)]),
+        in_xobject=st.booleans(),
+        hidden=st.sampled_from([False] * 9 + [True]),
+    )
 
 
-@st.composite
-def documents(draw: st.DrawFn) -> list[Page]:
-    count = draw(st.integers(1, 3))
+def trees(depth: int) -> st.SearchStrategy[Tag]:
+    content = st.tuples(st.integers(1, 3), st.integers(0, 7))  # a page and a marked-content id
+    return st.builds(
+        Tag, st.sampled_from(ROLES), st.lists(content | trees(depth - 1) if depth else content, max_size=3)
+    )
+
+
+def make_pages(contents: list[tuple[list[Run], list[Shape], bool]]) -> list[Page]:
     return [
-        page(
-            draw(st.lists(runs(), max_size=20)),
-            number=n,
-            shapes=draw(st.lists(shapes(), max_size=6)),
-            links=[Link(Box(0, 0, 300, 200), "https://example.org")] if draw(st.booleans()) else [],
-        )
-        for n in range(1, count + 1)
+        page(drawn, number=number, shapes=shapes, links=[LINK] if linked else [])
+        for number, (drawn, shapes, linked) in enumerate(contents, 1)
     ]
 
 
-@st.composite
-def trees(draw: st.DrawFn) -> Tag:
-    roles = ["Document", "P", "H1", "L", "LI", "Lbl", "LBody", "Link", "Table", "TR", "TD", "Div"]
-
-    def subtree(depth: int) -> Tag:
-        role = draw(st.sampled_from(roles))
-        leaf = st.tuples(st.integers(1, 3), st.integers(0, 7))
-        children: list[Tag | tuple[int, int]] = []
-        for _ in range(draw(st.integers(0, 3))):
-            children.append(subtree(depth - 1) if depth and draw(st.booleans()) else draw(leaf))
-        return Tag(role, children)
-
-    return subtree(4)
+SHAPES = st.builds(
+    lambda kind, x, y, width, height, fill: Shape(kind, Box(x, y, x + width, y + height), fill=fill),
+    kind=st.sampled_from(["rule", "area", "frame", "drawing"]),
+    x=st.floats(0, 600),
+    y=st.floats(0, 850),
+    width=st.sampled_from([0.0, 0.5, 60.0, 500.0]),
+    height=st.sampled_from([0.0, 0.5, 14.0, 700.0]),
+    fill=st.sampled_from([None, 0xFF00]),
+)
+UPRIGHT_RUNS = st.lists(runs([0]), max_size=30)
+PAGE_CONTENTS = st.tuples(
+    st.lists(runs([0, 0, 0, 0, 90, 180, 270]), max_size=20), st.lists(SHAPES, max_size=6), st.booleans()
+)
+DOCUMENTS = st.lists(PAGE_CONTENTS, min_size=1, max_size=3).map(make_pages)
 
 
 def character_counts(text: str) -> Counter[str]:
@@ -96,14 +95,14 @@ def characters_in_page(page_layout: PageLayout) -> Counter[str]:
     return found
 
 
-@given(st.lists(runs(upright=True), max_size=30))
+@given(UPRIGHT_RUNS)
 @settings(max_examples=150)
 def test_every_run_is_in_exactly_one_line(drawn: list[Run]) -> None:
     found = [id(r) for line in lines_of(drawn, 1) for r in line.runs]
     assert sorted(found) == sorted(map(id, drawn))
 
 
-@given(st.lists(runs(upright=True), max_size=30))
+@given(UPRIGHT_RUNS)
 @settings(max_examples=150)
 def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
     expected = characters_in_runs(drawn)
@@ -111,11 +110,7 @@ def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
     assert characters_in_runs(runs_of(found)) == expected
     in_text = sum((character_counts(f"{b.label or ''}{b.text}") for b in found), Counter())
     # Characters may be normalised (ligatures, superscripts), but none is invented.
-    assert not {
-        c: n
-        for c, n in in_text.items()
-        if n > sum((character_counts(without_ligatures(r)) for r in drawn), Counter())[c]
-    }
+    assert not in_text - character_counts("".join(map(without_ligatures, drawn)))
 
 
 def without_ligatures(r: Run) -> str:
@@ -123,14 +118,14 @@ def without_ligatures(r: Run) -> str:
     return r.text.translate(ligatures)
 
 
-@given(st.lists(runs(upright=True), max_size=30))
+@given(UPRIGHT_RUNS)
 @settings(max_examples=100)
 def test_columns_lose_no_line(drawn: list[Run]) -> None:
     expected = characters_in_runs(drawn)
     assert characters_in_runs(runs_of(blocks_in_columns(find_columns(lines_of(drawn, 1)), 1))) == expected
 
 
-@given(documents())
+@given(DOCUMENTS)
 @settings(max_examples=150)
 def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
     expected = [characters_in_runs([r for r in p.runs if not r.hidden] or p.runs) for p in pages]
@@ -139,7 +134,7 @@ def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
         assert page_layout.blank is not bool(page_layout.items)
 
 
-@given(documents(), st.lists(trees(), max_size=3))
+@given(DOCUMENTS, st.lists(trees(4), max_size=3))
 @settings(max_examples=200)
 def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag]) -> None:
     """The structure tree is random, so it may refer to any content or to none."""
@@ -148,7 +143,7 @@ def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag
     assert not found - printed
 
 
-@given(documents())
+@given(DOCUMENTS)
 @settings(max_examples=50)
 def test_items_have_positions_on_their_own_page(pages: list[Page]) -> None:
     for page_layout in layout_pages(*pages):

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import multiprocessing
 import re
-import subprocess
 import sys
+from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -113,10 +114,11 @@ def run_case(name: str, folder: Path) -> str:
 @pytest.mark.skipif(sys.platform != "linux", reason="reads the peak memory from /proc")
 @pytest.mark.parametrize("name", CASES)
 def test_oversized_input(name, tmp_path):
-    command = [sys.executable, "-m", "tests.robustness.test_limits", name, tmp_path]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr[-2000:]
-    assert CASES[name][1] in done.stdout
+    # A fork server imports the library once, and its children have none of this process's memory.
+    context = multiprocessing.get_context("forkserver")
+    context.set_forkserver_preload(["agendaparse.api", "agendaparse.readers.pdf.opening", __name__])
+    with ProcessPoolExecutor(1, mp_context=context) as process:
+        assert CASES[name][1] in process.submit(run_case, name, tmp_path).result()
 
 
 def test_the_docs_state_every_limit():
@@ -125,7 +127,3 @@ def test_the_docs_state_every_limit():
     assert stated == {
         name: f"{value // limits.MB} MB" if name.endswith("BYTES") else f"{value:,}" for name, value in values.items()
     }
-
-
-if __name__ == "__main__":
-    sys.stdout.write(run_case(sys.argv[1], Path(sys.argv[2])))

@@ -6,7 +6,9 @@ import ast
 import importlib
 import pkgutil
 import re
-from collections.abc import Iterator
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
 
@@ -15,10 +17,13 @@ import regex
 
 import agendaparse
 from agendaparse.grammar.lazy_regex import LazyPattern
-from tests.source_files import source_trees
+from tests.source_files import PACKAGE, source_nodes
 
-LENGTH = 12_000
-SECONDS = 1.0  # a pattern that is quadratic takes more than this, one that is linear a tenth of it on a quiet machine
+# A quadratic pattern needs more than LONG_SECONDS of CPU time for the long text, and a linear one a tenth of that.
+LONG_LENGTH, LONG_SECONDS = 12_000, 1.0
+# The long text is tried only if the short one takes a third of the time that such a quadratic pattern would need.
+SHORT_LENGTH = 1_000
+SHORT_SECONDS = LONG_SECONDS * (SHORT_LENGTH / LONG_LENGTH) ** 2 / 3
 HOSTILE = [
     "A", "a", "1", "-", "(", "- ", "1 ", "1.", "A-", "Ab ", "x1 ", ", ", "A. ", "a: ",
     "1 May ", "Cllr A Ash, ", "Committee of the ", "it was resolved that ",
@@ -26,7 +31,7 @@ HOSTILE = [
 """The units that hostile text repeats. Runs of spaces are left out, because readers collapse them."""
 EQUIVALENT_METHODS = {"finditer": "search", "sub": "search", "split": "search", "findall": "search"}
 TRIED: set[tuple[str, str]] = set()
-ROOT = Path(agendaparse.__file__).parent
+METHOD_CALL = re.compile(r"\b(\w+)\.(search|match|fullmatch|finditer|sub|split|findall)\b")
 
 
 def modules() -> list[str]:
@@ -56,18 +61,40 @@ def patterns(module: str) -> Iterator[tuple[str, regex.Pattern[str]]]:
 
 
 @cache
-def source(module: str | None) -> str:
-    """The text of a module, or of the whole library."""
-    if module is None:
-        return "\n".join(path.read_text("utf8") for path in sorted(ROOT.rglob("*.py")))
+def source(module: str) -> str:
     return Path(str(importlib.import_module(module).__file__)).read_text("utf8")
+
+
+@cache
+def calls_in(module: str | None) -> dict[str, set[str]]:
+    """The pattern methods called on each name, in one module or in the whole library."""
+    texts = [source(module)] if module else (path.read_text("utf8") for path in PACKAGE.rglob("*.py"))
+    calls = defaultdict(set)
+    for name, method in METHOD_CALL.findall("\n".join(texts)):
+        calls[name].add(EQUIVALENT_METHODS.get(method, method))
+    return dict(calls)
 
 
 def methods_used(module: str, name: str) -> set[str]:
     """The methods called on a pattern: in its own module if it is private, otherwise anywhere."""
-    text = source(module if name.startswith("_") else None)
-    called = re.findall(rf"\b{name}\.(search|match|fullmatch|finditer|sub|split|findall)\b", text)
-    return {EQUIVALENT_METHODS.get(method, method) for method in called} or {"match"}
+    return calls_in(module if name.startswith("_") else None).get(name, {"match"})
+
+
+@cache
+def hostile_text(unit: str, length: int) -> str:
+    return unit * (length // len(unit)) + "!"
+
+
+def is_slow(method: Callable[..., object], unit: str) -> bool:
+    """Whether a method of a pattern takes more than linear time on repetitions of a unit."""
+    started = time.thread_time()
+    try:
+        method(hostile_text(unit, SHORT_LENGTH), timeout=LONG_SECONDS)
+        if time.thread_time() - started > SHORT_SECONDS:
+            method(hostile_text(unit, LONG_LENGTH), timeout=LONG_SECONDS)
+    except TimeoutError:
+        return True
+    return False
 
 
 @pytest.mark.parametrize("module", modules())
@@ -77,20 +104,20 @@ def test_hostile_text_does_not_cause_backtracking(module: str) -> None:
             if (pattern.pattern, method) in TRIED:  # many modules import the same pattern
                 continue
             TRIED.add((pattern.pattern, method))
-            for unit in HOSTILE:
-                text = unit * (LENGTH // len(unit)) + "!"
-                try:
-                    getattr(pattern, method)(text, timeout=SECONDS)
-                except TimeoutError:
-                    pytest.fail(f"{module}.{name}.{method} is slow on {unit!r} again and again")
+            slow = [unit for unit in HOSTILE if is_slow(getattr(pattern, method), unit)]
+            assert not slow, f"{module}.{name}.{method} is slow on repetitions of {slow}"
+
+
+def test_a_quadratic_pattern_is_detected() -> None:
+    assert is_slow(regex.compile(r"(?:\w(?=\w))+\d").search, "a")
+    assert not is_slow(regex.compile(r"(?:\w(?=\w)){1,9}\d").search, "a")
 
 
 def test_no_repeat_count_is_swallowed_by_an_f_string() -> None:
     """In an f-string, `x{0,600}` formats a tuple and `x{3}` a number. The braces must be doubled."""
     literals = [
         f"{path}:{node.lineno}"
-        for path, tree in source_trees().items()
-        for node in ast.walk(tree)
-        if isinstance(node, ast.FormattedValue) and ast.unparse(node.value).strip("()").replace(", ", "").isdecimal()
+        for path, node in source_nodes(ast.FormattedValue)
+        if ast.unparse(node.value).strip("()").replace(", ", "").isdecimal()
     ]
     assert not literals

@@ -9,10 +9,10 @@ from __future__ import annotations
 
 import json
 
-import pypdfium2
 import pytest
 
-from tests.benchmark.table_finders import find
+from agendaparse.readers import read
+from tests.benchmark.table_finders import Finding, find, top_to_bottom, untagged_tables
 from tests.benchmark.tables import JUDGED, RECORD, is_right, load_judged, located
 
 JUDGED_PAGES = load_judged()
@@ -43,10 +43,10 @@ def test_the_record_covers_the_labelled_pages():
 
 @pytest.mark.parametrize("name", JUDGED_PAGES)
 def test_our_results_match_the_record(name):
-    path = pdf(name)
-    for number in range(1, len(pypdfium2.PdfDocument(path)) + 1):
+    document = read(pdf(name), ocr=False)
+    for number in range(1, document.page_count + 1):
         judged = JUDGED_PAGES[name].get(str(number))
-        finding = find("ours", path, number)
+        finding = Finding(top_to_bottom(untagged_tables(document, number)), seconds=0)
         right = is_right(finding, judged["tables"] if judged else [])
         assert right is ("ours" in CORRECT_FINDERS[name][str(number)] if judged else True), (number, finding.shapes)
 
