@@ -72,8 +72,8 @@ def _plain(one: ContactFields) -> tuple[str | None, str | None, str | None, str 
             ("Democratic Services", None, "01632 960114", None),
         ),
         (
-            "Please direct any enquiries on it to Tara Hewson of Democratic Services, direct line 01632 960352.",
-            ("Tara Hewson", None, "01632 960352", None),
+            "Please send any enquiries about it to Thea Linnet of Democratic Services, direct line 01632 960352.",
+            ("Thea Linnet", None, "01632 960352", None),
         ),
         (
             "For all enquiries relating to this agenda please contact Olu Ash, Committee Officer Tel: 01632 960411",

@@ -3,13 +3,13 @@
 #cells((1fr, 7cm), [*WANDLE BOROUGH COUNCIL*], [Chief Executive's Group \ Town Hall, High Street \ London SW99 2PU
 
 Date: 19th February 2030])
-For further information on this agenda, please contact the Committee Secretary: Ruth Wray on 020 7946 0006
+For further information on this agenda, please contact the Committee Secretary: Ida Dill on 020 7946 0006
 
 *FINANCE COMMITTEE - THURSDAY, 28TH FEBRUARY, 2030 AT 7.30 P.M.* \ *THE TOWN HALL (ROOM 123), WANDLE, SW99 2PU*
 
 *Members of the Committee:*
 
-Councillor Critchard (Chair); Councillor Worrall (Deputy Chair); Councillors Akinola, Belton, Caddy, Mrs. Graham, Hedges, Lawless and Richards-Jones.
+Councillor Tormentil (Chair); Councillor Foxglove (Deputy Chair); Councillors Harebell, Rampion, Borage, Mrs. Siskin, Rushes, Burdock and Bilberry-Lovage.
 
 #mid[*AGENDA*]
 #cells((1.2cm, 1fr, 3cm), [*1.*], [*Minutes - 24th January 2030*], [(Pages 3 - 12)], [], [To confirm and sign the minutes as a correct record.], [],

@@ -1,12 +1,12 @@
 #import "common.typ": *
 #show: sheet
-#align(right)[Resources Department \ Town Hall, Upland Street, London, N99 2UD]
+#align(right)[Resources Department \ Town Hall, Yarrow Street, London, N99 2UD]
 #mid[*AGENDA FOR THE HOUSING SCRUTINY COMMITTEE*]
-Members of the Housing Scrutiny Committee are summoned to the meeting, which will be held in Council Chamber, Town Hall, Upland Street, N99 2UD on *11 March 2030 at 7.30 pm.*
-#cells((3cm, 0.5cm, 1fr), [Enquiries to], [:], [Ola Adeyo], [Tel], [:], [020 7946 0044], [Despatched], [:], [1 March 2030])
+Members of the Housing Scrutiny Committee are summoned to the meeting, which will be held in Council Chamber, Town Hall, Yarrow Street, N99 2UD on *11 March 2030 at 7.30 pm.*
+#cells((3cm, 0.5cm, 1fr), [Enquiries to], [:], [Ines Sorrel], [Tel], [:], [020 7946 0044], [Despatched], [:], [1 March 2030])
 #cells((1fr, 1fr), underline[Membership], underline[Substitute Members],
-[Councillor Jason Jacks (Chair) \ Councillor Ilkay Cinko (Vice-Chair) \ Councillor Valerie Boss \ Councillor Phil Grahame \ Rose Marie McDowell (Resident Observer) (Co-Optee)],
-[Councillor Jilani Chow \ Councillor Ben Mack])
+[Councillor Piers Catkin (Chair) \ Councillor Anouk Linnet (Vice-Chair) \ Councillor Tobiah Snipe \ Councillor Lorna Plover \ Greta Clare McTansy (Resident Observer) (Co-Optee)],
+[Councillor Saffron Egret \ Councillor Wei Cress])
 *Quorum is 4 Councillors*
 #pagebreak()
 #cells((1.2cm, 1fr, 2cm), [*A.*], [*Formal Matters*], [*Page*], [1.], [Apologies for Absence], [], [2.], [Declarations of Interest], [],

@@ -5,7 +5,7 @@
 
 Wednesday 13 March 2030 at 7.00 pm
 
-#table(columns: (1fr, 1.4fr), [*Members*], [*Portfolio*], [Cllr Kam Rai], [Leader], [Cllr Sheila Bain], [Deputy Leader; Planning and Planning Enforcement], [Cllr Jo Black], [Environment and Sustainability], [Cllr Mark Santo], [Adult Social Care and Health])
+#table(columns: (1fr, 1.4fr), [*Members*], [*Portfolio*], [Cllr Suki Sloe], [Leader], [Cllr Dougal Teal], [Deputy Leader; Planning and Planning Enforcement], [Cllr Kit Gold], [Environment and Sustainability], [Cllr Hanif Tarn], [Adult Social Care and Health])
 #pagebreak()
 #table(columns: (1.3cm, 1fr, 3cm, 2.2cm), stroke: rule, table.header([*Item*], [*Subject*], [*Ward(s)*], [*Page No.*]),
 [1.], [*Apologies for Absence*], [], [], [2.], [*Minutes* \ #lorem(30)], [], [1 - 10],

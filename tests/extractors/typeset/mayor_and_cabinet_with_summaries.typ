@@ -6,12 +6,12 @@
 
 #big[Agenda]
 
-*Mayor Lutfi Rahim*
+*Mayor Lior Bistor*
 
 *Cabinet Members*
-#cells((7cm, 1fr), [Councillor Maium Talbot], [(Deputy Mayor and Cabinet Member for Education, Youth and Lifelong Learning (Statutory Deputy Mayor))],
-[Councillor Kabir Ahmad], [(Cabinet Member for Regeneration, Inclusive Development and Housebuilding)],
-[Councillor Saied Amin], [(Cabinet Member for Resources and the Cost of Living)])
+#cells((7cm, 1fr), [Councillor Isla Bracken], [(Deputy Mayor and Cabinet Member for Schools, Libraries and Adult Education (Statutory Deputy Mayor))],
+[Councillor Marisa Egret], [(Cabinet Member for Town Centres, Economic Development and Allotments)],
+[Councillor Jolyon Rue], [(Cabinet Member for Finance and the Customer Service)])
 [The quorum for Cabinet is 3 Members]
 #pagebreak()
 #mid[*A Guide to CABINET*]

@@ -4,7 +4,7 @@
 
 Tuesday, 12 March 2030 \ *7.00 pm*, Committee room 3 \ Civic Suite \ Lewick Town Hall \ London SE99 4RU
 
-For more information contact: Tim Andrey (tim.andrey\@example.org)
+For more information contact: Bram Vetch (bram.vetch\@example.org)
 
 #big[Part 1]
 #cells((1.3cm, 1fr, 2.5cm), [*Item*], [], [*Pages*], [1.], [Minutes of the meeting held on 21 January 2030], [5 - 16], [2.], [Declarations of interest], [17 - 20],
@@ -13,7 +13,7 @@ Members of the public are welcome to attend committee meetings.
 #pagebreak()
 #big[Sustainable Development Select Committee Members]
 
-Members of the committee, listed below, are summoned to attend the meeting to be held on Tuesday, 12 March 2030.
+The members named below are summoned to attend the committee's meeting, to be held on Tuesday, 12 March 2030.
 
-Kim Wray, Chief Executive \ Thursday, 28 February 2030
-#cells((9cm, 1fr), [Councillor Liam Curry (Chair)], [], [Councillor Patrick Coad (Vice-Chair)], [], [Councillor Oba Adefi], [], [Councillor James-J Welsh], [], [Councillor Bill Browne (ex-Officio)], [])
+Olek Weld, Chief Executive \ Thursday, 28 February 2030
+#cells((9cm, 1fr), [Councillor Greta Gorse (Chair)], [], [Councillor Saffron Wren (Vice-Chair)], [], [Councillor Kit Aspen], [], [Councillor Piers-J Yarrow], [], [Councillor Wei Bistor (ex-Officio)], [])

@@ -6,10 +6,10 @@ Members 9: Quorum 4
 
 *COUNCILLORS:*
 #cells((1fr, 1fr, 1fr), [*Conservative Group \ (3)*], [*Havenbury Residents' Group \ (3)*], [*Labour Group \ (1)*],
-[Ray Best \ Tim Ryan \ Carol Smythe], [Reg Whitney (Chairman) \ Bryan Vince (Vice-Chair) \ Gerry O'Sullivan], [Jane Keane])
-#mid[*For information about the meeting please contact:* \ *Taiwo Ade 01632 960079*]
+[Thea Good \ Olek Thyme \ Farida Avens], [Pia Sorrel (Chairman) \ Otto Aspen (Vice-Chair) \ Lorna O'Samphire], [Orla Teal])
+#mid[*For information about the meeting please contact:* \ *Eluned Dill 01632 960079*]
 #pagebreak()
-*Protocol for members of the public wishing to report on meetings of the London Borough of Havenbury*
+*Guidance for members of the public who film or record meetings of the London Borough of Havenbury*
 
 #lorem(50)
 #pagebreak()
@@ -18,4 +18,4 @@ Members 9: Quorum 4
 #item("2", "APOLOGIES FOR ABSENCE")[(if any) - receive.]
 #item("3", "MINUTES", pages: "Pages 1 - 4")
 #item("4", "P1234.29 - 7 MAIN ROAD, ROMWELL", pages: "Pages 5 - 20")[Report attached.]
-#align(right)[*Zena Smythe* \ *Head of Committee Services*]
+#align(right)[*Mabel Pipit* \ *Head of Committee Services*]

@@ -2,10 +2,10 @@
 #show: sheet
 #big[Finance Committee]
 #cells((2.5cm, 1fr), [*Date:*], [TUESDAY, 19 MARCH 2030], [*Time:*], [12.45 pm], [*Venue:*], [COMMITTEE ROOMS, 2ND FLOOR, WEST WING, GUILDHALL])
-#cells((2.5cm, 1fr, 1fr), [*Members:*], [Deputy Henry Colt (Chairman) \ Deputy Randall Anders (Deputy Chairman) \ Shahnan Bakht \ Alderman Timothy Hale \ Mary Durcan],
-[Alderwoman Martha Grey \ Steve Goodman OBE \ Paul Singh \ Deputy Christopher Hay (Ex-Officio Member)])
-#cells((2.5cm, 1fr), [*Enquiries:*], [*John Cato* \ *john.cato\@example.org*])
-#mid[*Ian Thoms CBE* \ *Town Clerk and Chief Executive*]
+#cells((2.5cm, 1fr, 1fr), [*Members:*], [Deputy Orla Cress (Chairman) \ Deputy Cordula Mallow (Deputy Chairman) \ Clemence Tarn \ Alderman Thaddeus Flax \ Wei Chervil],
+[Alderwoman Bryony Gorse \ Farida Whimbrel OBE \ Ada Teasel \ Deputy Perpetua Weld (Ex-Officio Member)])
+#cells((2.5cm, 1fr), [*Enquiries:*], [*Sunil Sloe* \ *sunil.sloe\@example.org*])
+#mid[*Ivo Dunlin CBE* \ *Town Clerk and Chief Executive*]
 #pagebreak()
 #mid[#big[AGENDA] \ *Part 1 - Public Agenda*]
 #item("1.", "APOLOGIES")

@@ -3,13 +3,13 @@
 #big[Agenda]
 
 #big[Children's Services Scrutiny Sub-Committee]
-#cells((2.2cm, 1fr), [*To:*], [Councillor Richard Chatter (Chair), Councillor Maddie Hens (Vice-Chair), Sue Bennet, Gayle Gander, Eunice O'Dame and Manju Shahul-Hameed
+#cells((2.2cm, 1fr), [*To:*], [Councillor Leopold Burdock (Chair), Councillor Tobiah Gorse (Vice-Chair), Ned Thyme, Sunil Wigeon, Bryony O'Dill and Ishbel Siskin-Mallow
 
-*Co-optee Members* \ Elaine Jones (Voting Diocesan Representative (Catholic Diocese)), Josephine Cope (Non-voting Teacher representative) and Paul O'Donnell (Voting Parent Governor Representative)
+*Co-optee Members* \ Ambrose Vetch (Voting Diocesan Representative (Catholic Diocese)), Rosamund Egret (Non-voting Teacher representative) and Zora O'Dunlin (Voting Parent Governor Representative)
 
-Reserve Members: Adele Benson, Mike Bonello and Holly Ramsey])
-A meeting of the *Children's Services Scrutiny Sub-Committee* which you are hereby summoned to attend, will be held on *Tuesday, 12 March 2030* at *6.30 pm*. *Room 1.01 and 1.02 - Bernard House, Mint Walk*
-#cells((1fr, 1fr), [Katherine Kers \ Chief Executive \ London Borough of Croyden \ Bernard House], [Tom Downs \ Democratic Services \ tom.downs\@example.org \ Monday, 4 March 2030])
+Reserve Members: Mabel Osier, Thea Quince and Isla Brome])
+A meeting of the *Children's Services Scrutiny Sub-Committee* which you are hereby summoned to attend, will be held on *Tuesday, 12 March 2030* at *6.30 pm*. *Room 1.01 and 1.02 - Campion House, Dill Walk*
+#cells((1fr, 1fr), [Thaddeus Dill \ Chief Executive \ London Borough of Croyden \ Campion House], [Nell Dunlin \ Democratic Services \ nell.dunlin\@example.org \ Monday, 4 March 2030])
 #pagebreak()
 *AGENDA – PART A*
 #item("1.", "Apologies for Absence")

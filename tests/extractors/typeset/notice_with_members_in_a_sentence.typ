@@ -4,11 +4,11 @@
 
 #mid(big[CHILDREN AND YOUNG PEOPLE'S SCRUTINY PANEL])
 
-*Monday, 26th February, 2030, 7.00 pm - George Meek House, 294 High Road, N99 8JZ (watch the live meeting here, watch the recording here)*
+*Monday, 26th February, 2030, 7.00 pm - Edwin Teal House, 118 Mill Road, N99 8JZ (watch the live meeting here, watch the recording here)*
 
-*Councillors:* Makbule Gunn (Chair), Anna Abel, Gina Adams, Mark Blakey, Lotte Collis and Sue James
+*Councillors:* Tobiah Tansy (Chair), Suki Vetch, Ada Egret, Zora Linnet, Lorna Bittern and Maud Snipe
 
-*Co-optees/Non Voting Members:* Yvonne Denn (Church representative), Lourdes Keeve (Church representative) and Amanda Bern (Harringay SEND Parent Carer Forum)
+*Co-optees/Non Voting Members:* Gwyneth Brome (Church representative), Eluned Gorse (Church representative) and Marisa Avens (Harringay SEND Parent Carer Forum)
 
 *Quorum:* 3
 #item("1.", "FILMING AT MEETINGS")[#lorem(40)]
@@ -19,8 +19,8 @@
 #item("4.", "MINUTES (PAGES 1 - 8)")[To approve the minutes of the previous meeting.]
 #item("5.", "EXAM AND TEST RESULTS FOR PRIMARY AND SECONDARY SCHOOLS 2029 (PAGES 9 - 36)")
 #item("6.", "DATES OF FUTURE MEETINGS")[2 July 2030 \ 9 September 2030]
-Rob Mace, Principal Scrutiny Officer \ Tel – 020 7946 0921
+Eli Cress, Principal Scrutiny Officer \ Tel – 020 7946 0921
 
-Fiona Alder \ Head of Legal & Governance (Monitoring Officer)
+Eamonn Rusk \ Head of Legal & Governance (Monitoring Officer)
 
 Friday, 16 February 2030

@@ -4,7 +4,7 @@
 
 Date: Thursday 21 March 2030 \ Time: 2.00 pm \ Venue: Civic Centre, Uxford]
 *Board Members*
-#table(columns: (5.5cm, 1fr), [*Name*], [*Organisation*], [Councillor Jane Palm (Chair)], [Cabinet Member for Health and Social Care], [Dr Ritu Prasad (Vice Chair)], [North West Integrated Care Board], [Kelly O'Neill], [Director of Public Health], [Lynn Hill], [Healthwatch Hillsdon], [Sandra Taylor], [Corporate Director, Adult Social Care])
+#table(columns: (5.5cm, 1fr), [*Name*], [*Organisation*], [Councillor Wei Aspen (Chair)], [Cabinet Member for Health and Social Care], [Dr Isla Sedge (Vice Chair)], [North West Integrated Care Board], [Suki O'Vetch], [Director of Public Health], [Cyril Field], [Healthwatch Hillsdon], [Elwyn Mallow], [Corporate Director, Adult Social Care])
 *Published:* Wednesday, 13 March 2030
 #pagebreak()
 #mid(big[Useful information for residents and visitors])

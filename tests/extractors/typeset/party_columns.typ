@@ -8,9 +8,9 @@
 
 *Tuesday 5 March 2030*]
 *MEMBERSHIP*
-#table(columns: (1fr, 1fr), [*Administration:*], [*Opposition*], [Councillor Omid Mire (Chair) \ Councillor Florian Cheval (Vice-Chair) \ Councillor Wesley Harte \ Councillor Nikos Sous], [Councillor Alex Karm \ Councillor Adrian Pascu],
-table.cell(colspan: 2)[*Co-optees*], table.cell(colspan: 2)[Victoria Brig, Action On Disability \ Lucia Bodd])
-*CONTACT OFFICER:* Charles Frank \ Governance and Scrutiny \ Tel: 07700 900945
+#table(columns: (1fr, 1fr), [*Administration:*], [*Opposition*], [Councillor Wei Aspen (Chair) \ Councillor Perdita Yarrow (Vice-Chair) \ Councillor Farida Medlar \ Councillor Zora Tarn], [Councillor Sunil Sedge \ Councillor Edwin Tansy],
+table.cell(colspan: 2)[*Co-optees*], table.cell(colspan: 2)[Clemence Wren, Action On Disability \ Ferda Avens])
+*CONTACT OFFICER:* Cordula Thyme \ Governance and Scrutiny \ Tel: 07700 900945
 
 Date Issued: 26 February 2030
 #pagebreak()

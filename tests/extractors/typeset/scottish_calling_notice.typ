@@ -2,7 +2,7 @@
 #show: sheet
 *Argyle and Lorn Council* \ *Comhairle Earra Ghaidheal agus Latharna*
 
-Customer Services \ Executive Director: Douglas Hendy
+Customer Services \ Executive Director: Perdita Sloe
 
 #align(right)[6 March 2030]
 #mid[*NOTICE OF MEETING*]
@@ -14,5 +14,5 @@ A meeting of the *POLICY DEVELOPMENT GROUP ON THE LOCAL PLAN* will be held in th
 #item("4.", "MINUTES OF COMMITTEES")[(a) #h(0.4cm) Bute Area Committee 4 February 2030 (Pages 21 - 30)][(b) #h(0.4cm) Oban Area Committee 5 February 2030 (Pages 31 - 36)]
 #item("E1 5.", "SALE OF THE OLD PIER")[Report by Executive Director (Pages 37 - 44)]
 *Policy Development Group on the Local Plan*
-#cells((1fr, 1fr), [Councillor Robin Curr (Chair)], [Councillor George Freer], [Councillor Duncan MacInnes], [Councillor Len Scoull])
-Contact: Melissa Jonas #h(1cm) Tel. No. 01632 960406
+#cells((1fr, 1fr), [Councillor Dougal Woad (Chair)], [Councillor Tamar Pipit], [Councillor Barnaby MacSorrel], [Councillor Hugo Snipe])
+Contact: Linnea Sallow #h(1cm) Tel. No. 01632 960406

@@ -8,7 +8,7 @@
 
 You are hereby summoned to attend a meeting of the Council to be held at the Guildhall on *Tuesday 16 April 2030 at 7:30 pm*
 
-Sarah Ireson \ Chief Executive
+Nell Yarrow \ Chief Executive
 
 Published on 8 April 2030
 #pagebreak()

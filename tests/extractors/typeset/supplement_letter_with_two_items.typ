@@ -1,8 +1,8 @@
 #import "common.typ": *
 #show: sheet
-#align(right)[Town Hall \ Mare Lane \ London E99 1EA
+#align(right)[Town Hall \ Flax Lane \ London E99 1EA
 
-Contact: Jess Feeney \ Tel: 020 7946 0226
+Contact: Anouk Ragwort \ Tel: 020 7946 0226
 
 15 March 2030]
 Dear Councillor
@@ -16,6 +16,6 @@ I enclose the following reports, which were not ready when the agenda for the ab
 #item("12", "Housing Repairs Contract: Award and Mobilisation Arrangements for 2030 to 2035", pages: "Pages 41 - 66")
 Yours sincerely
 
-Jess Feeney \ Governance Officer
+Anouk Ragwort \ Governance Officer
 
 Encs

@@ -2,22 +2,22 @@
 #show: sheet
 #big[Resources and Public Realm Scrutiny Committee]
 
-*Tuesday 23 April 2030 at 6.00 pm* \ Conference Hall - Brant Civic Centre, Engine Way, Wembury, HA99 0FJ
+*Tuesday 23 April 2030 at 6.00 pm* \ Conference Hall - Brant Civic Centre, Plover Way, Elmbury, HA99 0FJ
 
-Please note this will be held as a physical meeting which all Committee members will be required to attend in person.
+Please note that this meeting will be held in the hall and that Committee members can vote only if they attend in person.
 
 *Membership:*
 #cells((6cm, 1fr), [*Members*], [*Substitute Members*], [Councillors:], [Councillors:],
-[Conneely (Chair) \ Long (Vice-Chair) \ Aden \ Ahmadi Moghaddam \ S Butt \ J. Patel], [Afzal, Begum, Collymore, Ethapemi, Fraser and Rajan-Seelan
+[Bogbean (Chair) \ Short (Vice-Chair) \ Aspen \ Ferda Tormentil \ T Cress \ F. Medlar], [Poplar, Yarrow, Agrimony, Bracken, Catkin and Avocet-Sedge
 
 Councillors:
 
-Kansagra and Maurice])
-*Co-opted Members* \ Alloy Frederick, Roman Catholic Diocese Schools \ Sayed Jaffar Milan, Muslim Faith Schools \ Jane Noyes, Parent Governor Representative \ Vacancy, Parent Governor Representative
+Wheatear and Foxglove])
+*Co-opted Members* \ Mabel Samphire, Roman Catholic Diocese Schools \ Ilona Marisa Gorse, Muslim Faith Schools \ Anouk Sorrel, Parent Governor Representative \ Vacancy, Parent Governor Representative
 
-*Observers* \ Brant Youth Parliament \ Jenny Cope, NEU
+*Observers* \ Brant Youth Parliament \ Ines Flax, NEU
 
-*For further information contact:* Jason Sibley, Governance Officer \ Tel: 020 7946 0136
+*For further information contact:* Zora Bistor, Governance Officer \ Tel: 020 7946 0136
 #pagebreak()
 *Notes for Members - Declarations of Interest:*
 
@@ -27,7 +27,7 @@ Kansagra and Maurice])
 
 Introductions, if appropriate.
 #cells((1.2cm, 1fr, 2cm), [*Item*], [], [*Page*],
-[*1*], [*Apologies for absence and clarification of alternate members*], [],
+[*1*], [*Apologies for absence and the names of substitute members*], [],
 [*2*], [*Declarations of interests*], [], [], [Members are invited to declare any interests.], [],
 [*3*], [*Minutes of the previous meeting*], [1 - 12],
 [*4*], [*Contract Mobilisation*], [13 - 40], [], [To receive an update on the waste contract.], [], [], [*Ward(s) affected:* All Wards], [],

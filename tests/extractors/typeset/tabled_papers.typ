@@ -7,4 +7,4 @@
 *Overview and Scrutiny Committee* \ *Thursday, 7 March 2030 at 7.00 pm*]
 Please find attached the following paper for the above meeting.
 #item("6.", "Call-in: Library Opening Hours")[Response of the Cabinet Member.]
-Tony Clement \ Chief Executive
+Maud Rampion \ Chief Executive

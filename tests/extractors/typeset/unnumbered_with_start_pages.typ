@@ -4,9 +4,9 @@
 
 #big[Community Services Committee]
 
-Thursday 14 March 2030 at 7.00 pm in the Council Chamber, Ebley Mill
+Thursday 14 March 2030 at 7.00 pm in the Council Chamber, Sedge Mill
 
-*Committee membership* \ Beki Aldam (Chair), Jonathan Edmunds (Vice-Chair), Paula Baker, Gordon Craig and Nigel Prent
+*Committee membership* \ Cleo Tarn (Chair), Gwyneth Foxglove (Vice-Chair), Bryony Fulmar, Eamonn Gorse and Dougal Sedge
 
 *Agenda*
 

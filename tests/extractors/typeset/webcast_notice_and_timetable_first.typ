@@ -2,14 +2,14 @@
 #show: sheet
 #big[Children and Young People Scrutiny Commission]
 
-All Members of the Commission are requested to attend the meeting of the Commission to be held as follows
+All Members of the Commission are asked to attend its next meeting, which will be held as shown below
 
 *Monday 11 March 2030* \ *7.00 pm* \ *Council Chamber, Town Hall*
 
-*Contact:* \ Martin Brad \ 020 7946 0315
+*Contact:* \ Odette Aspen \ 020 7946 0315
 
-*Dawn Carter* \ *Interim Chief Executive, London Borough of Hackley*
-#cells((2.7cm, 1fr), [*Members:*], [*Cllr Sophie Conn (Chair), Cllr Margaret Gord (Vice-Chair), Cllr Alastair Binnie-Lubb, Cllr Midnight Ross and Cllr Lee Laudat-Scott*], [*Co-optees:*], [*Andy Englis, Jo Macleo and Chanelle Paul*])
+*Una Linnet* \ *Interim Chief Executive, London Borough of Hackley*
+#cells((2.7cm, 1fr), [*Members:*], [*Cllr Eluned Vetch (Chair), Cllr Ambrose Pipit (Vice-Chair), Cllr Leopold Lovage-Sloe, Cllr Cordula Tansy and Cllr Cleo Brome-Avens*], [*Co-optees:*], [*Greta Teasel, Nia Comfrey and Perpetua Thyme*])
 #mid[*Agenda* \ *ALL MEETINGS ARE OPEN TO THE PUBLIC*]
 #item("1", "Apologies for Absence")
 #item("2", "Urgent Items / Order of Business")
@@ -20,16 +20,16 @@ All Members of the Commission are requested to attend the meeting of the Commiss
 
 *Advice to Members on Declaring Interests*
 
-You will have a disclosable pecuniary interest in a matter if it:
+A matter involves a disclosable pecuniary interest when it:
 
 i. relates to an interest that you have registered; \ ii. relates to an interest that should be registered; or \ iii. affects your well-being.
 
-*1. Do you have a disclosable pecuniary interest in any matter on the agenda?*
+*1. Does any item affect a disclosable pecuniary interest of yours?*
 
-*2. If you have a disclosable pecuniary interest you must:*
+*2. If it does, you must take the following steps:*
 
-*3. Do you have any other non-pecuniary interest?*
+*3. Does any item affect another of your interests?*
 
-*4. If you have other non-pecuniary interest you must:*
+*4. If it does, you should do the following:*
 
 *5. Where can you get advice?*
