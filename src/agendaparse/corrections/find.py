@@ -8,6 +8,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from agendaparse.grammar.text import words_in
+
 Json = dict[str, Any]
 Steps = tuple[str | int, ...]
 
@@ -16,7 +18,6 @@ MIN_OVERLAP = 0.8  # intersection over union of two boxes
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
 _PROVENANCE_FIELD = re.compile(r"^where$|raw$")  # where and how a value is printed, not the value
-_WORD = re.compile(r"[^\W_]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,7 +142,7 @@ def _words_of_value(value: Any, like: Any = None) -> Iterator[str]:
         for child in value:
             yield from _words_of_value(child)
     elif value is not None:
-        yield from _WORD.findall(str(value).casefold())
+        yield from words_in(str(value).casefold())
 
 
 def _may_overlap(one: Found, other: Found) -> bool:

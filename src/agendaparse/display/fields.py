@@ -10,8 +10,8 @@ from typing import NamedTuple
 from pydantic import BaseModel
 
 from agendaparse.document import Block, Box
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
+from agendaparse.grammar.text import words_in
 from agendaparse.models import AgendaPack, PageRange, Where
 
 MIN_PAIR_SHARE = 0.5  # of the shorter text's word pairs, which must occur in the other
@@ -19,7 +19,6 @@ MAX_WORDS_WITH_NUMBER = 2  # "(Item 3)" says no more than "3"
 _NOT_PRINTED = frozenset(
     {"schema_version", "source", "sections", "diagnostics", "corrections", "where", "level", "raw"}
 )
-_WORD = regex.compile(r"[^\W_]+")
 
 Value = str | dt.date | dt.time
 
@@ -52,14 +51,14 @@ class Fields:
         found = [field for _, field in self._holding(block)]
         if any(not field.words for field in found):
             return True
-        words = _WORD.findall(block.text.casefold())
+        words = words_in(block.text.casefold())
         held = {word for field in found for word in field.words}
         return len([word for word in words if word in held]) >= MIN_PAIR_SHARE * len(words)
 
     def _holding(self, block: Block) -> Iterator[tuple[float, Field]]:
         """The values that share words with a block, each with its similarity."""
         text = f"{block.label or ''} {block.text}"
-        words = _WORD.findall(text.casefold())
+        words = words_in(text.casefold())
         dates_and_times = {found.date for found in find_dates(text)} | {found.time for found in find_times(text)}
         for page, box in block.where:
             for field in (*self._by_page.get(page, ()), *(self._by_page.get(None, ()) if page is not None else ())):
@@ -89,7 +88,7 @@ def _fields(value: object, path: str, where: tuple[Where, ...]) -> Iterator[Fiel
         yield Field(path, value, [], where)
     elif isinstance(value, int) and not isinstance(value, bool):
         yield Field(path, str(value), [str(value)], where)
-    elif isinstance(value, str) and (words := _WORD.findall(value.casefold())):
+    elif isinstance(value, str) and (words := words_in(value.casefold())):
         yield Field(path, value, words, where)
 
 

@@ -21,6 +21,7 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
 from agendaparse.roles.papers.kinds import feature_contributions, kinds_of
@@ -35,7 +36,6 @@ PALETTE = (
 UNCLAIMED = "in no field"
 
 _INDEX = regex.compile(r"\[[^\]]*\]")
-_WORD = regex.compile(r"[^\W_]+")
 
 
 class ExplainedBlock(NamedTuple):
@@ -122,13 +122,13 @@ class Roles:
         if query.isdecimal():
             number = int(query)
             return self.on(page or (1 if self._layout.paged else None))[max(number - 1, 0) : number]
-        words = f" {' '.join(_WORD.findall(query.casefold()))} "
+        words = f" {' '.join(words_in(query.casefold()))} "
         pages = [page] if page or not self._layout.paged else [one.number for one in self._layout.pages]
         blocks = [explained for number in pages for explained in self.on(number)]
         holding = [explained for explained in blocks if query in explained.fields]
         if holding:
             return sorted(holding, key=lambda explained: explained.fields.index(query))
-        return [one for one in blocks if words in f" {' '.join(_WORD.findall(_text(one.block).casefold()))} "]
+        return [one for one in blocks if words in f" {' '.join(words_in(_text(one.block).casefold()))} "]
 
     def _details(self, explained: ExplainedBlock) -> Iterator[tuple[str, str]]:
         block = explained.block

@@ -10,7 +10,7 @@ from typing import TypeVar
 from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import fold, folded_words
 from agendaparse.merge.agendas import find_item, lead_pack, merge_agendas, merge_diagnostic, merge_meetings
 from agendaparse.merge.provenance import file_names, from_file
 from agendaparse.merge.sections import assign_sections
@@ -22,7 +22,6 @@ _MINUTES_ITEM = regex.compile(r"\b(?:minutes|cofnodion)\b", regex.IGNORECASE)
 
 MIN_COPY_SIMILARITY = 0.85  # share of words that two copies of one document have in common
 
-_WORD = regex.compile(r"[^\W_]+")
 _IDENTIFYING_FIELDS: dict[type, tuple[str, ...]] = {
     Minutes: ("date", "committee"),
     Report: ("title", "reference", "date"),
@@ -147,7 +146,7 @@ def _same_words(a: R, b: R) -> bool:
 def _word_counts(record: R) -> Counter[str]:
     """Count the words of a record, ignoring the fields that come from the surrounding pack."""
     unassigned = record.model_copy(update={"agenda_item": None, "report": None})
-    return Counter(word for text in texts_in(unassigned) for word in _WORD.findall(fold(text)))
+    return Counter(word for text in texts_in(unassigned) for word in folded_words(text))
 
 
 def _describe(record: Minutes | Report | RagTable | WorkPlan) -> str:

@@ -8,12 +8,12 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from agendaparse.grammar.reports.appendices import APPENDIX, names_appendix, read_appendix
+from agendaparse.grammar.text import words_in
 from agendaparse.models import AgendaPack
 
 HEADING_BLOCKS = 3  # blocks at the start of a file that may be its heading
 MAX_HEADING_CHARS = 200
 MIN_TITLE_WORDS = 2  # a title of one word ("Map") fits too many appendices
-_WORD = re.compile(r"[^\W_]+")
 _SMALL_WORDS = frozenset("a an and at for in of on the to".split())
 _LABEL = re.compile(rf"(?<![a-z]){APPENDIX}\s*(\d{{1,2}}[a-z]?|[a-z]|[ivx]{{1,4}})\b")
 _IN_FILE_NAME = re.compile(rf"(?<![a-z]){APPENDIX}(?![a-z]{{2}})")
@@ -33,7 +33,7 @@ def appendix_heading(pack: AgendaPack) -> str | None:
     first = next((section for section in pack.sections if section.kind != "blank"), None)
     if first is None or pack.meeting or pack.agenda or first.kind == "minutes":
         return None
-    name = " ".join(_WORD.findall(PurePosixPath(pack.source.name or "").stem))
+    name = " ".join(words_in(PurePosixPath(pack.source.name or "").stem))
     opening = [block.text for block in first.blocks[:HEADING_BLOCKS] if len(block.text) <= MAX_HEADING_CHARS]
     titled = first.kind == "appendix" or any(map(names_appendix, (first.title or "", *opening[:1])))
     is_report = any(report.recommendations for report in pack.reports)  # "Report and Appendix 1.pdf"
@@ -85,4 +85,4 @@ def _labels(entries: Iterable[str]) -> set[str]:
 
 
 def _significant_words(text: str) -> list[str]:
-    return [word for word in _WORD.findall(text.casefold()) if word not in _SMALL_WORDS]
+    return [word for word in words_in(text.casefold()) if word not in _SMALL_WORDS]

@@ -5,19 +5,18 @@ Blocks do not point to records, so an item is located by its evidence (page and 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 from functools import cached_property
 from itertools import islice
 from typing import NamedTuple
 
+from agendaparse.grammar.text import WORD, words_in
 from agendaparse.models import AgendaItem, MinuteItem, SectionBlock, Where
 
 TITLE_WORDS = 4  # leading words of a title that are compared; the rest may have wrapped into another block
 MIN_OVERLAP_PT = 1.0  # two boxes that share less height only touch
 FIRST_LINE_PT = 20.0  # height of the strip at the top of an item in which its heading starts
-_WORD = re.compile(r"[^\W_]+")
 
 Item = AgendaItem | MinuteItem
 
@@ -47,13 +46,13 @@ class _SectionLine:
 
     @cached_property
     def words(self) -> list[str]:
-        return _folded_words(self.text)
+        return _lower_case_words(self.text)
 
     def position_of(self, word: int) -> TextPosition:
         """Where a word starts. A table row is not divided."""
         if word == 0 or self.block.table is not None:
             return self.position
-        start = next(islice(_WORD.finditer(self.text), word, None)).start()
+        start = next(islice(WORD.finditer(self.text), word, None)).start()
         start = self.text.rfind(" ", 0, start) + 1  # keep an opening bracket with its word
         label_length = len(self.text) - len(self.block.text)
         return TextPosition(self.position.block, max(0, start - label_length))
@@ -78,11 +77,13 @@ def item_starts(blocks: Sequence[SectionBlock], items: Sequence[Item]) -> list[t
 
 def agenda_end(blocks: Sequence[SectionBlock], last: AgendaItem, start: TextPosition) -> TextPosition:
     """Find where the last item of an agenda ends and the notices after it begin."""
-    printed = " ".join(_folded_words(f"{last.group or ''} {last.number or ''} {last.title} {last.description or ''}"))
+    printed = " ".join(
+        _lower_case_words(f"{last.group or ''} {last.number or ''} {last.title} {last.description or ''}")
+    )
     for index in range(start.block + 1, len(blocks)):
         block = blocks[index]
         inside = any(_overlap(own, other) for own in block.where for other in last.where)
-        if not inside and " ".join(_folded_words(block.full_text)) not in printed:
+        if not inside and " ".join(_lower_case_words(block.full_text)) not in printed:
             return TextPosition(index)
     return TextPosition(len(blocks))
 
@@ -101,7 +102,7 @@ def _find(
     item: Item, lines: Sequence[_SectionLine], first_line: int, after: TextPosition
 ) -> tuple[int, TextPosition] | None:
     """The index of the line that matches the item's heading best, and the start of the heading in it."""
-    number, title = _folded_words(item.number or ""), _folded_words(_opening_text(item))
+    number, title = _lower_case_words(item.number or ""), _lower_case_words(_opening_text(item))
     evidence = item.where[0] if item.where else None
     best: tuple[_Match, int, TextPosition] | None = None
     for index in range(first_line, len(lines)):
@@ -173,8 +174,8 @@ def _with_group_heading(
     before = TextPosition(start.block - 1)
     if start.offset or start.block == 0 or not item.group or (previous is not None and before <= previous):
         return start
-    return before if _folded_words(blocks[before.block].text) == _folded_words(item.group) else start
+    return before if _lower_case_words(blocks[before.block].text) == _lower_case_words(item.group) else start
 
 
-def _folded_words(text: str) -> list[str]:
-    return [word.casefold() for word in _WORD.findall(text)]
+def _lower_case_words(text: str) -> list[str]:
+    return [word.casefold() for word in words_in(text)]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -12,10 +11,10 @@ from agendaparse import models
 from agendaparse.archive.build.collect import Row, RowNode, table_text
 from agendaparse.grammar.numbers.amounts import SCALE
 from agendaparse.grammar.tables.money_columns import column_units
+from agendaparse.grammar.text import WORD, words_in
 from agendaparse.text.passages import Passage, pages_of_rows, passages_of
 
 MIN_QUOTE_CHARS = 25  # a shorter text may recur by chance, so it is indexed wherever it is printed
-_WORD = re.compile(r"[^\W_]+")
 _ROW_KINDS = ("rag", "work_plan", "agenda_item")  # kinds of text that are read from the rows of tables
 _KIND_BY_TABLE = {"agenda_items": "agenda_item", "meetings": "minute", "minutes": "minute", "reports": "report"}
 _KIND_BY_SECTION = {"minutes": "minute", "supplement_letter": "front_sheet", "blank": "other"}
@@ -31,11 +30,11 @@ class _Indexed:
 
     def rest_of(self, text: str) -> str:
         """The text with "…" for each part that is already indexed; empty if all of it is."""
-        if not _WORD.search(text) or _spaced_words(text) in self._words:
+        if not WORD.search(text) or _spaced_words(text) in self._words:
             return ""
         for quote in self._quotes:
             text = text.replace(quote, "…")
-        return text if _WORD.search(text) else ""
+        return text if WORD.search(text) else ""
 
 
 def add_full_text(paper: RowNode, pack: models.AgendaPack) -> None:
@@ -68,7 +67,7 @@ def _add_passage(owner: RowNode, passage: Passage, path: str, indexed: _Indexed,
             for part, (text, where) in enumerate(_table_pages(block, indexed_rows)):
                 owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title)
         elif text := indexed.rest_of(block.text):
-            label = block.label if block.label and _WORD.search(block.label) else None
+            label = block.label if block.label and WORD.search(block.label) else None
             owner.add_text(kind, text, f"{path}/{number}", where=block.where, title=title, number=label)
 
 
@@ -103,4 +102,4 @@ def _has_money(table: models.Table) -> bool:
 
 
 def _spaced_words(text: str) -> str:
-    return f" {' '.join(_WORD.findall(text.casefold()))} "
+    return f" {' '.join(words_in(text.casefold()))} "

@@ -10,15 +10,13 @@ from typing import NamedTuple
 
 from agendaparse import models
 from agendaparse.archive.build.collect import RowNode
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.periods import last_day
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import fold, words_in
 
 MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
 _STOP_WORDS = frozenset(
     "a an and are by for in number of percentage proportion that the to were which who with".split()
 )
-_WORD = regex.compile(r"[\p{L}\p{N}]+")
 _FIELDS = (
     "ref", "previous_status", "direction", "due", "lead", "partners", "target", "tolerance", "actual", "previous",
     "commentary",
@@ -99,7 +97,7 @@ def _candidates(
     groups: dict[object, dict[int, list[_ComparedRow]]] = defaultdict(lambda: defaultdict(list))
     for number, table in enumerate(tables):
         for index, row in enumerate(table.rows):
-            words = frozenset(_WORD.findall(fold(row.title or ""))) - _STOP_WORDS
+            words = frozenset(words_in(fold(row.title or ""))) - _STOP_WORDS
             if words:
                 candidate = _ComparedRow((number, index), row, table.columns, words)
                 groups[table.agenda_item, dates[number], row.status][number].append(candidate)
