@@ -18,10 +18,9 @@ from fixtures.archive import make
 NOTEBOOK = Path(__file__).with_suffix(".ipynb")
 
 
-def run(folder: Path) -> NotebookNode:
-    """Generate the packs in a folder and run the notebook there. A failing cell raises an error."""
-    make(folder / "samples")
-    shutil.copytree(folder / "samples/larkholme", folder / "packs")
+def run(folder: Path, samples: Path) -> NotebookNode:
+    """Run the notebook in a folder, on some of the sample packs. A failing cell raises an error."""
+    shutil.copytree(samples / "larkholme", folder / "packs")
     notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:
@@ -43,5 +42,6 @@ def _reduce_colours(picture: str) -> str:
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
-        nbformat.write(run(Path(scratch)), NOTEBOOK)
+        make(Path(scratch, "samples"))
+        nbformat.write(run(Path(scratch), Path(scratch, "samples")), NOTEBOOK)
     print(f"{NOTEBOOK} ({NOTEBOOK.stat().st_size // 1024} kB)")

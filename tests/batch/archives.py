@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import os
+import signal
 import subprocess
+import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -48,11 +52,24 @@ def assert_same(one: Path | str, other: Path | str) -> None:
             assert not differs, f"{name} {mine['id']} {mine.get('name')}"
 
 
-def wait_for_packs(process: subprocess.Popen[str], archive: Path, count: int) -> None:
+def wait_for_packs(archive: Path, count: int, is_running: Callable[[], bool]) -> None:
     """Wait until a running batch has stored a number of packs."""
-    while len(list(archive.glob("packs/*/*"))) < count:
-        assert process.poll() is None, process.communicate()
-        time.sleep(0.02)
+    while len(list(archive.glob("packs/*/[!.]*"))) < count:
+        assert is_running(), "the run ended early"
+        time.sleep(0.01)
+
+
+def start_script(script: str, *arguments: object) -> subprocess.Popen[str]:
+    """Run Python code in a new process that can import the tests' helpers."""
+    environment = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
+    command = [sys.executable, "-c", script, *map(str, arguments)]
+    return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environment)
+
+
+def press_ctrl_c(process: subprocess.Popen[str]) -> None:
+    """Interrupt a running batch, and wait until it says that it is stopping."""
+    process.send_signal(signal.SIGINT)
+    assert any("Stopping" in line for line in process.stderr)
 
 
 def files(path: Path | str) -> dict[str, dict[str, Any]]:

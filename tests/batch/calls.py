@@ -5,6 +5,8 @@ import subprocess
 import sys
 import time
 
+_held = []
+
 
 def double(number):
     return 2 * number
@@ -27,6 +29,18 @@ def exhaust_memory(_):
     held = []
     while True:
         held.append(os.urandom(1 << 20) * 16)
+
+
+def hold_memory(megabytes):
+    _held.append(os.urandom(megabytes << 20))
+    return os.getpid()
+
+
+def arrow_imports_pandas(_):
+    import pyarrow as pa
+
+    pa.array(["text"])
+    return "pandas" in sys.modules
 
 
 def abort(_):

@@ -1,4 +1,4 @@
-"""Stand-ins for `agendaparse.parse`: a quick one, a slow one, and one that misbehaves on demand."""
+"""Stand-ins for `agendaparse.parse`: a quick one, one that misbehaves on demand, and one that waits."""
 
 from __future__ import annotations
 
@@ -21,11 +21,10 @@ def quick(source: str | BinaryIO, **_: Any) -> models.AgendaPack:
 
 
 def misbehaving(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
-    """Misbehave as the first word of the file asks: hang, eat (memory), crash, crash once, fail or print noise."""
+    """Misbehave as the first word of the file asks: eat (memory), crash, crash once, fail or print noise."""
     text = open_source(source).content().decode(errors="replace")
-    if text.startswith("hang"):
-        time.sleep(600)
-    elif text.startswith("eat"):
+
+    if text.startswith("eat"):
         held = []
         while True:
             held.append(os.urandom(1 << 20) * 8)
@@ -44,7 +43,24 @@ def misbehaving(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
     return quick(source, **options)
 
 
-def slow(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
-    """Take a fifth of a second."""
-    time.sleep(0.2)
+def gated(source: str | BinaryIO, **options: Any) -> models.AgendaPack:
+    """Before parsing a file that says "wait PATH", leave a marker beside that path and wait until it exists."""
+    word, _, gate = open_source(source).content().decode().partition("\n")[0].partition(" ")
+    if word == "wait":
+        Path(f"{gate}-waiting-{os.getpid()}").touch()
+        while not Path(gate).exists():
+            time.sleep(0.02)
     return quick(source, **options)
+
+
+def workers_waiting(gate: Path) -> int:
+    """The number of processes that have reached a gate."""
+    return len(list(gate.parent.glob(f"{gate.name}-waiting-*")))
+
+
+def write_gated_papers(folder: Path, gate: Path, *, free: int, waiting: int) -> Path:
+    """Write papers for `gated`: first those that are parsed at once, then those that wait for the gate."""
+    folder.mkdir()
+    for number in range(free + waiting):
+        (folder / f"{number:02}.pdf").write_text(f"Item {number}" if number < free else f"wait {gate}\n{number}")
+    return folder

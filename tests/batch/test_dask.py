@@ -4,53 +4,54 @@ from __future__ import annotations
 
 import os
 import signal
-import threading
-import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from tests.batch.archives import assert_same
-from tests.batch.conftest import LIMITS
+from tests.batch.archives import assert_same, wait_for_packs
+from tests.batch.samples import LIMITS, archive_of, few_samples
 
+dask = pytest.importorskip("dask")
 distributed = pytest.importorskip("distributed")
-killed: list[int] = []
+
+pytestmark = pytest.mark.slow
+
+QUICK_START = {
+    "distributed.worker.multiprocessing-method": "forkserver",  # Dask is imported once, not by each worker
+    "distributed.worker.profile.enabled": False,
+}
 
 
-@pytest.mark.slow
-def test_losing_a_dask_worker_gives_the_same_archive(samples, reference_archive, tmp_path):
-    out = tmp_path / "archive"
+@pytest.fixture(scope="module")
+def cluster():
     with (
-        distributed.LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as cluster,
-        distributed.Client(cluster) as client,
+        dask.config.set(QUICK_START),
+        distributed.LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as local,
     ):
-        pids = client.run(os.getpid)
-        killer = threading.Thread(target=kill_when_busy, args=(out, next(iter(pids.values()))))
-        killer.start()
-        summary = run_batch(
-            [str(samples)],
-            out,
-            engine="dask",
-            cluster=cluster.scheduler_address,
-            chunk=8,
-            progress=Progress(),
-            **LIMITS,
-        )
-        killer.join()
-        assert killed, "the worker was not killed in time"
-    assert summary.parsed == 52
-    assert_same(out, reference_archive)
+        yield local
+
+
+def run_on(cluster, folder, out, **options):
+    address = cluster.scheduler_address
+    return run_batch([str(folder)], out, engine="dask", cluster=address, progress=Progress(), **LIMITS, **options)
+
+
+def test_losing_a_dask_worker_gives_the_same_archive(cluster, tmp_path):
+    out, samples = tmp_path / "archive", few_samples()
+    with ThreadPoolExecutor(1) as pool:
+        run = pool.submit(run_on, cluster, samples, out, chunk=8)
+        wait_for_packs(out, 6, lambda: not run.done())
+        os.kill(cluster.workers[0].pid, signal.SIGKILL)
+        assert not run.done(), "the worker was not killed in time"
+    assert run.result().parsed == 18
+    assert_same(out, archive_of(samples))
     assert list(open_store(out).names("staging")) == []
 
 
-def kill_when_busy(out, pid):
-    """Kill a worker as soon as a third of the files is parsed."""
-    deadline = time.monotonic() + 300
-    while time.monotonic() < deadline:
-        if len(list(out.glob("packs/*/*"))) >= 15:
-            os.kill(pid, signal.SIGKILL)
-            killed.append(pid)
-            return
-        time.sleep(0.02)
+def test_the_memory_limit_is_enforced_inside_a_dask_worker(cluster, tmp_path):
+    (tmp_path / "eat.pdf").write_text("eat")
+    summary = run_on(cluster, tmp_path / "eat.pdf", tmp_path / "archive", parser="tests.batch.parsers:misbehaving")
+    assert summary.failed == {"memory": 1}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import random
 import signal
@@ -15,15 +16,19 @@ import time
 import psutil
 import pytest
 
-from tests.batch.archives import assert_same, files, wait_for_packs
-from tests.batch.conftest import LIMITS
+from agendaparse.archive.storage import lock
+from agendaparse.batch import run_batch
+from agendaparse.batch.progress import Progress
+from tests.batch.archives import assert_same, files, press_ctrl_c, start_script, wait_for_packs
+from tests.batch.parsers import workers_waiting, write_gated_papers
+from tests.batch.samples import LIMITS, archive_of, few_samples
+from tests.waiting import wait_for
 
 KILLS = int(os.environ.get("AGENDAPARSE_KILLS", "2"))
-
-SLOW_RUN = """
+GATED_RUN = """
 import sys
 from agendaparse.batch import run_batch
-print(run_batch([sys.argv[1]], sys.argv[2], workers=2, parser="tests.batch.parsers:slow", chunk=8).interrupted)
+print(run_batch([sys.argv[1]], sys.argv[2], workers=2, parser="tests.batch.parsers:gated", chunk=8).interrupted)
 """
 
 
@@ -40,23 +45,29 @@ def children_of(process):
         return []
 
 
+def assert_all_exit(processes):
+    """Wait until each process has exited. An orphan stays a zombie until the system gets round to reaping it."""
+    for process in processes:
+        with contextlib.suppress(psutil.NoSuchProcess):
+            wait_for(lambda process=process: process.status() == psutil.STATUS_ZOMBIE)
+
+
 @pytest.mark.slow
-def test_kill_9_loses_and_duplicates_nothing(samples, reference_archive, tmp_path):
-    out = tmp_path / "archive"
+def test_kill_9_loses_and_duplicates_nothing(engine, tmp_path, monkeypatch):
+    out, samples = tmp_path / "archive", few_samples()
     rng = random.Random(2031)
-    for parsed in sorted(rng.sample(range(1, 45), KILLS)):
+    for parsed in sorted(rng.sample(range(1, 12), KILLS)):
         process = start(samples, out)
-        wait_for_packs(process, out, parsed)
+        wait_for_packs(out, parsed, lambda process=process: process.poll() is None)
         time.sleep(rng.uniform(0, 0.05))  # so that the kill does not always follow a write
         orphans = children_of(process)
         process.send_signal(signal.SIGKILL)
         process.communicate()
         assert process.returncode == -signal.SIGKILL
-        assert not psutil.wait_procs(orphans, timeout=60)[1], "children outlive a killed parent"
-    process = start(samples, out)
-    _, errors = process.communicate(timeout=600)
-    assert process.returncode == 0, errors
-    assert_same(out, reference_archive)
+        assert_all_exit(orphans)
+    monkeypatch.setattr(lock, "_TAKEOVER_SECONDS", 0)  # no process of the killed run is left to wait for
+    run_batch([str(samples)], out, engine=engine, progress=Progress(), **LIMITS)
+    assert_same(out, archive_of(samples))
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="on other systems the child exits when it first waits for a call")
@@ -70,20 +81,13 @@ def test_a_child_whose_parent_has_exited_imports_nothing(tmp_path):
 
 @pytest.mark.slow
 def test_ctrl_c_keeps_finished_files(tmp_path):
-    papers, out = tmp_path / "papers", tmp_path / "archive"
-    papers.mkdir()
-    for number in range(40):
-        (papers / f"{number}.pdf").write_text(f"Item {number}")
-    command = [sys.executable, "-c", SLOW_RUN, str(papers), str(out)]
-    paths = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
-    process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=paths)
-    wait_for_packs(process, out, 5)
-    finished = len(list(out.glob("packs/*/*")))
+    out, gate = tmp_path / "archive", tmp_path / "gate"
+    process = start_script(GATED_RUN, write_gated_papers(tmp_path / "papers", gate, free=10, waiting=4), out)
+    wait_for(lambda: workers_waiting(gate) == 2 or process.poll() is not None)
     orphans = children_of(process)
-    process.send_signal(signal.SIGINT)
+    press_ctrl_c(process)
     output, errors = process.communicate(timeout=300)
     assert output.strip() == "True", errors
-    assert "Stopping" in errors
-    assert not psutil.wait_procs(orphans, timeout=60)[1]
-    assert finished <= len(files(out)) < 40
+    assert_all_exit(orphans)
+    assert len(files(out)) == 10
     assert not (out / "run").exists()

@@ -144,6 +144,7 @@ def test_an_archive_on_a_filesystem_that_is_not_local(tmp_path, engine):
     assert load_catalogue(store).rows("files") == 5
 
 
+@pytest.mark.usefixtures("shared_workers")
 def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
     some = sorted(map(str, (samples / "larkholme/2031").iterdir()))
     arguments = ["batch", "-", str(samples / "broken/noise.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1"]

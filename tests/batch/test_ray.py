@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import os
 import signal
-import subprocess
-import sys
 from concurrent.futures import Future
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +13,8 @@ import pytest
 import agendaparse
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from tests.batch.archives import files, wait_for_packs
+from tests.batch.archives import files, press_ctrl_c, start_script, wait_for_packs
+from tests.batch.parsers import write_gated_papers
 
 RUN = """
 import sys
@@ -23,25 +22,10 @@ from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
 engine = make_engine("ray", workers=2)
 for _ in range(2):
-    summary = run_batch([sys.argv[1]], sys.argv[2], engine=engine, parser="tests.batch.parsers:slow", chunk=8)
+    summary = run_batch([sys.argv[1]], sys.argv[2], engine=engine, parser="tests.batch.parsers:gated", chunk=8)
     print(summary.interrupted)
 engine.close()
 """
-
-
-def start(papers: Path, out: Path) -> subprocess.Popen[str]:
-    paths = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
-    command = [sys.executable, "-c", RUN, str(papers), str(out)]
-    return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=paths)
-
-
-@pytest.fixture
-def papers(tmp_path: Path) -> Path:
-    papers = tmp_path / "papers"
-    papers.mkdir()
-    for number in range(40):
-        (papers / f"{number}.pdf").write_text(f"Item {number}")
-    return papers
 
 
 class SilentEngine:
@@ -66,19 +50,21 @@ class SilentEngine:
     def close(self) -> None: ...
 
 
-def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(papers: Path, tmp_path: Path) -> None:
+def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(tmp_path: Path) -> None:
+    papers = write_gated_papers(tmp_path / "papers", tmp_path / "gate", free=10, waiting=0)
     assert run_batch([str(papers)], tmp_path / "archive", engine=SilentEngine(), progress=Progress()).interrupted
 
 
 @pytest.mark.slow
-def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(papers: Path, tmp_path: Path) -> None:
-    pytest.importorskip("ray", reason="needs agendaparse[ray]")
-    out = tmp_path / "archive"
-    process = start(papers, out)
-    wait_for_packs(process, out, 5)
-    process.send_signal(signal.SIGINT)
+@pytest.mark.skipif(find_spec("ray") is None, reason="needs agendaparse[ray]")
+def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(tmp_path: Path) -> None:
+    out, gate = tmp_path / "archive", tmp_path / "gate"
+    process = start_script(RUN, write_gated_papers(tmp_path / "papers", gate, free=5, waiting=15), out)
+    wait_for_packs(out, 4, lambda: process.poll() is None)
+    press_ctrl_c(process)
+    gate.touch()
     output, errors = process.communicate(timeout=600)
     assert output.split()[-2:] == ["True", "False"], errors
-    assert len(files(out)) == 40
+    assert len(files(out)) == 20
     with agendaparse.open_archive(out) as archive:
-        assert len(list(archive.packs())) == 40
+        assert len(list(archive.packs())) == 20

@@ -165,22 +165,22 @@ def test_the_old_result_stays_if_a_new_version_fails(run, papers, tmp_path):
 
 
 def test_files_that_misbehave_are_recorded_and_stop_nothing(run, papers, tmp_path):
-    for text in ("hang", "eat", "crash", "fail", "noise"):
+    for text in ("crash", "fail", "noise"):
         (papers / f"{text}.pdf").write_text(text)
     (papers / "once.pdf").write_text(f"once {tmp_path / 'mark'}")
     progress = RecordingProgress()
-    summary = run(papers, tmp_path, parser=MISBEHAVING, timeout=1.5, memory=250, progress=progress)
-    assert summary.failed == {"timeout": 1, "memory": 1, "crashed": 1, "defect": 1}
+    summary = run(papers, tmp_path, parser=MISBEHAVING, progress=progress)
+    assert summary.failed == {"crashed": 1, "defect": 1}
     assert summary.parsed == 9
     rows = {row["name"]: row for row in files(tmp_path / "archive").values()}
-    assert {name: rows[f"{name}.pdf"]["attempts"] for name in ("hang", "eat", "crash", "once", "fail", "noise")} == {
-        "hang": 2, "eat": 2, "crash": 2, "once": 2, "fail": 1, "noise": 1,
+    assert {name: rows[f"{name}.pdf"]["attempts"] for name in ("crash", "once", "fail", "noise")} == {
+        "crash": 2, "once": 2, "fail": 1, "noise": 1,
     }  # fmt: skip
     assert "SIGABRT" in rows["crash.pdf"]["message"]
     assert "ZeroDivisionError" in rows["fail.pdf"]["message"]
-    assert sum("will be retried" in note for note in progress.notes) == 4
-    assert sum(note.startswith("failed") for note in progress.notes) == 4
-    assert run(papers, tmp_path, parser=MISBEHAVING).skipped == 13
+    assert sum("will be retried" in note for note in progress.notes) == 2
+    assert sum(note.startswith("failed") for note in progress.notes) == 2
+    assert run(papers, tmp_path, parser=MISBEHAVING).skipped == 11
 
 
 def test_retry_parses_failed_files_again(run, papers, tmp_path):

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import io
 import json
+import shutil
 
 import pytest
 
@@ -11,11 +13,16 @@ from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import decompress, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch import run_batch
-from agendaparse.batch.progress import Progress
+from agendaparse.batch.progress import Lines, Progress
 from fixtures.archive import FAILURES
 from fixtures.archive.facts import COUNCILS
 from tests.batch.archives import files, table
-from tests.batch.conftest import LIMITS
+from tests.batch.samples import LIMITS, archive_of
+
+
+@pytest.fixture(scope="module")
+def reference_archive(samples):
+    return archive_of(samples)
 
 
 @pytest.fixture(scope="module")
@@ -43,7 +50,10 @@ def test_only_killed_files_are_tried_twice(reference_archive):
 
 
 def test_a_pdf_that_hangs_times_out_twice(samples, engine, tmp_path):
-    run_batch([str(samples.with_name("hangs.pdf"))], tmp_path / "out", engine=engine, progress=Progress(), timeout=1)
+    log, hangs = io.StringIO(), samples.with_name("hangs.pdf")
+    summary = run_batch([str(hangs)], tmp_path / "out", engine=engine, progress=Lines(log), timeout=0.1)
+    assert summary.failed == {"timeout": 1}
+    assert log.getvalue().count("will be retried") == log.getvalue().count("failed (timeout)") == 1
     (row,) = files(tmp_path / "out").values()
     assert (row["status"], row["reason"], row["attempts"]) == ("failed", FAILURES["broken/hangs.pdf"], 2)
     assert "--timeout" in row["remedy"]
@@ -111,13 +121,15 @@ def test_foreign_keys_hold_in_the_whole_archive(reference_archive):
         assert not lost
 
 
-def test_a_second_run_does_nothing_and_rewrites_nothing(samples, reference_archive, engine):
+def test_a_second_run_does_nothing_and_rewrites_nothing(samples, reference_archive, engine, tmp_path):
+    archive = shutil.copytree(reference_archive, tmp_path / "archive")
+
     def state():  # except the markers of runs
-        files = [path for path in reference_archive.rglob("*") if path.is_file() and path.parent.name != "runs"]
+        files = [path for path in archive.rglob("*") if path.is_file() and path.parent.name != "runs"]
         return {path: path.stat().st_mtime_ns for path in files}
 
     before = state()
-    summary = run_batch([str(samples)], reference_archive, engine=engine, progress=Progress(), **LIMITS)
+    summary = run_batch([str(samples)], archive, engine=engine, progress=Progress(), **LIMITS)
     assert (summary.parsed, summary.duplicates, summary.failed) == (0, 0, {})
     assert summary.skipped == 59
     assert state() == before

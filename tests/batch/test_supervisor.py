@@ -2,26 +2,31 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
-import threading
 import time
+from concurrent.futures import ThreadPoolExecutor, wait
 
 import psutil
 import pytest
 
+from agendaparse.batch.engines import Local
 from agendaparse.batch.jobs import FileLimits
-from agendaparse.batch.supervisor import Killed, Supervisor
+from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from tests.batch.calls import (
     abort,
+    arrow_imports_pandas,
     double,
     exhaust_memory,
     fail,
     hang,
     hang_in_c,
+    hold_memory,
     pid_of,
     print_noise,
     start_subprocess,
 )
+from tests.waiting import wait_for
 
 LIMITS = FileLimits(seconds=120, memory_mb=300)
 
@@ -35,7 +40,7 @@ def supervisor():
 
 @pytest.fixture
 def fresh():
-    one = Supervisor(recycle=3)
+    one = Supervisor(recycle=4)
     yield one
     one.close()
 
@@ -53,17 +58,43 @@ def test_a_call_returns_its_result(supervisor):
 
 
 def test_a_child_is_replaced_after_the_set_number_of_calls(fresh):
-    pids = [fresh.call(pid_of, None, budget=LIMITS) for _ in range(4)]
-    assert len(set(pids[:3])) == 1
-    assert pids[3] != pids[0]
+    pids = [fresh.call(pid_of, None, budget=LIMITS) for _ in range(5)]
+    assert len(set(pids[:4])) == 1
+    assert pids[4] != pids[0]
     assert os.getpid() not in pids
+
+
+def test_a_child_is_replaced_once_it_has_used_half_of_its_free_memory(fresh):
+    idle_mb = psutil.Process(first := fresh.call(pid_of, None, budget=LIMITS)).memory_info().rss >> 20
+    limits = FileLimits(120, idle_mb + 12)
+    assert fresh.call(pid_of, None, budget=limits) == first
+    assert fresh.call(hold_memory, 8, budget=limits) == first
+    assert fresh.call(pid_of, None, budget=limits) != first
+
+
+def test_closing_an_engine_leaves_the_children_of_another_running():
+    def child_pid():
+        return thread_supervisor(recycle=10).call(pid_of, None, budget=LIMITS)
+
+    with contextlib.closing(Local(1)) as engine:
+        pid = engine.submit(child_pid).result()
+        with contextlib.closing(Local(1)) as other:
+            other_pid = other.submit(child_pid).result()
+            other.interrupt()
+        assert not psutil.pid_exists(other_pid)
+        assert engine.submit(child_pid).result() == pid
+
+
+def test_a_child_builds_tables_without_importing_pandas():
+    with contextlib.closing(Supervisor(preload=("agendaparse.batch.arrow_setup",))) as supervisor:
+        assert not supervisor.call(arrow_imports_pandas, None, budget=LIMITS)
 
 
 @pytest.mark.parametrize(
     ("function", "budget", "reason", "words"),
     [
-        (hang, FileLimits(0.3, 300), "timeout", "not finished after 0.3 seconds"),
-        (hang_in_c, FileLimits(0.3, 300), "timeout", "not finished"),
+        (hang, FileLimits(0.1, 300), "timeout", "not finished after 0.1 seconds"),
+        (hang_in_c, FileLimits(0.1, 300), "timeout", "not finished"),
         (exhaust_memory, FileLimits(120, 200), "memory", "the limit is 200 MB"),
         (abort, FileLimits(120, 300), "crashed", "SIGABRT"),
     ],
@@ -91,15 +122,23 @@ def test_subprocesses_are_killed_with_the_child(supervisor):
     grandchild = supervisor.call(start_subprocess, None, budget=LIMITS)
     with pytest.raises(Killed):
         supervisor.call(abort, None, budget=LIMITS)
-    deadline = time.monotonic() + 60
-    while psutil.pid_exists(grandchild) and psutil.Process(grandchild).status() != psutil.STATUS_ZOMBIE:
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
+    with contextlib.suppress(psutil.NoSuchProcess):
+        wait_for(lambda: psutil.Process(grandchild).status() == psutil.STATUS_ZOMBIE)
+
+
+def call_while_interrupting(supervisor, function, argument, **options):
+    with ThreadPoolExecutor(1) as pool:
+        call = pool.submit(supervisor.call, function, argument, budget=LIMITS, **options)
+        while wait([call], timeout=0.01).not_done:
+            supervisor.kill()
+    return call.result()
 
 
 def test_a_call_can_be_interrupted_from_another_thread(fresh):
-    fresh.call(double, 1, budget=LIMITS)
-    threading.Timer(0.2, fresh.kill).start()
     with pytest.raises(Killed) as caught:
-        fresh.call(hang, None, budget=LIMITS)
+        call_while_interrupting(fresh, hang, None)
     assert caught.value.reason == "interrupted"
+
+
+def test_a_call_that_is_not_interruptible_finishes(fresh):
+    assert call_while_interrupting(fresh, time.sleep, 0.15, interruptible=False) is None

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import io
 from pathlib import Path
 
 import numpy as np
+import pikepdf
 import pytest
 
 import agendaparse
@@ -53,8 +55,9 @@ def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
     pytest.importorskip("pyarrow")
     from agendaparse.batch import run_batch
     from agendaparse.batch.progress import Progress
+    from tests.batch.samples import shared_engine
 
-    run_batch([str(PACK)], tmp_path / "archive", workers=1, ocr=False, progress=Progress())
+    run_batch([str(PACK)], tmp_path / "archive", engine=shared_engine(), ocr=False, progress=Progress())
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         hits = archive.search("resolved rangers", limit=1)
         people = archive.person("Quillfeather")
@@ -69,10 +72,21 @@ def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
         agendaparse.show_evidence(FIXTURES / "packs/wickmere-parish/agenda.pdf", hits[0])
 
 
+def top_of_first_page(path: Path, share: float) -> bytes:
+    """Crop a PDF, because OCR takes seconds for each full page."""
+    with pikepdf.open(path) as pdf:
+        del pdf.pages[1:]
+        left, _, right, top = map(float, pdf.pages[0].mediabox)
+        pdf.pages[0].mediabox = [left, top * (1 - share), right, top]
+        pdf.save(file := io.BytesIO())
+    return file.getvalue()
+
+
 @pytest.mark.skipif(availability.ocr_missing() is not None, reason="needs OCR")
 def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
-    data = scanned(stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf").read_bytes(), stamp=False)
-    entry = agendaparse.parse(data, pages=range(1, 2)).work_plans[0].entries[0]
+    plan = stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf")
+    data = scanned(top_of_first_page(plan, 0.45), stamp=False)
+    entry = agendaparse.parse(data).work_plans[0].entries[0]
     picture = np.asarray(agendaparse.show_evidence(data, entry)).astype(int)
     assert picture.shape[1] > 1600  # landscape, although the page was scanned sideways
     marked = picture[:, :, 0] - picture[:, :, 2] > 60

@@ -5,9 +5,8 @@ from __future__ import annotations
 import io
 import json
 import re
-import time
 from base64 import b64decode
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -19,13 +18,16 @@ from typer.testing import CliRunner
 import agendaparse
 from agendaparse.api import gather
 from agendaparse.cli import app
+from agendaparse.corrections import with_corrections
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.document import Page
 from agendaparse.layout import lay_out
 from agendaparse.readers import open_source, read
 from tests.checks.test_quality import UNDATED
 from tests.conftest import FIXTURES
+from tests.corpus import parsed
 from tests.display.browser import chromium
+from tests.waiting import wait_for
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 
@@ -73,7 +75,7 @@ def test_a_fact_highlights_its_source_and_a_click_shows_its_facts(browser: Any, 
     box = highlight.rect
     browser.find_element("css selector", "#groups [data-path='agenda'] > summary").click()  # collapses it
     click_at(browser, box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
-    venue = agendaparse.parse(PACK).meeting.venue
+    venue = parsed(PACK).meeting.venue
     assert venue in browser.find_element("id", "here").text
     assert [entry for entry in browser.get_log("browser") if entry["level"] == "SEVERE"] == []
 
@@ -131,7 +133,7 @@ def test_corrections_made_in_the_page_are_saved_and_applied(browser: Any, page: 
     browser.find_element("id", "save").click()
     saved = downloads / "pack-corrections.json"
     wait_for(saved.exists)
-    before, after = agendaparse.parse(PACK), agendaparse.parse(PACK, corrections=saved)
+    before, after = parsed(PACK), with_corrections(parsed(PACK), saved)
     assert "Minutes & <matters> arising" in [item.title for item in after.agenda]
     assert before.agenda[2] not in after.agenda
     assert {one.action: one.read for one in after.corrections}["correct"] == before.agenda[1].title
@@ -143,14 +145,6 @@ def test_corrections_made_in_the_page_are_saved_and_applied(browser: Any, page: 
     assert browser.find_element("id", "save").text == "Save 3 corrections"
     again = browser.execute_script("return correctionsFile()")["changes"]
     assert again == json.loads(saved.read_text("utf-8"))["changes"]
-
-
-def wait_for(done: Callable[[], bool]) -> None:
-    for _ in range(600):
-        if done():
-            return
-        time.sleep(0.05)
-    raise AssertionError("nothing happened for half a minute")
 
 
 def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:
@@ -176,7 +170,7 @@ def test_a_fact_is_quoted_with_its_source(browser: Any, page: Path) -> None:
     find = browser.find_element("id", "find")
     find.send_keys(Keys.CONTROL, "v")
     assert browser.current_url.endswith("#agenda[1]")
-    pack = agendaparse.parse(PACK)
+    pack = parsed(PACK)
     quoted = find.get_attribute("value")
     assert quoted.startswith(f"“{pack.agenda[1].title}” ({pack.meeting.committee}, ")
     assert quoted.endswith("pack.pdf, PDF page 1)")
@@ -247,10 +241,10 @@ def test_a_pack_in_parts_is_one_page(browser: Any, tmp_path: Path) -> None:
 def test_three_hundred_pages_are_drawn_as_they_come_into_view(browser: Any, tmp_path: Path) -> None:
     with pikepdf.new() as pdf:
         for _ in range(300):
-            pdf.add_blank_page(page_size=(595, 842))
+            pdf.add_blank_page(page_size=(60, 85))  # quick to render; the browser scales it to the pane's width
         pdf.save(tmp_path / "long.pdf")
     path = tmp_path / "review.html"
-    path.write_text(agendaparse.review(tmp_path / "long.pdf", pack=agendaparse.parse(PACK)), "utf-8")
+    path.write_text(agendaparse.review(tmp_path / "long.pdf", pack=parsed(PACK)), "utf-8")
     browser.get(path.as_uri())
     drawn = "return document.querySelectorAll('.page img').length"
     assert len(browser.find_elements("css selector", ".page")) == 300

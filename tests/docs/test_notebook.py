@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.batch.samples import all_samples
 from tests.conftest import ROOT
 
 pytest.importorskip("nbclient")
@@ -15,8 +16,9 @@ nbformat = pytest.importorskip("nbformat")
 
 
 def test_the_notebook_runs_and_its_outputs_are_current(tmp_path: Path) -> None:
+
     maker = runpy.run_path(str(ROOT / "docs/notebook.py"))
-    stored, now = nbformat.read(maker["NOTEBOOK"], as_version=4), maker["run"](tmp_path)
+    stored, now = nbformat.read(maker["NOTEBOOK"], as_version=4), maker["run"](tmp_path, all_samples())
     shown = [[list(output.data) for cell in one.cells for output in cell.get("outputs", ())] for one in (stored, now)]
     assert shown[0] == shown[1], "Run: python -m docs.notebook"
     assert shown[1].count(["text/html"]) == 5

@@ -7,9 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.corrections import load_corrections
 from agendaparse.errors import UsageError
-from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
@@ -17,7 +15,8 @@ if TYPE_CHECKING:
     from agendaparse.batch.engines import Engine
     from agendaparse.batch.progress import Progress
     from agendaparse.batch.run import Summary
-    from agendaparse.profiles import ProfileLike
+    from agendaparse.corrections import Corrections
+    from agendaparse.profiles import Profile, ProfileLike
 
 __all__ = ["run_batch"]
 
@@ -78,6 +77,7 @@ def run_batch(
         UsageError: An option is invalid, an extra is missing, or another run is writing to the archive.
         SourceError: The archive cannot be read or written.
     """
+    # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
         from agendaparse.archive.inputs.sources import find
         from agendaparse.archive.storage.folder import open_store
@@ -85,8 +85,8 @@ def run_batch(
         from agendaparse.batch.jobs import PROFILED, FileLimits, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
-        from agendaparse.profiles import as_profile
-    loaded = None if profile is None else as_profile(profile)
+        from agendaparse.readers.scan.availability import INSTALL, ocr_missing
+    loaded = _load_profile(profile)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)
     listed = list(lines)
@@ -95,7 +95,7 @@ def run_batch(
     stored_version = version + "+ocr" * uses_ocr + (f"{PROFILED}{loaded.digest}" if loaded else "")
     setup = Setup(
         store, stored_version, FileLimits(timeout, memory), "auto" if ocr is None else ocr, parser,
-        corrections={} if corrections is None else load_corrections(corrections),
+        corrections=_load_corrections(corrections),
         council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
     running_engine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
@@ -114,6 +114,22 @@ def run_batch(
     finally:
         if running_engine is not engine:
             running_engine.close()
+
+
+def _load_profile(profile: ProfileLike | None) -> Profile | None:
+    if profile is None:
+        return None
+    from agendaparse.profiles import as_profile
+
+    return as_profile(profile)
+
+
+def _load_corrections(path: str | os.PathLike[str] | None) -> Mapping[str, Corrections]:
+    if path is None:
+        return {}
+    from agendaparse.corrections import load_corrections  # this imports the whole parser
+
+    return load_corrections(path)
 
 
 def _find_tracking_empty(sources: Sequence[str], lines: Sequence[str], empty: list[str]) -> Iterator[FoundFile]:

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import os
+import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from importlib import import_module
 from typing import Any, Protocol
 
-from agendaparse.batch.supervisor import close_all, stop_all
+from agendaparse.batch.supervisor import close_supervisors, interrupt_supervisors
 from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
 
@@ -36,20 +37,23 @@ class Local:
     def __init__(self, workers: int) -> None:
         """Create the thread pool. Processes start on first use."""
         self.width = workers
-        self._pool = ThreadPoolExecutor(workers, thread_name_prefix="worker")
+        self._threads: list[threading.Thread] = []
+        self._pool = ThreadPoolExecutor(
+            workers, "worker", initializer=lambda: self._threads.append(threading.current_thread())
+        )
 
     def submit(self, function: Callable[..., Any], *args: object) -> Future[Any]:
         """Call a function in the next free worker."""
         return self._pool.submit(function, *args)
 
     def interrupt(self) -> None:
-        """Kill the processes of the running calls."""
-        stop_all()
+        """Kill the processes that are parsing a file."""
+        interrupt_supervisors(self._threads)
 
     def close(self) -> None:
         """Wait for the running calls, then stop the processes."""
         self._pool.shutdown(wait=True, cancel_futures=True)
-        close_all()
+        close_supervisors(self._threads)
 
 
 class Dask:

@@ -7,12 +7,13 @@ import hashlib
 import json
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, fields
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
-from agendaparse.archive.storage.folder import Store
-from agendaparse.corrections import Corrections
-from agendaparse.profiles import Profile
-from agendaparse.readers import Ocr
+if TYPE_CHECKING:
+    from agendaparse.archive.storage.folder import Store
+    from agendaparse.corrections import Corrections
+    from agendaparse.profiles import Profile
+    from agendaparse.readers import Ocr
 
 _NOT_COLUMNS: Final = frozenset({"job", "pictured", "left"})
 CORRECTED: Final = "+corrected-"

@@ -11,7 +11,7 @@ import sys
 import tempfile
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
 
 import psutil
@@ -59,15 +59,21 @@ class Supervisor:
         self._replies: queue.SimpleQueue[Any] = queue.SimpleQueue()
         self._stderr: Any = None
         self._calls = 0
-        self._stopped = False
+        self._gauge = _MemoryGauge(0)
+        self._idle_mb = 0
+        self._interrupted = False
+        self._interruptible = True
 
-    def call(self, function: Callable[..., T], *args: object, budget: FileLimits) -> T:
+    def call(self, function: Callable[..., T], *args: object, budget: FileLimits, interruptible: bool = True) -> T:
         """Call a module-level function in the child, and return its result. The function and arguments are pickled.
+
+        `kill` has no effect on a call that is not `interruptible`.
 
         Raises:
             Killed: The call exceeded its budget, or the process died.
             Exception: Whatever the function raised.
         """
+        self._interrupted, self._interruptible = False, interruptible
         if self._process is None or self._process.poll() is not None or self._calls >= self._recycle:
             self._restart()
         process = self._process
@@ -79,18 +85,18 @@ class Supervisor:
             send(process.stdin, (function, args, budget.seconds))  # type: ignore[arg-type]
         except OSError:
             raise self._crashed(started, 0) from None
-        gauge = _MemoryGauge(process.pid)
-        succeeded, value = self._wait_for_reply(gauge, budget, started)
+        succeeded, value = self._wait_for_reply(budget, started)
         if not succeeded:
             error, trace = value
             error.add_note(trace)
             raise error
-        if gauge.megabytes() > budget.memory_mb // 2:
-            self._calls = self._recycle  # a process does not return memory, so the next call gets a new one
+        # A process does not return memory. Once it has used half of what a new one has free, it is replaced.
+        if self._gauge.megabytes() > (self._idle_mb + budget.memory_mb) // 2:
+            self._calls = self._recycle
         result: T = value
         return result
 
-    def _wait_for_reply(self, gauge: _MemoryGauge, budget: FileLimits, started: float) -> tuple[bool, Any]:
+    def _wait_for_reply(self, budget: FileLimits, started: float) -> tuple[bool, Any]:
         """Wait for the result of a call. Kill the child if it exceeds the budget or the run is interrupted."""
         peak = 0
         while True:
@@ -99,9 +105,9 @@ class Supervisor:
                 if reply is None:
                     raise self._crashed(started, peak)
                 return reply
-            used = gauge.megabytes()
+            used = self._gauge.megabytes()
             peak = max(peak, used)
-            if self._stopped:
+            if self._interrupted and self._interruptible:
                 raise self._abort("interrupted", "The run was interrupted.", started, peak)
             if used > budget.memory_mb:
                 text = f"It used {used} MB of memory; the limit is {budget.memory_mb} MB."
@@ -110,8 +116,8 @@ class Supervisor:
                 raise self._abort("timeout", f"It was not finished after {budget.seconds:g} seconds.", started, peak)
 
     def kill(self) -> None:
-        """Interrupt the running call and refuse to start a new child. This may be called from another thread."""
-        self._stopped = True
+        """Interrupt the running call, if there is one. This may be called from another thread."""
+        self._interrupted = True
 
     def close(self) -> None:
         """Stop the child."""
@@ -124,8 +130,6 @@ class Supervisor:
 
     def _restart(self) -> None:
         self.close()
-        if self._stopped:
-            raise Killed("interrupted", "The run was interrupted.", 0.0, 0)
         self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
         self._process = subprocess.Popen(
             [sys.executable, "-P", "-m", "agendaparse.batch.child", *self._preload],  # -P: ignore the current folder
@@ -146,6 +150,8 @@ class Supervisor:
             raise self._abort(
                 "crashed", f"Its process did not start in {_START_SECONDS:g} seconds.", started, 0
             ) from None
+        self._gauge = _MemoryGauge(self._process.pid)
+        self._idle_mb = self._gauge.megabytes()
 
     def _abort(self, reason: str, message: str, started: float, peak: int) -> Killed:
         self.close()
@@ -186,29 +192,29 @@ class _MemoryGauge:
         return int(total // _MB)
 
 
-_all: set[Supervisor] = set()
-_local = threading.local()
+_supervisors: dict[threading.Thread, Supervisor] = {}
 
 
 def thread_supervisor(recycle: int, preload: tuple[str, ...] = ()) -> Supervisor:
-    """Return the current thread's supervisor, creating it on first use."""
-    supervisor: Supervisor | None = getattr(_local, "supervisor", None)
-    if supervisor is None or supervisor not in _all or supervisor._stopped:
-        supervisor = _local.supervisor = Supervisor(recycle, preload)
-        _all.add(supervisor)
-    return supervisor
+    """Return the current thread's supervisor. It is created on first use."""
+    thread = threading.current_thread()
+    if thread not in _supervisors:
+        _supervisors[thread] = Supervisor(recycle, preload)
+    return _supervisors[thread]
 
 
-def stop_all() -> None:
-    """Interrupt the children of all threads. Running calls raise `Killed` with the reason "interrupted"."""
-    for supervisor in list(_all):
-        supervisor.kill()
+def interrupt_supervisors(threads: Iterable[threading.Thread]) -> None:
+    """Interrupt the children of some threads. Running calls raise `Killed` with the reason "interrupted"."""
+    for thread in threads:
+        if supervisor := _supervisors.get(thread):
+            supervisor.kill()
 
 
-def close_all() -> None:
-    """Stop all children. The threads that used them must have finished."""
-    while _all:
-        _all.pop().close()
+def close_supervisors(threads: Iterable[threading.Thread]) -> None:
+    """Stop the children of some threads, which must not be in a call."""
+    for thread in threads:
+        if supervisor := _supervisors.pop(thread, None):
+            supervisor.close()
 
 
 def _forward_replies(stream: Any, replies: queue.SimpleQueue[Any]) -> None:

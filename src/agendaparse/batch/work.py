@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import sys
 import time
+from collections.abc import Callable
 from dataclasses import replace
 from importlib import import_module
-from typing import Any
+from typing import Any, TypeVar
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.writer import set_council, write_chunk
@@ -18,6 +19,8 @@ from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
 from agendaparse.readers import FORMS
 
+T = TypeVar("T")
+
 _REMEDIES = {
     "timeout": "Run again with --retry-failed and a longer --timeout.",
     "memory": "Run again with --retry-failed and more --memory.",
@@ -25,6 +28,7 @@ _REMEDIES = {
     "defect": "This is a bug in agendaparse. Please report it, with the file and the version.",
 }
 _FORMAT_BY_MEDIA_TYPE = {media_type: form for form, media_type in FORMS.items()}
+_ALWAYS_PRELOADED = ("agendaparse.batch.arrow_setup", "agendaparse.batch.work")
 _PRELOADED_MODULES = {
     "agendaparse.api:parse": (
         "agendaparse.api",
@@ -96,13 +100,13 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
         The ids of files whose JSON is damaged. They must be parsed again.
     """
     rows: list[Row] = []
-    for outcome in outcomes:
+    for outcome in sorted(outcomes, key=lambda one: one.job.source):  # not in the order that workers finished
         row = outcome.row()
         if outcome.status == "parsed" and outcome.job.pack and outcome.version:
             row["json"] = json_name(outcome.job.pack, outcome.version)
             row["council"] = setup.council
         rows.append(row)
-    lost = _supervisor(setup).call(write_chunk, setup.store, chunk, rows, replaces, setup.run, budget=_UNBOUNDED)
+    lost = _write(setup, write_chunk, chunk, rows, replaces)
     for outcome in outcomes:
         setup.store.remove(staged_name(outcome.job.id))
     return lost
@@ -110,12 +114,12 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
 
 def reassign(setup: Setup, files: list[str]) -> None:
     """Set the user's council on stored papers, without parsing them again."""
-    _supervisor(setup).call(set_council, setup.store, files, setup.council, setup.run, budget=_UNBOUNDED)
+    _write(setup, set_council, files, setup.council)
 
 
 def link(setup: Setup) -> int:
     """Update the links between documents, in the child process."""
-    return _supervisor(setup).call(update_links, setup.store, setup.run, budget=_UNBOUNDED)
+    return _write(setup, update_links)
 
 
 def hash_files(found: list[FoundFile]) -> list[str | SourceError]:
@@ -152,8 +156,13 @@ def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Ou
     return Outcome(job, "failed", reason=found.reason or "unreadable", message=message, remedy=remedy)
 
 
+def _write(setup: Setup, function: Callable[..., T], *args: object) -> T:
+    """Call `function(store, *args, run)` in the child. Ctrl-C lets it finish, so that finished files are kept."""
+    return _supervisor(setup).call(function, setup.store, *args, setup.run, budget=_UNBOUNDED, interruptible=False)
+
+
 def _supervisor(setup: Setup) -> Supervisor:
-    return thread_supervisor(setup.recycle, ("agendaparse.batch.work", *_PRELOADED_MODULES.get(setup.parser, ())))
+    return thread_supervisor(setup.recycle, (*_ALWAYS_PRELOADED, *_PRELOADED_MODULES.get(setup.parser, ())))
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:

@@ -11,7 +11,6 @@ from agendaparse.models.common import Model, same_number
 
 R = TypeVar("R", bound=Model)
 
-MIN_PARTIAL_TITLE_CHARS = 13  # a shorter title could be part of another by chance
 # Fields in which the files of one meeting can differ without contradicting each other.
 _MAY_DIFFER = frozenset({"where", "supplement", "published", "notices", "contacts", "signatories", "kind"})
 
@@ -56,20 +55,6 @@ def merge_agendas(
                 )
                 previous = index
     return tuple(merged)
-
-
-def find_item(agenda: Iterable[AgendaItem], title: str | None) -> AgendaItem | None:
-    """Find the only numbered item whose title equals the given one, or else contains it or is contained in it."""
-    wanted = fold(title or "")
-    if not wanted:
-        return None
-    numbered = [(fold(item.title), item) for item in agenda if item.number]
-    exact = [item for words, item in numbered if words == wanted]
-    if exact:
-        return exact[0] if len(exact) == 1 else None
-    long = [(words, item) for words, item in numbered if min(len(words), len(wanted)) >= MIN_PARTIAL_TITLE_CHARS]
-    partial = [item for words, item in long if words in wanted or wanted in words]
-    return partial[0] if len(partial) == 1 else None
 
 
 def _index_of(agenda: Sequence[AgendaItem], item: AgendaItem) -> int | None:

@@ -11,12 +11,13 @@ from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold, folded_words
-from agendaparse.merge.agendas import find_item, lead_pack, merge_agendas, merge_diagnostic, merge_meetings
+from agendaparse.merge.agendas import lead_pack, merge_agendas, merge_diagnostic, merge_meetings
 from agendaparse.merge.provenance import file_names, from_file
 from agendaparse.merge.sections import assign_sections
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Minutes, RagTable, Report, Source, WorkPlan
 from agendaparse.models.common import same_number
 from agendaparse.models.texts import texts_in
+from agendaparse.text.titles import find_item
 
 _MINUTES_ITEM = regex.compile(r"\b(?:minutes|cofnodion)\b", regex.IGNORECASE)
 

@@ -15,8 +15,8 @@ from agendaparse.archive.names import normalise_name
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
 from agendaparse.archive.storage.migrations import read_parts
-from agendaparse.merge.agendas import find_item
 from agendaparse.models import AgendaItem
+from agendaparse.text.titles import find_item
 
 Meeting = tuple[str, dt.date]
 """Committee and date."""
