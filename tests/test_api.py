@@ -16,6 +16,7 @@ from agendaparse.document import Document, Page
 from agendaparse.errors import NotAPdfError, UsageError
 from agendaparse.models import AgendaPack
 from tests.conftest import FIXTURES
+from tests.corpus import parsed
 from tests.layout.build import BODY, document, page, run, wrapped
 
 PACK = FIXTURES / "packs" / "northmoor-supplement" / "pack.pdf"
@@ -78,7 +79,7 @@ def test_a_missing_file_is_an_error(tmp_path: Path) -> None:
 
 def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch) -> None:
     path = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
-    complete = agendaparse.parse(path)
+    complete = parsed(path)
 
     def extract_report(*_: object) -> None:
         raise ZeroDivisionError("oh")

@@ -12,18 +12,17 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from typer.testing import CliRunner
 
 from agendaparse import SourceError
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.reader import Archive
-from agendaparse.cli import app
 from agendaparse.exporters.cells import FORMULA_PREFIXES, escape_formula, flat
 from agendaparse.exporters.excel import MAX_CELL_CHARS, write_excel
 from agendaparse.exporters.export import FORMS, export
 from agendaparse.exporters.rowsets import ArchiveRows, PackRows
 from agendaparse.models import AgendaPack
 from tests.archive import small
+from tests.cli.commands import run
 from tests.models.example import pack as example_pack
 
 PACK = Path(__file__).resolve().parents[2] / "fixtures/packs/wickmere-parish/agenda.pdf"
@@ -199,13 +198,13 @@ def test_flat_values() -> None:
 
 def test_export_command(folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    of_archive = CliRunner().invoke(app, ["export", folder, "--to", "csv"])
+    of_archive = run("export", folder, "--to", "csv")
     assert of_archive.exit_code == 0
     assert (tmp_path / "archive-csv" / "files.csv").exists()
-    of_pack = CliRunner().invoke(app, ["export", str(PACK), "--to", "sqlite", "-o", "one.sqlite"])
+    of_pack = run("export", str(PACK), "--to", "sqlite", "-o", "one.sqlite")
     assert of_pack.stdout.splitlines() == ["one.sqlite", "one.metadata.json"]
     assert query(tmp_path / "one.sqlite", "select count(*) > 3 from agenda_items") == [(1,)]
-    assert CliRunner().invoke(app, ["export", "nowhere", "--to", "csv"]).exit_code == SourceError.exit_code
+    assert run("export", "nowhere", "--to", "csv").exit_code == SourceError.exit_code
 
 
 def test_printed_tables_have_a_sheet_or_file_each(tmp_path: Path) -> None:

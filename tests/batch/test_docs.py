@@ -9,10 +9,9 @@ import shlex
 import shutil
 
 import pytest
-from typer.testing import CliRunner
 
-from agendaparse.cli import app
 from fixtures.archive import ashcombe
+from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
 from tests.docs.test_examples import NEED_AN_ARCHIVE
 from tests.text.papers import MINUTES
@@ -36,7 +35,7 @@ def run_console(code, failures):
         command, shown = split_command(example)
         program, *arguments = shlex.split(command)
         assert program == "agendaparse"
-        result = CliRunner().invoke(app, arguments)
+        result = run(*arguments)
         assert result.exit_code == 0, (command, result.output)
         if shown.strip() and not doctest.OutputChecker().check_output(shown.strip(), result.stdout.strip(), FLAGS):
             failures.append(f"{command}printed:\n{result.stdout}")

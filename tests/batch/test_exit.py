@@ -8,19 +8,19 @@ import os
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner, Result
+from typer.testing import Result
 
 from agendaparse import SourceError, UsageError
 from agendaparse.archive.storage import folder, lock
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.cli import app
 from agendaparse.errors import NOTHING_READ
+from tests.cli.commands import run
 
 pytestmark = pytest.mark.usefixtures("shared_workers")
 
 
 def batch(*arguments: object) -> Result:
-    return CliRunner().invoke(app, ["batch", *map(str, arguments), "--workers", "1"])
+    return run("batch", *arguments, "--workers", "1")
 
 
 def test_a_missing_source_is_reported_in_every_run(tmp_path: Path) -> None:

@@ -6,13 +6,12 @@ from pathlib import Path
 
 import pikepdf
 import pytest
-from typer.testing import CliRunner
 
-from agendaparse.cli import app
 from fixtures.forms.write import write_form
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.batch.archives import files
+from tests.cli.commands import run
 from tests.readers.word.build import docx, p, packed
 
 pytestmark = pytest.mark.usefixtures("shared_workers")
@@ -46,7 +45,7 @@ def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     folder = tmp_path / "papers"
     folder.mkdir()
     fill(folder)
-    result = CliRunner().invoke(app, ["batch", str(folder), "--out", str(folder / "archive"), "--workers", "1"])
+    result = run("batch", str(folder), "--out", str(folder / "archive"), "--workers", "1")
     assert result.exit_code == 0, result.output
     assert "5 parsed, 0 duplicates, 0 unchanged, 2 failed, 2 not-a-pdf" in result.output
     assert "Skipped because they are not papers: 2 parts of a web page, 2 pictures, 2 spreadsheets." in result.output
@@ -68,7 +67,7 @@ def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     }
     assert "404 Not Found" in rows["old.pdf"]["message"]
     assert "spreadsheet" in rows["budget.xlsx"]["message"]
-    again = CliRunner().invoke(app, ["batch", str(folder), "--out", str(folder / "archive"), "--workers", "1"])
+    again = run("batch", str(folder), "--out", str(folder / "archive"), "--workers", "1")
     assert "0 parsed, 0 duplicates, 13 unchanged, 0 failed" in again.output
 
 
@@ -83,5 +82,5 @@ def test_papers_that_need_ocr_are_counted(tmp_path: Path) -> None:
         page.Contents = pdf.make_stream(b"595 0 0 842 0 0 cm /A Do")
         pdf.save(tmp_path / "scan.pdf")
     arguments = ["batch", str(tmp_path / "scan.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1", "--no-ocr"]
-    result = CliRunner().invoke(app, arguments)
+    result = run(*arguments)
     assert "1 paper has scanned pages that need OCR." in result.output

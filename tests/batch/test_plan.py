@@ -7,7 +7,6 @@ import subprocess
 import sys
 
 import pytest
-from typer.testing import CliRunner
 
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue
@@ -16,8 +15,8 @@ from agendaparse.batch.engines import make_engine
 from agendaparse.batch.jobs import Job, Outcome
 from agendaparse.batch.plan import is_older
 from agendaparse.batch.progress import Lines, Progress, Terminal
-from agendaparse.cli import app
 from agendaparse.errors import UsageError
+from tests.cli.commands import run
 
 SIMULATION = """
 import sys
@@ -148,12 +147,12 @@ def test_an_archive_on_a_filesystem_that_is_not_local(tmp_path, engine):
 def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
     some = sorted(map(str, (samples / "larkholme/2031").iterdir()))
     arguments = ["batch", "-", str(samples / "broken/noise.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1"]
-    result = CliRunner().invoke(app, arguments, input="\n".join(some))
+    result = run(*arguments, input="\n".join(some))
     assert result.exit_code == 0, result.output
     assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed, 1 not-a-pdf" in result.output
 
 
 def test_the_command_refuses_a_folder_that_is_not_an_archive(samples):
-    result = CliRunner().invoke(app, ["batch", str(samples), "--out", str(samples)])
+    result = run("batch", str(samples), "--out", str(samples))
     assert result.exit_code == 2
     assert "not empty" in result.output

@@ -22,6 +22,7 @@ from tests.cli.commands import run
 from tests.conftest import FIXTURES
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
+AGENDA = FIXTURES / "packs/wickmere-parish/agenda.pdf"  # one page, for tests that are not about the paper
 
 
 @pytest.fixture
@@ -34,7 +35,7 @@ def unknown_format(tmp_path: Path) -> Path:
 @pytest.fixture
 def locked(tmp_path: Path) -> Path:
     path = tmp_path / "locked.pdf"
-    with pikepdf.open(PACK) as pdf:
+    with pikepdf.open(AGENDA) as pdf:
         pdf.save(path, encryption=pikepdf.Encryption(user="sesame", owner="owner"))
     return path
 
@@ -54,29 +55,29 @@ def test_help_has_examples(command: str) -> None:
 
 
 def test_parse_prints_one_json_object_and_nothing_else() -> None:
-    result = run("parse", PACK)
+    result = run("parse", AGENDA)
     assert result.exit_code == 0
-    assert json.loads(result.stdout)["source"]["name"] == "pack.pdf"
+    assert json.loads(result.stdout)["source"]["name"] == "agenda.pdf"
     assert result.stderr == ""
 
 
 def test_parse_from_standard_input() -> None:
-    result = run("parse", "-", input=PACK.read_bytes())
+    result = run("parse", "-", input=AGENDA.read_bytes())
     assert json.loads(result.stdout)["source"]["name"] is None
-    assert json.loads(result.stdout)["source"]["page_count"] == 16
+    assert json.loads(result.stdout)["source"]["page_count"] == 1
 
 
 def test_several_files_give_json_lines(tmp_path: Path) -> None:
     result = run("parse", PACK, PACK, "--pages", "1-2")
     assert [json.loads(line)["source"]["page_count"] for line in result.stdout.splitlines()] == [16, 16]
-    assert run("parse", PACK, PACK, "--format", "json").exit_code == 2
-    assert "--to csv" in run("parse", PACK, "--format", "csv").stderr
+    assert run("parse", AGENDA, AGENDA, "--format", "json").exit_code == 2
+    assert "--to csv" in run("parse", AGENDA, "--format", "csv").stderr
 
 
 def test_a_failing_file_does_not_stop_the_others(unknown_format: Path, locked: Path) -> None:
-    result = run("parse", unknown_format, PACK, locked, unknown_format.parent / "none.pdf")
+    result = run("parse", unknown_format, AGENDA, locked, unknown_format.parent / "none.pdf")
     assert result.exit_code == 5
-    assert [json.loads(line)["source"]["name"] for line in result.stdout.splitlines()] == ["pack.pdf"]
+    assert [json.loads(line)["source"]["name"] for line in result.stdout.splitlines()] == ["agenda.pdf"]
     for part in ("web page", "encrypted", "none.pdf", "What to do"):
         assert part in result.stderr
 
@@ -89,7 +90,7 @@ def test_a_bug_in_one_file_does_not_stop_the_others(monkeypatch: pytest.MonkeyPa
         raise ZeroDivisionError("oops")
 
     monkeypatch.setattr("agendaparse.api.parse", broken)
-    result = run("parse", PACK, PACK)
+    result = run("parse", AGENDA, AGENDA)
     assert (result.exit_code, len(calls)) == (1, 2)
     assert "report it" in result.stderr
 
@@ -102,14 +103,14 @@ def test_the_password_comes_from_an_option_or_the_environment(locked: Path) -> N
 
 def test_output_to_file_and_folder(tmp_path: Path, unknown_format: Path) -> None:
     target = tmp_path / "pack.json"
-    result = run("parse", PACK, "-o", target)
+    result = run("parse", AGENDA, "-o", target)
     assert (result.exit_code, result.stdout) == (0, "")
     assert json.loads(target.read_text("utf-8"))["schema_version"]
     folder = tmp_path / "out"
     folder.mkdir()
-    assert run("parse", PACK, unknown_format, "-o", folder).exit_code == 4
-    assert [path.name for path in folder.iterdir()] == ["pack.json"]
-    assert run("parse", PACK, "-o", tmp_path / "nowhere" / "pack.json").exit_code == 3
+    assert run("parse", AGENDA, unknown_format, "-o", folder).exit_code == 4
+    assert [path.name for path in folder.iterdir()] == ["agenda.json"]
+    assert run("parse", AGENDA, "-o", tmp_path / "nowhere" / "pack.json").exit_code == 3
 
 
 def test_nothing_is_written_when_nothing_was_parsed(tmp_path: Path, unknown_format: Path) -> None:
@@ -280,14 +281,14 @@ def test_version_loads_nothing_heavy() -> None:
 def test_the_process_writes_utf_8_and_closes_its_files(unknown_format: Path) -> None:
     command = [sys.executable, "-X", "dev", "-W", "error::ResourceWarning", "-m", "agendaparse", "parse"]
     result = subprocess.run(
-        [*command, str(PACK), str(unknown_format)],
+        [*command, str(AGENDA), str(unknown_format)],
         capture_output=True,
         env={**os.environ, "PYTHONIOENCODING": "ascii"},
         check=False,
     )
     assert result.returncode == 4
     (line,) = result.stdout.decode("utf-8").splitlines()
-    assert json.loads(line)["source"]["page_count"] == 16
+    assert json.loads(line)["source"]["page_count"] == 1
     assert b"Traceback" not in result.stderr
     assert b"ResourceWarning" not in result.stderr
 

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from typer.testing import CliRunner
 
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.cli import app
@@ -222,7 +223,7 @@ def test_a_full_disk_is_reported_for_standard_output(papers: list[Path], output_
 
 
 def test_shell_completion_suggests_a_command() -> None:
-    shown = run("--show-completion", env={"_TYPER_COMPLETE_TEST_DISABLE_SHELL_DETECTION": "1"})
+    shown = CliRunner().invoke(app, ["--show-completion"], env={"_TYPER_COMPLETE_TEST_DISABLE_SHELL_DETECTION": "1"})
     assert "Usage" not in shown.stderr
     request = {"_AGENDAPARSE_COMPLETE": "complete_bash", "COMP_WORDS": "agendaparse pa", "COMP_CWORD": "1"}
     command = [sys.executable, "-c", "from agendaparse.cli import app; app(prog_name='agendaparse')"]

@@ -7,14 +7,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from typer.testing import CliRunner
 
 import agendaparse
-from agendaparse.cli import app
 from agendaparse.corrections import Change, Corrections, correct, judge, load_corrections
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Attendance, Minutes, Person, Resolution, Source, Where
 from agendaparse.models.minutes import MinuteItem, Motion, Vote, VoteSide
+from tests.cli.commands import run
 
 PAPER = b"""Elmbury Parish Council
 
@@ -222,9 +221,9 @@ def test_the_commands_apply_and_score(tmp_path: Path) -> None:
     right = {"action": "strike", "path": "agenda[2]", "record": {"number": "3", "title": "Ghosts"}}
     wrong["record"] = {"number": "2", "title": "The pond"}
     saved.write_text(json.dumps({"sha256": read.source.sha256, "changes": [wrong, right]}))
-    parsed = CliRunner().invoke(app, ["parse", str(paper), "--corrections", str(saved)])
+    parsed = run("parse", str(paper), "--corrections", str(saved))
     assert json.loads(parsed.stdout)["agenda"][1]["title"] == "The duck pond"
-    scored = CliRunner().invoke(app, ["score", str(paper), str(saved)]).stdout.splitlines()
+    scored = run("score", str(paper), str(saved)).stdout.splitlines()
     assert [line.split()[0] for line in scored] == ["wrong", "parsed", "right", "1"]
     (tmp_path / "other.txt").write_bytes(PAPER + b"3. Close\n")
-    assert CliRunner().invoke(app, ["score", str(tmp_path / "other.txt"), str(saved)]).exit_code == 2
+    assert run("score", str(tmp_path / "other.txt"), str(saved)).exit_code == 2

@@ -13,17 +13,16 @@ from typing import Any
 import pikepdf
 import pytest
 from PIL import Image
-from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.api import gather
-from agendaparse.cli import app
 from agendaparse.corrections import with_corrections
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.document import Page
 from agendaparse.layout import lay_out
 from agendaparse.readers import open_source, read
 from tests.checks.test_quality import UNDATED
+from tests.cli.commands import run
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
 from tests.display.browser import chromium
@@ -46,7 +45,7 @@ def browser(downloads: Path) -> Iterator[Any]:
 @pytest.fixture(scope="module")
 def page(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("review") / "review.html"
-    assert CliRunner().invoke(app, ["review", str(PACK), "-o", str(path)]).exit_code == 0
+    assert run("review", str(PACK), "-o", str(path)).exit_code == 0
     return path
 
 
@@ -228,7 +227,7 @@ def test_a_pack_in_parts_is_one_page(browser: Any, tmp_path: Path) -> None:
     path = tmp_path / "review.html"
     parts = ["wickmere-parish/agenda.pdf", "fenmarsh-report/report.pdf"]
     arguments = ["review", *(str(FIXTURES / "packs" / part) for part in parts), "-o", str(path)]
-    assert CliRunner().invoke(app, arguments).exit_code == 0
+    assert run(*arguments).exit_code == 0
     browser.get(f"{path.as_uri()}#reports[0].title")
     pdf_pages = browser.find_elements("css selector", ".page")
     highlight = highlights(browser)[0]

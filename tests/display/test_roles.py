@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner, Result
+from typer.testing import Result
 
-from agendaparse.cli import app
 from agendaparse.display.roles import Roles
 from agendaparse.errors import UsageError
 from agendaparse.layout import lay_out
 from agendaparse.readers import open_source, read
+from tests.cli.commands import run
 from tests.conftest import FIXTURES
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
@@ -23,7 +23,7 @@ def roles() -> Roles:
 
 
 def inspect(*arguments: object) -> Result:
-    return CliRunner().invoke(app, ["inspect", *map(str, arguments)])
+    return run("inspect", *arguments)
 
 
 def test_each_block_has_the_fields_that_hold_it(roles: Roles) -> None:

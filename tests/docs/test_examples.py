@@ -10,9 +10,8 @@ import subprocess
 import sys
 
 import pytest
-from typer.testing import CliRunner
 
-from agendaparse.cli import app
+from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
 
 BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
@@ -54,7 +53,7 @@ def test_the_examples_of_a_page_run_in_order(page):
 @pytest.mark.parametrize("command", re.findall(r"^\$ agendaparse (.*)", PAGES["text.md"], re.MULTILINE))
 def test_the_commands_of_the_text_page_write_their_file(command, tmp_path):
     arguments = shlex.split(command)
-    assert CliRunner().invoke(app, arguments).exit_code == 0
+    assert run(*arguments).exit_code == 0
     assert "Community Safety Plan" in (tmp_path / arguments[-1]).read_text("utf8")
 
 

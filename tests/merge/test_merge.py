@@ -14,6 +14,7 @@ from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 
 NAME = "brackenshire-scrutiny"
+SHORT_AGENDA = b"# Elmbury Council\n\n## Cabinet\n\n7 March 2031\n\n## Agenda\n\n1. Apologies\n2. Minutes\n3. Budget\n"
 
 
 @pytest.fixture(scope="module")
@@ -45,8 +46,12 @@ def parts(data: bytes, pack: AgendaPack) -> list[bytes]:
     return [part(data, min(pages), max(pages)) for pages in ranges.values()]
 
 
-def test_separate_papers_merge_into_the_pack(pack_bytes: bytes, full_pack: AgendaPack) -> None:
-    merged = agendaparse.parse(parts(pack_bytes, full_pack))
+@pytest.fixture(scope="module")
+def merged(pack_bytes: bytes, full_pack: AgendaPack) -> AgendaPack:
+    return agendaparse.parse(parts(pack_bytes, full_pack))
+
+
+def test_separate_papers_merge_into_the_pack(pack_bytes: bytes, full_pack: AgendaPack, merged: AgendaPack) -> None:
     assert [item.number for item in merged.agenda] == [item.number for item in full_pack.agenda]
     assert [(r.title, r.agenda_item, r.pages) for r in merged.reports] == [
         (r.title, r.agenda_item, r.pages) for r in full_pack.reports
@@ -56,9 +61,7 @@ def test_separate_papers_merge_into_the_pack(pack_bytes: bytes, full_pack: Agend
     assert len(merged.source.files) == len(parts(pack_bytes, full_pack))
 
 
-def test_all_evidence_names_its_file(pack_bytes: bytes, full_pack: AgendaPack) -> None:
-    files = parts(pack_bytes, full_pack)
-    merged = agendaparse.parse(files)
+def test_all_evidence_names_its_file(full_pack: AgendaPack, merged: AgendaPack) -> None:
     assert {where.file for item in merged.agenda for where in item.where} == {"file 1"}
     assert all(where.file for report in merged.reports for where in report.where)
     assert len({where.file for report in merged.reports for where in report.where}) == len(merged.reports)
@@ -77,15 +80,15 @@ def test_a_paper_in_the_pack_and_in_its_own_file_is_kept_once(pack_bytes: bytes,
     assert not any(d.code == "files-disagree" for d in merged.diagnostics)
 
 
-def test_a_file_given_twice_is_kept_once(pack_bytes: bytes, full_pack: AgendaPack) -> None:
-    merged = agendaparse.parse([pack_bytes, pack_bytes])
-    assert len(merged.agenda) == len(full_pack.agenda)
+def test_a_file_given_twice_is_kept_once() -> None:
+    merged = agendaparse.parse([SHORT_AGENDA, SHORT_AGENDA])
+    assert len(merged.agenda) == 3
     assert len(merged.source.files) == 1
     assert merged.diagnostics[0].code == "document-repeated"
 
 
-def test_one_file_in_a_list_is_that_file(pack_bytes: bytes, full_pack: AgendaPack) -> None:
-    assert agendaparse.parse([pack_bytes]) == full_pack
+def test_one_file_in_a_list_is_that_file() -> None:
+    assert agendaparse.parse([SHORT_AGENDA]) == agendaparse.parse(SHORT_AGENDA)
 
 
 def test_an_empty_list_is_an_error() -> None:

@@ -8,11 +8,10 @@ import uuid
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.cli import app
+from tests.cli.commands import run as run_command
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
 from tests.text.papers import MINUTES, block, pack_of, table_block
@@ -125,7 +124,7 @@ def test_the_length_must_be_positive():
 
 def test_the_command_line_writes_json_lines_and_markdown(tmp_path):
     def run(*arguments):
-        return CliRunner().invoke(app, ["parse", str(PACK), *arguments])
+        return run_command("parse", str(PACK), *arguments)
 
     lines = run("--format", "chunks", "--max-chars", "400").stdout.splitlines()
     assert [json.loads(line) for line in lines] == [

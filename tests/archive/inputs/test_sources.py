@@ -210,7 +210,7 @@ def web(tmp_path: Path) -> Iterator[tuple[Path, str]]:
             """Ignore clients that disconnect."""
 
     with Server(("127.0.0.1", 0), partial(Quiet, directory=str(tmp_path))) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
+        Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
         yield tmp_path, f"http://127.0.0.1:{server.server_port}"
         server.shutdown()
 

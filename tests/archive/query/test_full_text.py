@@ -6,7 +6,6 @@ import datetime as dt
 import json
 
 import pytest
-from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse import models as m
@@ -16,8 +15,8 @@ from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import compress, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.cli import app
 from tests.archive import small
+from tests.cli.commands import run
 from tests.text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
 
 DAY = dt.date(2030, 6, 4)
@@ -124,7 +123,7 @@ def test_payments_over_500_pounds(tmp_path):
 
 def test_export_writes_the_chunks_of_republished_minutes_once(tmp_path):
     archive_of(tmp_path, {"/a.md": MINUTES, "/b.md": f"{MINUTES}\n"}).close()
-    result = CliRunner().invoke(app, ["export", str(tmp_path / "archive"), "--to", "chunks", "-o", "-"])
+    result = run("export", str(tmp_path / "archive"), "--to", "chunks", "-o", "-")
     chunks = [json.loads(line) for line in result.stdout.splitlines()]
     assert [chunk["metadata"]["item_number"] for chunk in chunks] == [None, "1", "2"]
     assert not result.stderr

@@ -12,20 +12,15 @@ from pathlib import Path
 import pyarrow as pa
 import pyarrow.compute as pc
 import pytest
-from typer.testing import CliRunner, Result
 
 import agendaparse
 from agendaparse import SourceError, UsageError
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.reader import Archive
-from agendaparse.cli import app
 from tests.archive import small
+from tests.cli.commands import run
 
 TABLE_NAMES = {*TABLES, *(f"all_{name}" for name in RECORD_TABLES)}
-
-
-def run(*arguments: str) -> Result:
-    return CliRunner().invoke(app, list(arguments))
 
 
 @pytest.fixture(scope="module")

@@ -5,14 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from agendaparse.cli import app
 from agendaparse.errors import SourceError
 from tests.batch.samples import shared_engine
+from tests.cli.commands import run
 
 PAPER = """Elmbury Parish Council
 
@@ -29,7 +28,7 @@ def test_a_hit_is_shown_on_its_page_until_the_file_changes(tmp_path: Path) -> No
     paper, out, shown = tmp_path / "paper.txt", tmp_path / "archive", tmp_path / "proof.html"
     paper.write_text(PAPER)
     run_batch([str(paper)], out, engine=shared_engine(), ocr=False, progress=Progress())
-    found = CliRunner().invoke(app, ["search", str(out), "pond", "--review", str(shown)])
+    found = run("search", str(out), "pond", "--review", str(shown))
     assert "The mill pond" in found.stdout
     assert "paper.txt · review</title>" in shown.read_text("utf-8")
     paper.write_text(PAPER + "3. Close\n")

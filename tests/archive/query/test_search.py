@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse import UsageError
@@ -18,8 +17,8 @@ from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.query.search import to_query
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import json_name, open_store
-from agendaparse.cli import app
 from tests.archive import small
+from tests.cli.commands import run
 
 
 def test_words_match_in_any_inflection_and_cite_their_page(archive: Archive) -> None:
@@ -129,12 +128,12 @@ def test_a_damaged_index_is_rebuilt(tmp_path: Path) -> None:
 
 
 def test_search_command(folder: str) -> None:
-    found = CliRunner().invoke(app, ["search", folder, "white", "oak", "decision", "--council", "elmbury"])
+    found = run("search", folder, "white", "oak", "decision", "--council", "elmbury")
     assert found.exit_code == 0
     assert "Elmbury District Council · Cabinet" not in found.stdout
     assert "  elmbury-06.pdf, printed page 2 (PDF page 4)\n" in found.stdout
-    data = json.loads(CliRunner().invoke(app, ["search", folder, "lamps", "-n", "3", "--format", "json"]).stdout)
+    data = json.loads(run("search", folder, "lamps", "-n", "3", "--format", "json").stdout)
     assert len(data) == 3
     assert data[0]["citation"]["text"].endswith("printed page 9 (PDF page 11)")
-    nothing = CliRunner().invoke(app, ["search", folder, "zebra"])
+    nothing = run("search", folder, "zebra")
     assert (nothing.exit_code, nothing.stdout) == (0, "")
