@@ -85,7 +85,7 @@ def top_of_first_page(path: Path, share: float) -> bytes:
 @pytest.mark.skipif(availability.ocr_missing() is not None, reason="needs OCR")
 def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
     plan = stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf")
-    data = scanned(top_of_first_page(plan, 0.45), stamp=False)
+    data = scanned(top_of_first_page(plan, 0.36), dpi=150, stamp=False)
     entry = agendaparse.parse(data).work_plans[0].entries[0]
     picture = np.asarray(agendaparse.show_evidence(data, entry)).astype(int)
     assert picture.shape[1] > 1600  # landscape, although the page was scanned sideways

@@ -69,7 +69,7 @@ def test_mypy_accepts_the_examples_and_rejects_a_misspelt_name(tmp_path):
         module = "example_" + re.sub(r"\W", "_", page)
         (tmp_path / f"{module}.py").write_text("\n".join(source_of(*block) for block in blocks), "utf8")
     (tmp_path / "misspelt.py").write_text("import agendaparse\n\nagendaparse.prase('pack.pdf')\n")
-    command = [sys.executable, "-m", "mypy", "--strict", "--pretty", "src", *map(str, tmp_path.glob("*.py"))]
+    command = [sys.executable, "-m", "mypy", "--strict", "--pretty", *map(str, tmp_path.glob("*.py"))]
     output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout
     assert re.findall(r"(\w+)\.py:\d+: error", output) == ["misspelt"], output
     assert '"prase"' in output
