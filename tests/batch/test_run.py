@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import io
 import json
 import os
+import zipfile
 from hashlib import sha256
 
 import pytest
@@ -200,6 +202,20 @@ def test_a_failing_file_is_tried_once_for_each_version(run, papers, tmp_path):
     run(papers, tmp_path, parser=MISBEHAVING, version="1.0")
     assert run(papers, tmp_path, parser=MISBEHAVING, version="1.1").failed == {"defect": 1}
     assert run(papers, tmp_path, parser=MISBEHAVING, version="1.1").skipped == 8
+
+
+def test_corrupt_zip_files_and_members_do_not_stop_a_run(run, papers, tmp_path):
+    with zipfile.ZipFile(data := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as packed:
+        packed.writestr("corrupt.pdf", "A text that is compressed. " * 20)
+        packed.writestr("café.pdf", "Item in a zip file")
+    content = data.getvalue()
+    stream = content.index(b"corrupt.pdf") + len("corrupt.pdf")
+    (papers / "member.zip").write_bytes(content[:stream] + b"\xff" * 8 + content[stream + 8 :])
+    (papers / "names.zip").write_bytes(content.replace("é".encode(), b"\xff\xff"))
+    (papers / "empty.zip").touch()
+    assert run(papers, tmp_path).parsed == 8
+    failed = {row["name"]: row["reason"] for row in files(tmp_path / "archive").values() if row["reason"]}
+    assert failed == {"corrupt.pdf": "unreadable", "names.zip": "damaged", "empty.zip": "damaged"}
 
 
 def test_a_missing_source_is_recorded(run, tmp_path):

@@ -21,6 +21,7 @@ from urllib.parse import unquote_to_bytes
 import fsspec
 
 from agendaparse.errors import SourceError
+from agendaparse.readers.containers import BROKEN
 
 _LOCAL: Final = "file://"
 
@@ -64,7 +65,7 @@ def opened(source: str, *, seek: bool = False) -> Iterator[BinaryIO]:
     Raises:
         SourceError: It cannot be opened.
     """
-    try:
+    with _as_source_errors(source):
         if source.startswith("zip://"):
             member, _, outer = source.removeprefix("zip://").partition("::")
             with opened_zip(outer) as archive, archive.open(members(archive)[member]) as inner:
@@ -75,10 +76,6 @@ def opened(source: str, *, seek: bool = False) -> Iterator[BinaryIO]:
         else:
             with _open_remote(source, seek=seek) as file:
                 yield file
-    except OSError as error:
-        raise SourceError.for_path(source, error) from error
-    except (zipfile.BadZipFile, KeyError, NotImplementedError, RuntimeError, EOFError) as error:
-        raise SourceError(f"{source!r} could not be extracted from its zip file: {error}.") from error
 
 
 @contextmanager
@@ -89,10 +86,22 @@ def opened_zip(source: str) -> Iterator[zipfile.ZipFile]:
             with zipfile.ZipFile(file) as archive:
                 yield archive
             return
-    filesystem, path = filesystem_of(source)
-    copy = _download(source, str(filesystem.info(path)))
-    with zipfile.ZipFile(Path(copy.name, "copy.zip")) as archive:
-        yield archive
+    with _as_source_errors(source):
+        filesystem, path = filesystem_of(source)
+        copy = _download(source, str(filesystem.info(path)))
+        with zipfile.ZipFile(Path(copy.name, "copy.zip")) as archive:
+            yield archive
+
+
+@contextmanager
+def _as_source_errors(source: str) -> Iterator[None]:
+    """Report a file that is missing or a damaged zip file as a `SourceError`, which does not stop a batch."""
+    try:
+        yield
+    except OSError as error:
+        raise SourceError.for_path(source, error) from error
+    except (*BROKEN, KeyError) as error:  # KeyError: the zip file no longer has the member
+        raise SourceError(f"{source!r} could not be read: {error}.") from error
 
 
 def _supports_ranges(file: BinaryIO) -> bool:
