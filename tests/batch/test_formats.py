@@ -7,6 +7,7 @@ from pathlib import Path
 import pikepdf
 import pytest
 
+import agendaparse
 from fixtures.forms.write import write_form
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
@@ -69,6 +70,26 @@ def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     assert "spreadsheet" in rows["budget.xlsx"]["message"]
     again = run("batch", str(folder), "--out", str(folder / "archive"), "--workers", "1")
     assert "0 parsed, 0 duplicates, 13 unchanged, 0 failed" in again.output
+
+
+def test_working_files_in_a_folder_are_not_papers_unless_they_are_named(tmp_path: Path) -> None:
+    folder, agenda = tmp_path / "papers", b"# Elmbury Town Council\n\n## Agenda\n\n1. Apologies\n2. Budget\n"
+    folder.mkdir()
+    contents = {
+        "budget-review.html": b"<h1>Budget review</h1><p>The reserves are low.</p>",
+        "agenda-review.html": agendaparse.review(agenda).encode(),
+        "README.md": agenda,
+        "elmbury.toml": b'council = "Elmbury Town Council"',
+        "old.zip": packed({"fetch.py": "print('Fetching the papers')"}),
+    }
+    for name, data in contents.items():
+        (folder / name).write_bytes(data)
+    output = run("batch", folder, "--out", tmp_path / "archive").output
+    assert "1 parsed, 0 duplicates, 0 unchanged, 0 failed" in output
+    assert "not papers: 1 README file, 1 review page, 1 script, 1 settings file." in output
+    assert [Path(paper.source).name for paper in agendaparse.check(folder).papers] == ["budget-review.html"]
+    assert "1 parsed" in run("batch", folder / "README.md", "--out", tmp_path / "archive").output
+    assert len(agendaparse.check(folder / "README.md").papers) == 1
 
 
 def test_papers_that_need_ocr_are_counted(tmp_path: Path) -> None:

@@ -18,6 +18,7 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.errors import EXIT_CODES, UsageError
 from agendaparse.readers.pdf.library import library
 from agendaparse.version import PARSER_VERSION
+from fixtures.render.damage import encrypted
 from tests.cli.commands import run
 from tests.conftest import FIXTURES
 
@@ -310,3 +311,14 @@ def test_progress_bar_only_on_a_terminal_and_for_long_files(monkeypatch: pytest.
             bar.step(1, pages)
             bar.step(2, pages)
         assert bool(stream.getvalue()) is output
+
+
+def test_check_writes_the_review_page_of_an_encrypted_paper(tmp_path: Path) -> None:
+    paper = tmp_path / "march.pdf"
+    paper.write_bytes(encrypted((FIXTURES / "troubleshooting/papers/march.pdf").read_bytes(), user="sesame"))
+    refused = run("check", paper, "--review", tmp_path / "pages")
+    assert (refused.exit_code, list((tmp_path / "pages").iterdir())) == (0, [])
+    assert "no password was given" in refused.stdout
+    assert run("check", paper, "--review", tmp_path / "pages", "--password", "sesame").exit_code == 0
+    assert "data:image/png" in (tmp_path / "pages/march-review.html").read_text("utf-8")
+    assert agendaparse.check(paper, password="sesame").papers[0].error is None

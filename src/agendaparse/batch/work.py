@@ -147,8 +147,13 @@ def read_staged(store: Store) -> dict[str, Outcome]:
 
 
 def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Outcome:
-    """Return the outcome for a file that cannot be read, and so never reaches a worker."""
+    """Return the outcome for a file that cannot be read or is not a paper, and so never reaches a worker."""
     job = Job(file_id(found.source, None), found.source, found.name, None, found.size, found.modified)
+    if found.kind is not None:
+        remedy = "If it is a paper, give its own path as a source."
+        return Outcome(
+            job, "failed", reason=found.reason, message=found.message, remedy=remedy, form=found.kind, left=True
+        )
     remedy = (
         error.remedy if error else "Check that the file exists and opens. If it does, unpack or copy it and run again."
     )

@@ -52,7 +52,7 @@ def check(
 
         target, output_format = Output(output, sources), choose_format(format, output, "text")
         options = ParseOptions(password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile))
-        report = check_sources(*sources, parser=options.parse)
+        report = check_sources(*sources, parser=options.parse, password=password)
         with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
             if output_format == "text":
                 stream.write(f"{report}\n{'' if review else _next_steps(report, sources)}")

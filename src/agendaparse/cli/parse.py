@@ -128,7 +128,7 @@ def sections(
     input_format: InputFormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
-    """Show which pages are the agenda, minutes, reports and appendices.
+    """Show which pages are the agenda, minutes and reports.
 
     \b
     Examples:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from pydantic import ValidationError
 
+from agendaparse.archive.inputs.working_files import working_file_kind
 from agendaparse.archive.open import open_archive
 from agendaparse.checks.quality import warnings_in
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, UsageError, failure_reason
@@ -27,7 +28,9 @@ _FILE_COLUMNS = (
 )  # fmt: skip
 
 
-def check(*sources: str | os.PathLike[str] | AgendaPack | Archive, parser: Parser | None = None) -> CheckReport:
+def check(
+    *sources: str | os.PathLike[str] | AgendaPack | Archive, parser: Parser | None = None, password: str | None = None
+) -> CheckReport:
     """Find out which results need review.
 
     Args:
@@ -35,10 +38,11 @@ def check(*sources: str | os.PathLike[str] | AgendaPack | Archive, parser: Parse
             to parse now, and folders of any of these.
         parser: Parses a paper, given its path. The default is `agendaparse.parse`; use `functools.partial` to give
             it options.
+        password: The password of encrypted papers, for the default parser and for their review pages.
 
     Returns:
         The report. A file that cannot be parsed is in it as a paper that needs review. Files that are not papers,
-        such as spreadsheets, are left out unless they are named.
+        such as spreadsheets or a README, are left out unless they are named.
 
     Raises:
         SourceError: A source does not exist.
@@ -53,17 +57,17 @@ def check(*sources: str | os.PathLike[str] | AgendaPack | Archive, parser: Parse
         elif "://" in os.fspath(source):
             papers += _from_archive(open_archive(source))
         else:
-            papers += _from_path(Path(source), parser or _parse)
+            papers += _from_path(Path(source), parser or partial(_parse, password=password), password)
     return CheckReport(tuple(papers))
 
 
-def _parse(path: str) -> AgendaPack:
+def _parse(path: str, password: str | None) -> AgendaPack:
     from agendaparse.api import parse  # not needed for archives and stored results
 
-    return parse(path)
+    return parse(path, password=password)
 
 
-def _from_path(path: Path, parser: Parser, *, named: bool = True) -> Iterator[CheckedPaper]:
+def _from_path(path: Path, parser: Parser, password: str | None, *, named: bool = True) -> Iterator[CheckedPaper]:
     """Check a file or folder. `named` is false for what was only found in a folder."""
     try:
         if (path / "archive.json").is_file() and (path / "manifests").is_dir():
@@ -71,12 +75,12 @@ def _from_path(path: Path, parser: Parser, *, named: bool = True) -> Iterator[Ch
         elif path.is_dir():
             for child in sorted(path.iterdir()):
                 if not child.name.startswith(".") and (child.is_file() or (child.is_dir() and not child.is_symlink())):
-                    yield from _from_path(child, parser, named=False)
+                    yield from _from_path(child, parser, password, named=False)
         elif path.suffix.lower() in _STORED_RESULTS:
             yield from _from_json(path, named=named)
-        else:
+        elif named or working_file_kind(path.name, str(path)) is None:
             path.stat()  # a mistyped name is an error, not a paper that needs review
-            yield from _from_paper(str(path), parser, named=named)
+            yield from _from_paper(str(path), parser, password, named=named)
     except OSError as error:
         if named:
             raise SourceError.for_path(path, error) from error
@@ -121,7 +125,7 @@ def _from_stored(pack: AgendaPack) -> CheckedPaper:
     return _from_pack(pack, pack.source.name or pack.source.sha256, lambda: pack, partial(_review_page, pack))
 
 
-def _from_paper(path: str, parser: Parser, *, named: bool) -> Iterator[CheckedPaper]:
+def _from_paper(path: str, parser: Parser, password: str | None, *, named: bool) -> Iterator[CheckedPaper]:
     try:
         pack = parser(path)
     except UsageError:
@@ -130,7 +134,7 @@ def _from_paper(path: str, parser: Parser, *, named: bool) -> Iterator[CheckedPa
         if named or not (isinstance(error, NotAPdfError) and error.kind):
             yield _failed(path, error)
     else:  # the result is parsed again on request, so that a large folder is not kept in memory
-        yield _from_pack(pack, path, partial(parser, path), lambda: _review_page(path, parser(path)))
+        yield _from_pack(pack, path, partial(parser, path), lambda: _review_page(path, parser(path), password))
 
 
 def _from_pack(
@@ -151,7 +155,7 @@ def _failed(source: str, error: Exception) -> CheckedPaper:
     return CheckedPaper(source, needs_review=True, reasons=(failure_reason(error),), error=message)
 
 
-def _review_page(source: str | AgendaPack, pack: AgendaPack | None = None) -> str:
+def _review_page(source: str | AgendaPack, pack: AgendaPack | None = None, password: str | None = None) -> str:
     from agendaparse.display.review import review
 
-    return review(source, pack=pack)
+    return review(source, pack=pack, password=password)

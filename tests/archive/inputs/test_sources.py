@@ -59,6 +59,13 @@ def test_a_named_file_is_found_whatever_its_extension(folder):
     assert names(folder / "notes.txt", folder / "[odd] name*.pdf") == ["notes.txt", "[odd] name*.pdf"]
 
 
+@pytest.mark.parametrize("prefix", ["", "file://"])
+def test_a_readme_is_left_out_of_a_folder_but_not_of_a_glob(tmp_path, prefix):
+    (tmp_path / "README.md").write_text("Notes")
+    sources = [f"{prefix}{tmp_path}/{ending}" for ending in ("", "*.md", "README.md")]
+    assert [found.kind for found in find(sources)] == ["README file", None, None]
+
+
 def test_globs_are_recursive(folder):
     assert names(folder / "**" / "?.pdf") == ["b.pdf", "c.pdf"]
 

@@ -10,11 +10,12 @@ import hashlib
 import os
 import stat
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from io import BytesIO
 from typing import Any, BinaryIO, Final
 
 from agendaparse.archive.inputs.files import address, filesystem_of, members, opened, opened_zip
+from agendaparse.archive.inputs.working_files import working_file_kind
 from agendaparse.archive.storage.folder import FORMAT
 from agendaparse.errors import SourceError
 from agendaparse.readers.source import readable_name
@@ -47,6 +48,7 @@ class FoundFile:
         modified: Modification time or entity tag, if known.
         reason: Why it cannot be read, such as "unsafe-archive"; None if it can.
         message: That reason as a sentence.
+        kind: What it is, if it was left out because it is not a paper, such as "settings file".
     """
 
     source: str
@@ -55,6 +57,7 @@ class FoundFile:
     modified: str | None = None
     reason: str | None = None
     message: str | None = None
+    kind: str | None = None
 
 
 def find(sources: Iterable[str], lines: Iterable[str] = ()) -> Iterator[FoundFile]:
@@ -66,7 +69,8 @@ def find(sources: Iterable[str], lines: Iterable[str] = ()) -> Iterator[FoundFil
         lines: More sources, one per line, as read from standard input.
 
     Yields:
-        Each file, sorted by name within a folder. A missing or unsafe file has a `reason`.
+        Each file, sorted by name within a folder. A missing or unsafe file has a `reason`, and so has a working file
+        such as a README that is only in a folder or zip file.
     """
     for source in sources:
         if source == "-":
@@ -157,7 +161,15 @@ def _folder(path: str) -> Iterator[FoundFile]:
         folders.sort()
         for name in sorted(files):
             if not _is_hidden(os.path.relpath(os.path.join(folder, name), path)):
-                yield from _file(os.path.join(folder, name))
+                yield from map(_unless_working_file, _file(os.path.join(folder, name)))
+
+
+def _unless_working_file(found: FoundFile) -> FoundFile:
+    """Give a README, a profile or the like a `reason`, so that it is recorded but not parsed."""
+    kind = None if found.reason else working_file_kind(found.name, None if "://" in found.source else found.source)
+    if kind is None:
+        return found
+    return replace(found, reason="not-a-pdf", message=f"{found.name!r} is a {kind}, not a paper.", kind=kind)
 
 
 def _is_archive(path: str) -> bool:
@@ -220,13 +232,13 @@ def _zip(source: str, size: int | None) -> Iterator[FoundFile]:
         elif member.file_size > MAX_FILE_BYTES:
             yield _problem(location, "too-large", f"{name!r} would unpack to {member.file_size >> 20} MB.")
         else:
-            yield FoundFile(location, _name(name), member.file_size, f"crc:{member.CRC:08x}")
+            yield _unless_working_file(FoundFile(location, _name(name), member.file_size, f"crc:{member.CRC:08x}"))
 
 
 def _remote(url: str) -> Iterator[FoundFile]:
     try:
         filesystem, path = filesystem_of(url)
-        infos = _list_remote(filesystem, path, url)
+        infos, in_folder = _list_remote(filesystem, path, url)
     except Exception as error:  # each filesystem has its own exceptions
         yield _problem(url, "unreadable", f"{url!r} could not be read: {type(error).__name__}: {error}")
         return
@@ -238,25 +250,27 @@ def _remote(url: str) -> Iterator[FoundFile]:
         if location.lower().endswith(_ZIP):
             yield from _zip(location, size)
         else:
-            yield FoundFile(location, _name(location), size, _version_tag(info))
+            found = FoundFile(location, _name(location), size, _version_tag(info))
+            yield _unless_working_file(found) if in_folder else found
 
 
-def _list_remote(filesystem: Any, path: str, url: str) -> list[dict[str, Any]]:
-    """The fsspec details of the files that a glob, folder or single URL refers to."""
+def _list_remote(filesystem: Any, path: str, url: str) -> tuple[list[dict[str, Any]], bool]:
+    """The fsspec details of the files that a glob, folder or single URL refers to, and whether it is a folder."""
     if _GLOB_CHARS & set(path) and not filesystem.exists(path):
-        return list(filesystem.glob(path, detail=True).values())
+        return list(filesystem.glob(path, detail=True).values()), False
     is_folder = url.endswith("/") or (not url.startswith(("http://", "https://")) and filesystem.isdir(path))
     if not is_folder:
-        return [filesystem.info(path)]
+        return [filesystem.info(path)], False
     files = filesystem.find(path, detail=True)
     archives = tuple(
         name.removesuffix(_ARCHIVE_DESCRIPTOR) for name in files if name.endswith(f"/{_ARCHIVE_DESCRIPTOR}")
     )
-    return [
+    visible = [
         info
         for name, info in files.items()
         if not name.startswith(archives) and not _is_hidden(name.removeprefix(path))
     ]
+    return visible, True
 
 
 def _version_tag(info: dict[str, Any]) -> str | None:

@@ -26,7 +26,8 @@ class SqlConnection:
 
     def __init__(self, tables: Tables) -> None:
         """Connect with file access disabled. The tables are supplied through Arrow."""
-        self._tables, self._unregistered = tables, {*tables, *(f"all_{name}" for name in RECORD_TABLES)}
+        self._tables, self._names = tables, frozenset({*tables, *(f"all_{name}" for name in RECORD_TABLES)})
+        self._unregistered = set(self._names)
         # DuckDB lets a query read its temporary folder, so it gets an empty one.
         self._scratch = tempfile.TemporaryDirectory(prefix="agendaparse-")
         self._connection = duckdb.connect(
@@ -44,7 +45,8 @@ class SqlConnection:
             named = {name.lower() for name in self._connection.get_table_names(query)}
         except duckdb.Error:
             named = set()
-        needs_all = not named or any(word in query.lower() for word in _CATALOGUE_WORDS)
+        misspelt = not named <= self._names  # DuckDB suggests a name only from the tables that it knows
+        needs_all = not named or misspelt or any(word in query.lower() for word in _CATALOGUE_WORDS)
         for name in sorted(self._unregistered if needs_all else self._unregistered & named):
             self._connection.register(name, self._tables[name].scanned())
             self._unregistered.remove(name)
