@@ -11,8 +11,9 @@ import pytest
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from tests.batch.archives import assert_same, wait_for_packs
+from tests.batch.archives import assert_same, table, wait_for_packs
 from tests.batch.samples import LIMITS, archive_of, few_samples
+from tests.profiles.test_isolation import MINUTES
 
 dask = pytest.importorskip("dask")
 distributed = pytest.importorskip("distributed")
@@ -49,6 +50,12 @@ def test_losing_a_dask_worker_gives_the_same_archive(cluster, tmp_path):
     assert run.result().parsed == 18
     assert_same(out, archive_of(samples))
     assert list(open_store(out).names("staging")) == []
+
+
+def test_a_profile_reaches_the_dask_workers(cluster, tmp_path):
+    (tmp_path / "minutes.md").write_bytes(MINUTES)
+    run_on(cluster, tmp_path / "minutes.md", tmp_path / "archive", profile={"decisions": {"resolved": ["ordained"]}})
+    assert len(table(open_store(tmp_path / "archive"), "resolutions")) == 2
 
 
 def test_the_memory_limit_is_enforced_inside_a_dask_worker(cluster, tmp_path):

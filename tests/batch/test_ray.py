@@ -15,6 +15,7 @@ from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import files, press_ctrl_c, start_script, wait_for_packs
 from tests.batch.parsers import write_gated_papers
+from tests.profiles.test_isolation import MINUTES
 
 RUN = """
 import sys
@@ -24,6 +25,7 @@ engine = make_engine("ray", workers=2)
 for _ in range(2):
     summary = run_batch([sys.argv[1]], sys.argv[2], engine=engine, parser="tests.batch.parsers:gated", chunk=8)
     print(summary.interrupted)
+run_batch([sys.argv[3]], sys.argv[4], engine=engine, profile={"decisions": {"resolved": ["ordained"]}})
 engine.close()
 """
 
@@ -57,9 +59,13 @@ def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(tmp_path: Pa
 
 @pytest.mark.slow
 @pytest.mark.skipif(find_spec("ray") is None, reason="needs agendaparse[ray]")
-def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(tmp_path: Path) -> None:
+def test_a_run_on_ray_stops_at_ctrl_c_resumes_and_uses_a_profile(tmp_path: Path) -> None:
+    """This is one test because Ray takes many seconds to start."""
+    minutes, profiled = tmp_path / "minutes.md", tmp_path / "profiled"
+    minutes.write_bytes(MINUTES)
     out, gate = tmp_path / "archive", tmp_path / "gate"
-    process = start_script(RUN, write_gated_papers(tmp_path / "papers", gate, free=5, waiting=15), out)
+    papers = write_gated_papers(tmp_path / "papers", gate, free=5, waiting=15)
+    process = start_script(RUN, papers, out, minutes, profiled)
     wait_for_packs(out, 4, lambda: process.poll() is None)
     press_ctrl_c(process)
     gate.touch()
@@ -68,3 +74,5 @@ def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(tmp_path: Path) -> Non
     assert len(files(out)) == 20
     with agendaparse.open_archive(out) as archive:
         assert len(list(archive.packs())) == 20
+    with agendaparse.open_archive(profiled) as archive:
+        assert len(archive.tables.resolutions) == 2
