@@ -104,17 +104,17 @@ def packs() -> list[m.AgendaPack]:
     opened_late = "The centres opened late; a decision on White Oak is due."
     return [
         pack("elmbury-06.pdf", CABINET, summer, rag_tables=(rag(summer, "green"),), earlier_minutes=(
-            minutes(CABINET, spring, ["Pett", "Mrs. Hill", "Ann Clark"], opened_late, mover="Pett"),)),
+            minutes(CABINET, spring, ["Teal", "Mrs. Hill", "Ann Clark"], opened_late, mover="Teal"),)),
         pack("elmbury-06-v2.pdf", CABINET, summer, rag_tables=(rag(summer, "green"),), items=2,
              published=summer - dt.timedelta(2)),
         pack("elmbury-09.pdf", CABINET, autumn,
              rag_tables=(rag(autumn, "amber", title="Repair all lamps along the path"),),
              earlier_minutes=(
-                 minutes(CABINET, summer, ["Robert Pett", "Mrs. Hill", "B. Clark"], opened_late, mover="Clark"),)),
+                 minutes(CABINET, summer, ["Robert Teal", "Mrs. Hill", "B. Clark"], opened_late, mover="Clark"),)),
         pack("elmbury-12.pdf", CABINET, winter, rag_tables=(rag(winter, "red"),), earlier_minutes=(
             minutes(SCRUTINY, autumn, ["Hill", "Mr. Hill", "Bella Clark", "Ann Clark"], "Nothing of note."),)),
         pack("ashwick-12.pdf", CABINET, winter, council=ASHWICK, rag_tables=(rag(winter, "green"),), earlier_minutes=(
-            minutes(CABINET, autumn, ["J. Pett"], "A leisure centre of white stone.", council=ASHWICK),)),
+            minutes(CABINET, autumn, ["J. Teal"], "A leisure centre of white stone.", council=ASHWICK),)),
         pack("../../evil.pdf", "=cmd|' /C calc'!A0", winter, council=ASHWICK),
     ]  # fmt: skip
 

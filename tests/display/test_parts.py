@@ -28,7 +28,7 @@ Resolved: That it be recommended to Cabinet that
 a) a boat be bought; and
 b) two oars be found.
 ACTION: Clerk to ask for prices.
-THE MEETING WAS CONCLUDED AT 9.14 PM
+THE MEETING WAS CONCLUDED AT 9.26 PM
 """
 
 
@@ -48,7 +48,7 @@ def printed(record: Model, *, colour: bool = False) -> str:
 def test_minutes_show_attendance_and_decisions() -> None:
     about, items = part(minutes_of(MINUTES)).grids
     assert dict(about.rows) == {
-        "When": "Monday 3 March 2031, 19:00 to 21:14",
+        "When": "Monday 3 March 2031, 19:00 to 21:26",
         "Where": "Moot Hall, Hazelmoor",
         "Present (4)": "Cllr. Ash (Chair), Cllr. Elm (Vice-Chair), Cllr. Dr. Oak, Cllr. Yew",
         "Apologies (1)": "Cllr. Fir",

@@ -102,7 +102,7 @@ def test_membership(text, expected):
 @pytest.mark.parametrize(
     ("text", "council", "committee"),
     [
-        ("Summons to and Agenda for the Budget County Council Meeting on 27 March 2030", None, "County Council"),
+        ("Summons to and Agenda for the Annual County Council Meeting on 27 March 2030", None, "County Council"),
         ("# Planning applications committee\n27 Mar 2030 - 10:00", None, "Planning applications committee"),
         ("Public Document Pack\n# Council\n27 March 2030", None, "Council"),
         ("WOLD CITY COUNCIL\nThe monthly meeting of Wold City Council will be held on 27 March 2030 at 7.00 pm",

@@ -14,7 +14,7 @@ from agendaparse.grammar.capitals import name_case
         ("LONDON BOROUGH OF ELTHORNE", "London Borough of Elthorne"),
         ("THE READING ROOM, CHURCH LANE", "The Reading Room, Church Lane"),
         ("STRATFORD-UPON-BROOK TOWN COUNCIL", "Stratford-upon-Brook Town Council"),
-        ("ST MARY’S HALL, ME14 1XQ", "St Mary’s Hall, ME14 1XQ"),
+        ("ST MARY’S HALL, HZ14 1XQ", "St Mary’s Hall, HZ14 1XQ"),
         ("NHS LIAISON PANEL", "NHS Liaison Panel"),
         ("CYNGOR CYMUNED LLANFECHAN", "Cyngor Cymuned Llanfechan"),
         ("Cabinet", "Cabinet"),

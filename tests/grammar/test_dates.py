@@ -68,7 +68,7 @@ from agendaparse.grammar.dates import (
         ("19.01.3", None),
         ("5.1.12 The scheme", None),
         ("10.30", None),
-        ("24/00108 - Budget", None),
+        ("31/00041 - Budget", None),
         ("2019/20", None),
         ("DC/23/01/24", None),
         ("2025-26", None),
@@ -90,8 +90,8 @@ def test_default_year() -> None:
 
 
 def test_year_comes_from_the_end_of_a_list() -> None:
-    found = find_dates("Dates: 2nd May, 4th July, 5th September and\n7th November 2017")
-    assert [f.date.isoformat() for f in found] == ["2017-05-02", "2017-07-04", "2017-09-05", "2017-11-07"]
+    found = find_dates("Dates: 9th May, 11th July, 12th September and\n14th November 2017")
+    assert [f.date.isoformat() for f in found] == ["2017-05-09", "2017-07-11", "2017-09-12", "2017-11-14"]
     assert [f.year_from for f in found] == ["list", "list", "list", "printed"]
     assert [f.date.month for f in find_dates("30 September to 8 October 2018")] == [9, 10]
     assert len(find_dates("On 3 May he said so. The meeting of 4 June 2019")) == 1
@@ -137,7 +137,7 @@ def test_starts_with_date(text: str, expected: bool) -> None:
         ("2.00 - 4.10 pm", "14:00", "16:10"),
         ("10.00 - 1.00 pm", "10:00", "13:00"),
         ("10.00 am \u2013 12.30 pm", "10:00", "12:30"),
-        ("THE MEETING WAS CONCLUDED AT 9.14 PM", "21:14", None),
+        ("THE MEETING WAS CONCLUDED AT 9.26 PM", "21:26", None),
         ("The meeting closed at 21:05", "21:05", None),
         ("1900 hours", "19:00", None),
         ("19.30 hrs", "19:30", None),

@@ -72,7 +72,7 @@ def test_two_parts_of_a_run() -> None:
 
 def test_a_stroke_drawn_word_by_word() -> None:
     """Word processors draw a rule for each word and each space; together they strike the whole line."""
-    text = "Endorse the proposed decision by the Leader"
+    text = "Approve the repainted railings by the weir"
     rules, x = [], 72.0
     for word in text.split():
         end = x + 6 * len(word)

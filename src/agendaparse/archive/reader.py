@@ -135,7 +135,7 @@ class Archive(NotebookDisplay):
         result gives the evidence.
 
         Args:
-            name: A surname or a whole name ("Pett", "Cllr. J. Pett").
+            name: A surname or a whole name ("Teal", "Cllr. J. Teal").
             council: Look only in councils whose name has these words.
 
         Returns:

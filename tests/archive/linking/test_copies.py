@@ -25,8 +25,8 @@ def standalone(name: str, earlier_minutes: m.Minutes) -> m.AgendaPack:
     return full.model_copy(update={"meeting": None, "agenda": (), "sections": ()})
 
 
-def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] = ("Pett", "Hill")) -> m.Minutes:
-    earlier_minutes = small.minutes(small.CABINET, SPRING, list(present), text, mover="Pett")
+def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] = ("Teal", "Hill")) -> m.Minutes:
+    earlier_minutes = small.minutes(small.CABINET, SPRING, list(present), text, mover="Teal")
     return earlier_minutes.model_copy(update={"draft": draft})
 
 
@@ -34,9 +34,9 @@ def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] 
 def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
     """One meeting's minutes three times (draft, approved and in the next pack), and another meeting's once."""
     store = open_store(tmp_path_factory.mktemp("copies") / "archive", create=True)
-    later = small.minutes(small.CABINET, SUMMER, ["Pett"], HEARD, mover="Pett")
+    later = small.minutes(small.CABINET, SUMMER, ["Teal"], HEARD, mover="Teal")
     small.add(
-        store, "c1", [standalone("draft.pdf", minutes("The tender was not heard.", draft=True, present=("Pett",)))]
+        store, "c1", [standalone("draft.pdf", minutes("The tender was not heard.", draft=True, present=("Teal",)))]
     )
     small.add(store, "c2", [standalone("approved.pdf", minutes()), standalone("summer.pdf", later)])
     small.add(store, "c3", [small.pack("pack.pdf", small.CABINET, SUMMER, earlier_minutes=(minutes(),))])

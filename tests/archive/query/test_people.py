@@ -31,11 +31,11 @@ def spellings(*mentions: Mention) -> list[set[str]]:
 
 
 def test_a_surname_and_a_full_name_of_one_committee_are_merged() -> None:
-    (person,) = resolve_people([mention("Pett", 2020), mention("Robert Pett", 2021)])
-    assert person.name == "Robert Pett"
+    (person,) = resolve_people([mention("Teal", 2020), mention("Robert Teal", 2021)])
+    assert person.name == "Robert Teal"
     (evidence,) = person.evidence
     assert (evidence.kind, evidence.committees) == ("surname", ("Cabinet",))
-    assert str(evidence) == "'Pett' is 'Robert Pett': the surname; both at Cabinet; nobody else of that name matches."
+    assert str(evidence) == "'Teal' is 'Robert Teal': the surname; both at Cabinet; nobody else of that name matches."
 
 
 @pytest.mark.parametrize(
@@ -44,9 +44,9 @@ def test_a_surname_and_a_full_name_of_one_committee_are_merged() -> None:
         (mention("Ann Clark"), mention("Bob Clark")),  # given names differ
         (mention("Mr. Hill", 2020), mention("Mrs. Hill", 2021)),  # honorifics differ
         (mention("Hill"), mention("Dr. Hill")),  # both in one list
-        (mention("Pett", 2020), mention("Robert Pett", 2020, "Planning")),  # no committee in common
-        (mention("Pett", 2000), mention("Robert Pett", 2020)),  # twenty years between
-        (mention("Pett", 2000), mention("Pett", 2020)),
+        (mention("Teal", 2020), mention("Robert Teal", 2020, "Planning")),  # no committee in common
+        (mention("Teal", 2000), mention("Robert Teal", 2020)),  # twenty years between
+        (mention("Teal", 2000), mention("Teal", 2020)),
         (mention("Hill"), mention("Mrs. Hill", 2021, part="contact", office=None, record_table="reports")),
         (mention("A. Clark"), mention("B. Clark", 2021)),
     ],
@@ -69,8 +69,8 @@ def test_initials_that_match_one_person_or_two() -> None:
 
 
 def test_a_full_name_is_one_person_across_years_and_committees() -> None:
-    assert spellings(mention("Jane Olive Pett", 2001), mention("Jane Pett", 2023, "Planning")) == [
-        {"Jane Olive Pett", "Jane Pett"}
+    assert spellings(mention("Jane Olive Teal", 2001), mention("Jane Teal", 2023, "Planning")) == [
+        {"Jane Olive Teal", "Jane Teal"}
     ]
 
 
@@ -96,18 +96,18 @@ def named(people: list[ArchivedPerson]) -> list[tuple[str | None, tuple[str, ...
 
 
 def test_people_of_an_archive(archive: Archive) -> None:
-    assert named(archive.person("Pett")) == [
-        (small.ELMBURY, ("Robert Pett", "Pett")), (small.ASHWICK, ("J. Pett",)),
+    assert named(archive.person("Teal")) == [
+        (small.ELMBURY, ("Robert Teal", "Teal")), (small.ASHWICK, ("J. Teal",)),
     ]  # fmt: skip
-    assert named(archive.person("Cllr. R. Pett")) == [(small.ELMBURY, ("Robert Pett", "Pett"))]
-    assert named(archive.person("Pett", council="ashwick")) == [(small.ASHWICK, ("J. Pett",))]
+    assert named(archive.person("Cllr. R. Teal")) == [(small.ELMBURY, ("Robert Teal", "Teal"))]
+    assert named(archive.person("Teal", council="ashwick")) == [(small.ASHWICK, ("J. Teal",))]
     assert archive.person("Nobody") == []
-    pett = archive.person("Pett")[0]
-    assert (pett.first, pett.last, pett.committees) == (small.DAYS[0], small.DAYS[1], (small.CABINET,))
-    assert pett.meetings == (
+    teal = archive.person("Teal")[0]
+    assert (teal.first, teal.last, teal.committees) == (small.DAYS[0], small.DAYS[1], (small.CABINET,))
+    assert teal.meetings == (
         (small.DAYS[0], small.CABINET, ("present", "proposer")), (small.DAYS[1], small.CABINET, ("present",)),
     )  # fmt: skip
-    assert pett.mentions[0].citation.file == "elmbury-06.pdf"
+    assert teal.mentions[0].citation.file == "elmbury-06.pdf"
     assert ("B. Clark", "Clark") in {person.spellings for person in archive.person("Clark")}
     with pytest.raises(UsageError):
         archive.person("  ")

@@ -134,11 +134,11 @@ def test_heading_rows_that_are_not_merged() -> None:
             HEADERS[:6],
             ["**Domestic Abuse**", "", "", "", "", ""],
             ["1.1", "Train ten advisers", "May", "Works", "", "Green"],
-            ["**Scams and Cyber Crime**", "", "", "", "", ""],
+            ["**Fraud and Doorstep Crime**", "", "", "", "", ""],
             ["2.1", "Print a leaflet", "May", "Parks", "", "Red"],
         ),
     )
-    assert [row.group for row in found.rows] == ["Domestic Abuse", "Scams and Cyber Crime"]
+    assert [row.group for row in found.rows] == ["Domestic Abuse", "Fraud and Doorstep Crime"]
 
 
 def test_group_beside_its_rows() -> None:

@@ -9,9 +9,9 @@ from agendaparse.grammar.names.parse import PersonText
 DECLARED = [
     ("Councillor Ash declared a personal interest in item 4a because his sister lives there.", ["Ash"],
      "a personal interest in item 4a because his sister lives there"),
-    ("With reference to Agenda Item 8 (Minute 19) Cllr Ash declared that he was the Treasurer of the Society.", ["Ash"],
+    ("With regard to Agenda Item 5 (Minute 42) Cllr Ash declared that he was the Treasurer of the Society.", ["Ash"],
      "he was the Treasurer of the Society"),
-    ("Councillor Ash stated that she had a non-pecuniary interest in a grant.", ["Ash"], "a non-pecuniary interest in a grant"),
+    ("Councillor Ash stated that he had a non-pecuniary interest in the lease.", ["Ash"], "a non-pecuniary interest in the lease"),
     ("For transparency Cllrs Ash, Elm and Oak advised they were appointed to the Society.", ["Ash", "Elm", "Oak"],
      "they were appointed to the Society"),
     ("Councillor Ash declared a prejudicial interest, since he owns the car park, and left the meeting.", ["Ash"],
@@ -37,11 +37,11 @@ def test_declarations(text, names, interest):
 
 def test_a_second_declaration_in_the_sentence():
     found = find_declarations("Cllrs Ash and Elm advised they were appointed to the Society, and Cllr Elm further advised that "
-                              "she was a member of the Club.")  # fmt: skip
+                              "she was a trustee of the Club.")  # fmt: skip
     assert [(d.person.name, d.interest) for d in found] == [
         ("Ash", "they were appointed to the Society"),
         ("Elm", "they were appointed to the Society"),
-        ("Elm", "she was a member of the Club"),
+        ("Elm", "she was a trustee of the Club"),
     ]
 
 
@@ -64,9 +64,9 @@ def test_a_name_with_re_and_a_subject():
 
 
 def test_a_collective_declaration_names_nobody():
-    (found,) = find_declarations("Members who were district or borough councillors declared an interest.")
+    (found,) = find_declarations("Members who were school or college governors declared an interest.")
     assert found.person is None
-    assert found.who == "Members who were district or borough councillors"
+    assert found.who == "Members who were school or college governors"
 
 
 @pytest.mark.parametrize(

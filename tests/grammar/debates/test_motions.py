@@ -9,10 +9,10 @@ from agendaparse.grammar.names.parse import PersonText
 ASH_ELM = [
     ("Mr Ash proposed, and Mr Elm seconded that Mr Oak be elected. No one else was named.", "original",
      "that Mr Oak be elected."),
-    ("Mr Ash proposed and Mr Elm seconded the following amendment to the motion set out in paragraph 5:", "amendment", None),
+    ("Mr Ash proposed and Mr Elm seconded the following amendment to the motion printed in paragraph 5:", "amendment", None),
     ("The recommendation was moved by Mr Ash and seconded by Mr Elm. On being put to the vote it was CARRIED.", "original",
      None),
-    ("Recommendation 2A was moved by Mr Ash and seconded by Mr Elm.", "original", None),
+    ("Recommendation 4B was moved by Mr Ash and seconded by Mr Elm.", "original", None),
     ("Proposed: Mr Ash Seconded: Mr Elm", "original", None),
     ("(Prop Mr Ash, Sec Mr Elm)", "original", None),
     ("On the motion of Mr Ash, seconded by Mr Elm, it was RESOLVED to approve the minutes.", "original", "to approve the minutes."),
@@ -49,7 +49,7 @@ def test_movers_in_welsh():
 
 
 def test_an_amendment_seconded_later():
-    (move,) = find_moves("Councillor Ash moved an amendment to the report as follows:")
+    (move,) = find_moves("Councillor Ash moved an amendment to the plan as follows:")
     assert (move.kind, move.seconder, move.follows, move.formal) == ("amendment", None, True, True)
     (seconding,) = find_moves("The amendment was seconded by Councillor Elm.")
     assert (seconding.proposer, seconding.seconder.name, seconding.kind) == (None, "Elm", "amendment")

@@ -5,9 +5,9 @@ import pytest
 from agendaparse.grammar.debates.results import find_results
 
 RESULTS = [
-    ("On being put to the vote the amendment was CARRIED (5 members voting in favour and 1 against with 3 abstentions)",
-     "carried", "amendment", {"ayes": 5, "noes": 1, "abstentions": 3}),
-    ("The amendment was withdrawn on the above assurances.", "withdrawn", "amendment", None),
+    ("On being put to the vote the amendment was CARRIED (8 voting in favour and 2 against with 1 abstention)",
+     "carried", "amendment", {"ayes": 8, "noes": 2, "abstentions": 1}),
+    ("The amendment was withdrawn on the promise of a survey.", "withdrawn", "amendment", None),
     ("Substantive Motion carried.", "carried", "substantive", None),
     ("Amendment lost.", "lost", "amendment", None),
     ("Motion carried", "carried", "motion", None),
@@ -27,14 +27,14 @@ def test_results(text, outcome, subject, counts):
 
 def test_a_result_names_the_paragraph_of_its_motion():
     (result,) = find_results(
-        "The Chairman put the amendment set out in paragraph 17 to the vote and the voting was as follows:"
+        "The Chairman put the amendment printed in paragraph 17 to the vote and Members voted as follows:"
     )
     assert (result.outcome, result.reference.kind, result.reference.paragraph) == (None, "amendment", "17")
 
 
 def test_a_vote_on_an_amended_motion_is_on_the_substantive_motion():
     taken, declared = find_results(
-        "A vote was then held for 2C as amended. On being put to the vote the recommendation was CARRIED."
+        "A vote was next held for 4B as amended. When put to the vote the recommendation was CARRIED."
     )
     assert (taken.reference.kind, declared.outcome) == ("substantive", "carried")
 
@@ -42,10 +42,10 @@ def test_a_vote_on_an_amended_motion_is_on_the_substantive_motion():
 @pytest.mark.parametrize(
     "text",
     [
-        "It was explained that since 2011 over £7 million had been agreed.",
-        "It was clarified that the decision had been approved by the previous administration.",
-        "The council had gained and lost powers and territory, except for two world wars.",
-        "Officers confirmed that the proposal had been approved within the budget although delayed for 1 year.",
+        "It was reported that since 2028 nearly £3 million had been agreed.",
+        "It was recalled that the lease had been approved by the former harbour board.",
+        "The town had won and lost markets and railways, apart from two branch lines.",
+        "The clerk said that the proposal had been approved with the estimates but put off for 2 years.",
         "Members agreed the plan which was passed in 2010.",
     ],
 )

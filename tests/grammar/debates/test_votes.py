@@ -13,10 +13,10 @@ from agendaparse.grammar.debates.votes import (
 )
 
 VOTES = [
-    ("CARRIED (6 members voting in favour, none against with 3 abstentions)", (6, 0, 3), "carried"),
-    ("CARRIED (5 members voting in favour and 1 against. There were 3 abstentions)", (5, 1, 3), "carried"),
-    ("LOST (4 members voting in favour, 5 against).", (4, 5, None), "lost"),
-    ("CARRIED with 4 members voting FOR, 1 AGAINST and 4 ABSTAINING", (4, 1, 4), "carried"),
+    ("CARRIED (9 councillors voting in favour, none against with 2 abstentions)", (9, 0, 2), "carried"),
+    ("CARRIED (8 councillors voting in favour and 3 against. There were 2 abstentions)", (8, 3, 2), "carried"),
+    ("LOST (3 councillors voting in favour, 7 against).", (3, 7, None), "lost"),
+    ("CARRIED with 7 members voting FOR, 2 AGAINST and 3 ABSTAINING", (7, 2, 3), "carried"),
     ("11 For 7 Against", (11, 7, None), None),
     ("For 11 Against 7", (11, 7, None), None),
     ("For: 11 Against: 7 Abstentions: 2", (11, 7, 2), None),

@@ -37,7 +37,7 @@ def test_marks(text: str) -> None:
 
 @pytest.mark.parametrize(
     "text",
-    ["there were no exempt items", "Exemption Policy for moving traffic", "Minutes", "Appendix E – Exempt Information NO",
+    ["there were no exempt items", "Exemption Policy for street trading", "Minutes", "Appendix E – Exempt Information NO",
      "Schedule 12 of the Act", "tax exempt organisations", ""],
 )  # fmt: skip
 def test_not_exempt(text: str) -> None:
@@ -55,7 +55,7 @@ def test_not_exempt(text: str) -> None:
         ("Part B \u2013 Exempt", ("Part B \u2013 Exempt", True)),
         ("Items open to the public", ("Items open to the public", False)),
         ("Key decisions", ("Key decisions", False)),
-        ("EXEMPT ITEMS (During these items the meeting is likely NOT to be open)", ("EXEMPT ITEMS", True)),
+        ("EXEMPT ITEMS (For these items the meeting is expected NOT to be open)", ("EXEMPT ITEMS", True)),
         ("EXEMPT INFORMATION", ("EXEMPT INFORMATION", True)),
         ("Part of the budget", None),
         ("Minutes of the meeting", None),

@@ -30,7 +30,7 @@ def test_item_reference(text, number):
 
 
 @pytest.mark.parametrize("text", [
-    "THE MEETING WAS CONCLUDED AT 9.14 PM", "The meeting closed at 21:05", "Meeting Closed 21:00pm", "Meeting ended at 8.10 pm",
+    "THE MEETING WAS CONCLUDED AT 9.26 PM", "The meeting closed at 21:05", "Meeting Closed 21:00pm", "Meeting ended at 8.10 pm",
     "There being no further business the Chairman closed the meeting at 8.47pm.", "Daeth y cyfarfod i ben am 8.25 yh.",
     "The Chairman declared the meeting closed at 4.10 pm.",
 ])  # fmt: skip

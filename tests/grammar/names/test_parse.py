@@ -25,7 +25,7 @@ from agendaparse.grammar.names.parse import (
         ("Cllr. Alder (Chairman)", {"name": "Alder", "office": "Cllr.", "role": "chair"}),
         ("Cllr. Birch (Vice Chariman)", {"name": "Birch", "office": "Cllr.", "role": "vice_chair"}),
         ("Cllr Jones (Vice Chairmain)", {"name": "Jones", "office": "Cllr", "role": "vice_chair"}),
-        ("Councillor Ed Rowan (in the Chair)", {"name": "Ed Rowan", "role": "chair"}),
+        ("Councillor Al Rowan (in the Chair)", {"name": "Al Rowan", "role": "chair"}),
         ("Chairman, Cllr. Alder", {"name": "Alder", "office": "Cllr.", "role": "chair"}),
         ("Chair: Councillor A Smith", {"name": "A Smith", "office": "Councillor", "role": "chair"}),
         ("Cllr. Dr. Aspen", {"name": "Dr. Aspen", "office": "Cllr.", "honorific": "Dr."}),
@@ -42,10 +42,10 @@ from agendaparse.grammar.names.parse import (
         ("Cllr Ash, Elm (Chair)", {"name": "Ash", "role": None}),
         ("Director of Finance and Governance \u2013 S Yew", {"name": "S Yew", "position": "Director of Finance and Governance"}),
         ("the clerk A. Borage", {"name": "A. Borage", "position": "clerk"}),
-        ("Jon Bracken (Democratic Services Officer)", {"name": "Jon Bracken", "position": "Democratic Services Officer"}),
+        ("Ivo Bracken (Democratic Services Officer)", {"name": "Ivo Bracken", "position": "Democratic Services Officer"}),
         ("Mr J Fern (Democratic Services Manager)", {"name": "Mr J Fern", "position": "Democratic Services Manager"}),
-        ("Clerk : Joan Burdock", {"name": "Joan Burdock", "position": "Clerk"}),
-        ("Mayor Dave Holly", {"name": "Dave Holly", "office": "Mayor"}),
+        ("Clerk : Cleo Burdock", {"name": "Cleo Burdock", "position": "Clerk"}),
+        ("Mayor Otto Holly", {"name": "Otto Holly", "office": "Mayor"}),
         ("Councillor J Smith (Con)", {"name": "J Smith", "party": "Con"}),
         ("Councillor J Smith (Labour, Chair)", {"name": "J Smith", "party": "Labour", "role": "chair"}),
         ("COUNCILLOR J SMITH", {"name": "J SMITH", "office": "COUNCILLOR"}),
@@ -53,12 +53,12 @@ from agendaparse.grammar.names.parse import (
         ("Cllr Rhys Jones (Is-gadeirydd)", {"name": "Rhys Jones", "role": "vice_chair"}),
         ("County Councillor Ann Hall", {"name": "Ann Hall", "office": "County Councillor"}),
         ("Alderman R. G. White", {"name": "R. G. White", "office": "Alderman"}),
-        ("Sue Campion, Cabinet Member for Integrated Children\u2019s Services.", {"name": "Sue Campion", "position": "Cabinet Member for Integrated Children\u2019s Services"}),
+        ("Suki Campion, Cabinet Member for Community Children\u2019s Services.", {"name": "Suki Campion", "position": "Cabinet Member for Community Children\u2019s Services"}),
         ("Rev. Canon John Smith", {"name": "Rev. Canon John Smith"}),
         ("Mrs Church (co-opted member)", {"name": "Mrs Church", "role": "co_opted"}),
         ("David Hall", {"name": "David Hall"}),
         ("Cllr Ward", {"name": "Ward", "office": "Cllr"}),
-        ("Cllr. Penny Sloe was also present.", {"name": "Penny Sloe", "office": "Cllr."}),
+        ("Cllr. Polly Sloe was also present.", {"name": "Polly Sloe", "office": "Cllr."}),
         ("Mrs Verity\nWhitebeam", {"name": "Mrs Verity Whitebeam"}),
         ("Cllr Smith OBE JP", {"name": "Smith", "post_nominals": ("OBE", "JP")}),
         ("Town Councillor B Jones", {"name": "B Jones", "office": "Town Councillor"}),
@@ -74,7 +74,7 @@ def test_the_fields_of_one_person(text: str, expected: dict[str, object]) -> Non
 @pytest.mark.parametrize(
     ("text", "substitute", "replaced"),
     [
-        ("Councillor Jos Medlar (substitute for Councillor Quince)", "Jos Medlar", "Quince"),
+        ("Councillor Pia Medlar (substitute for Councillor Quince)", "Pia Medlar", "Quince"),
         ("Cllr Wood substituting for Cllr Elder", "Wood", "Elder"),
         ("Cllr A Wood (sub. for Cllr Elder)", "A Wood", "Elder"),
         ("Mr A Wood (substitute for Mr B Elder)", "Mr A Wood", "Mr B Elder"),
@@ -95,34 +95,34 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
     [
         ("Vice-Chairman, Cllr. Ash Cllrs. Elm and Oak", ["Cllr. Ash {vice_chair}", "Cllr. Elm", "Cllr. Oak"]),
         (
-            "Cllrs. Dr. Aspen, Chervil, Perry Sloe, Comfrey, P. Damson, Dill, Fennel,\nHornbeam, Osier-Juniper and Rushes",
-            ["Cllr. Dr. Aspen", "Cllr. Chervil", "Cllr. Perry Sloe", "Cllr. Comfrey", "Cllr. P. Damson", "Cllr. Dill", "Cllr. Fennel", "Cllr. Hornbeam", "Cllr. Osier-Juniper", "Cllr. Rushes"],
+            "Cllrs. Dr. Aspen, Chervil, Percy Sloe, Comfrey, P. Damson, Dill, Fennel,\nHornbeam, Osier-Juniper and Rushes",
+            ["Cllr. Dr. Aspen", "Cllr. Chervil", "Cllr. Percy Sloe", "Cllr. Comfrey", "Cllr. P. Damson", "Cllr. Dill", "Cllr. Fennel", "Cllr. Hornbeam", "Cllr. Osier-Juniper", "Cllr. Rushes"],
         ),
         ("Mr N Bramble, Mr M Bilberry, Sir Tom Reed, CBE,\nMrs S Campion", ["Mr N Bramble", "Mr M Bilberry", "Sir Tom Reed", "Mrs S Campion"]),
         (
-            "Present: Miss Jane Rue, Mr Andrew Laurel, Mr David Dock and Mrs Verity\nWhitebeam, Councillors, and Mrs Susan Ragwort, Clerk",
-            ["Councillor Miss Jane Rue", "Councillor Mr Andrew Laurel", "Councillor Mr David Dock", "Councillor Mrs Verity Whitebeam", "Mrs Susan Ragwort [Clerk]"],
+            "Present: Miss Nell Rue, Mr Jolyon Laurel, Mr Idris Dock and Mrs Verity\nWhitebeam, Councillors, and Mrs Lorna Ragwort, Clerk",
+            ["Councillor Miss Nell Rue", "Councillor Mr Jolyon Laurel", "Councillor Mr Idris Dock", "Councillor Mrs Verity Whitebeam", "Mrs Lorna Ragwort [Clerk]"],
         ),
         ("Mr W Gorse, Clerk and Responsible Financial Officer", ["Mr W Gorse [Clerk and Responsible Financial Officer]"]),
-        ("Dist. Cllr. Martin Hemlock, Cty. Cllr. Jean Iris, Tracy Jasmine (Clerk)", ["Dist. Cllr. Martin Hemlock", "Cty. Cllr. Jean Iris", "Tracy Jasmine [Clerk]"]),
+        ("Dist. Cllr. Simeon Hemlock, Cty. Cllr. Maud Iris, Greta Jasmine (Clerk)", ["Dist. Cllr. Simeon Hemlock", "Cty. Cllr. Maud Iris", "Greta Jasmine [Clerk]"]),
         ("The Clerk & RFO, Ann Pole", ["Ann Pole [Clerk and RFO]"]),
         ("Chairman, Cllr. Alder; Vice-Chairman, Cllr. Birch", ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}"]),
         ("Cllr A Alder, Chairman, Cllr B Birch, Vice-Chairman", ["Cllr A Alder {chair}", "Cllr B Birch {vice_chair}"]),
         (
-            "Councillors: Ed Rowan (Chair), Graham Maple (Vice-Chair), Donald Acer, Rob Briar,\nTim Rosehip, Kit Self and Jos Medlar",
-            ["Councillor Ed Rowan {chair}", "Councillor Graham Maple {vice_chair}", "Councillor Donald Acer", "Councillor Rob Briar", "Councillor Tim Rosehip", "Councillor Kit Self", "Councillor Jos Medlar"],
+            "Councillors: Al Rowan (Chair), Anselm Maple (Vice-Chair), Dougal Acer, Ned Briar,\nEli Rosehip, Kit Sage and Pia Medlar",
+            ["Councillor Al Rowan {chair}", "Councillor Anselm Maple {vice_chair}", "Councillor Dougal Acer", "Councillor Ned Briar", "Councillor Eli Rosehip", "Councillor Kit Sage", "Councillor Pia Medlar"],
         ),
         (
-            "Cllr. Alder (Chairman)\nCllr. Birch (Vice Chariman)\nCllrs. Dr. Aspen, Perry Sloe, Hornbeam and\nRushes",
-            ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}", "Cllr. Dr. Aspen", "Cllr. Perry Sloe", "Cllr. Hornbeam", "Cllr. Rushes"],
+            "Cllr. Alder (Chairman)\nCllr. Birch (Vice Chariman)\nCllrs. Dr. Aspen, Percy Sloe, Hornbeam and\nRushes",
+            ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}", "Cllr. Dr. Aspen", "Cllr. Percy Sloe", "Cllr. Hornbeam", "Cllr. Rushes"],
         ),
         (
-            "PRESENT: Shona Primrose (Chair), Paul Bay (Vice-Chair), Gary Clover,\nDylan Juniper and Brian Hyssop",
-            ["Shona Primrose {chair}", "Paul Bay {vice_chair}", "Gary Clover", "Dylan Juniper", "Brian Hyssop"],
+            "PRESENT: Enid Primrose (Chair), Hugo Bay (Vice-Chair), Giles Clover,\nBasil Juniper and Cyril Hyssop",
+            ["Enid Primrose {chair}", "Hugo Bay {vice_chair}", "Giles Clover", "Basil Juniper", "Cyril Hyssop"],
         ),
         (
-            "IN ATTENDANCE: Jon Bracken (Democratic Services Officer), Kevin Kale\n(Director of Children's Countywide Services), Robin\nCatkin (Senior Commissioner), Gavin\nSedge (Service Manager Safeguarding, Quality Assurance & Professional\nStandards), Amy\nCowslip (Head of Adoption) and Maureen Rampion (MI\nService Manager)",
-            ["Jon Bracken [Democratic Services Officer]", "Kevin Kale [Director of Children's Countywide Services]", "Robin Catkin [Senior Commissioner]", "Gavin Sedge [Service Manager Safeguarding, Quality Assurance & Professional Standards]", "Amy Cowslip [Head of Adoption]", "Maureen Rampion [MI Service Manager]"],
+            "IN ATTENDANCE: Ivo Bracken (Democratic Services Officer), Rufus Kale\n(Director of Children's Outdoor Services), Piers\nCatkin (Senior Commissioner), Edwin\nSedge (Service Manager Allotments, Street Trees & Trading\nStandards), Ida\nCowslip (Head of Markets) and Rosamund Rampion (IT\nService Manager)",
+            ["Ivo Bracken [Democratic Services Officer]", "Rufus Kale [Director of Children's Outdoor Services]", "Piers Catkin [Senior Commissioner]", "Edwin Sedge [Service Manager Allotments, Street Trees & Trading Standards]", "Ida Cowslip [Head of Markets]", "Rosamund Rampion [IT Service Manager]"],
         ),
         ("Apologies were received from Mr R Sorrel OBE, Ms K Teasel, and Ms A Foxglove.", ["Mr R Sorrel", "Ms K Teasel", "Ms A Foxglove"]),
         ("Ms L Gentian, Ms S Campion and Ms T Spruce were in attendance virtually.", ["Ms L Gentian", "Ms S Campion", "Ms T Spruce"]),
@@ -136,7 +136,7 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
         ("Y Cynghorwyr Huw Jones, Mair Evans a Rhys Davies", ["Cynghorydd Huw Jones", "Cynghorydd Mair Evans", "Cynghorydd Rhys Davies"]),
         ("Councillor A Smith\nCouncillor B Jones\nCouncillor C Brown", ["Councillor A Smith", "Councillor B Jones", "Councillor C Brown"]),
         ("Jane Smith, Clerk\nPeter Brown, Deputy Clerk", ["Jane Smith [Clerk]", "Peter Brown [Deputy Clerk]"]),
-        ("Sarah Harebell, Corporate Director Children, Young People and Education", ["Sarah Harebell [Corporate Director Children, Young People and Education]"]),
+        ("Thea Harebell, Corporate Director Children, Young People and Education", ["Thea Harebell [Corporate Director Children, Young People and Education]"]),
         ("Cllr. Alder (Chairman) Cllr. Birch (Vice Chariman) Cllrs. Dr. Aspen and Sloe", ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}", "Cllr. Dr. Aspen", "Cllr. Sloe"]),
         ("Councillors J Smith (in the Chair), P Brown (substitute for Cllr Z Black), and Q White", ["Councillor J Smith {chair}", "Councillor P Brown {substitute}", "Councillor Q White"]),
         ("The Mayor (Councillor J Smith)", ["Councillor J Smith [Mayor]"]),
@@ -153,8 +153,8 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
         ),
         ("Councillors A Ash, C Cole and the Clerk, Mrs J Doe", ["Councillor A Ash", "Councillor C Cole", "Mrs J Doe [Clerk]"]),
         (
-            "Works Superintendent Dan MacOak, Deputy Clerk Kirsty Lime and Fire Chief-CEMC Will Beech",
-            ["Dan MacOak [Works Superintendent]", "Kirsty Lime [Deputy Clerk]", "Will Beech [Fire Chief-CEMC]"],
+            "Works Superintendent Dev MacOak, Deputy Clerk Kirsty Lime and Fire Chief-EMO Bram Beech",
+            ["Dev MacOak [Works Superintendent]", "Kirsty Lime [Deputy Clerk]", "Bram Beech [Fire Chief-EMO]"],
         ),
         (
             "Office Assistant and Deputy Clerk Ann Ash; Mr D MacOak, Works Superintendent; Ms Ida Yew, Site Attendant",
@@ -183,7 +183,7 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
         ("Cllr Mr & Mrs Smith", ["Mrs Smith"]),
         ("AMBER GREEN", []),
         ("Cost Drivers - Demand 22", []),
-        ("The Democratic Services Manager reported apologies from Mr Betony, Mr\nCedar and Mr Wright", ["Mr Betony", "Mr Cedar", "Mr Wright"]),
+        ("The Committee Services Manager announced apologies from Mr Betony, Mr\nCedar and Mr Woad", ["Mr Betony", "Mr Cedar", "Mr Woad"]),
         ("Members of the public", []),
         ("Council", []),
         ("All Partners", []),
@@ -216,7 +216,7 @@ def test_the_people_of_a_list(text: str, expected: list[str]) -> None:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("Mr Gale", True), ("Cllr. Dr. Aspen", True), ("Sarah Harebell", True), ("Council", False),
+        ("Mr Gale", True), ("Cllr. Dr. Aspen", True), ("Thea Harebell", True), ("Council", False),
         ("Town Clerk", False), ("Yew Downs", False), ("Mr and Mrs", False), ("The Chair", False), ("Minutes", False),
     ],
 )  # fmt: skip
@@ -260,8 +260,8 @@ def test_find_people_in_running_text() -> None:
 
 @pytest.mark.parametrize(
     ("a", "b", "expected"),
-    [("Mr G Clover", "Gary Clover", "initials"), ("Mr Clover", "Mr G Clover", "surname"), ("Mr P Sloe", "Mrs P T Sloe", None),
-     ("Perry Sloe", "Penny Sloe", None), ("P. Sloe", "Perry Sloe", "initials"), ("Dr. Aspen", "Aspen", "surname"),
+    [("Mr G Clover", "Giles Clover", "initials"), ("Mr Clover", "Mr G Clover", "surname"), ("Mr P Sloe", "Mrs P T Sloe", None),
+     ("Percy Sloe", "Polly Sloe", None), ("P. Sloe", "Percy Sloe", "initials"), ("Dr. Aspen", "Aspen", "surname"),
      ("Orla O\u2019Larch", "Orla O'Larch", "name"), ("Mr A Smith", "Mr B Smith", None), ("Mr A Smith", "Mr A Jones", None),
      ("Cllr Rushes", "Rushes", "surname")],
 )  # fmt: skip
@@ -287,7 +287,7 @@ SURNAMES = st.sampled_from(
 )
 TITLES = st.sampled_from(["Mr", "Mrs", "Ms", "Miss", "Dr", "Sir"])
 INITIALS = st.sampled_from(["A", "P V", "N J D", "P.", "J.B."])
-GIVEN = st.sampled_from(["Jane", "Perry", "Ed", "Shelly"])
+GIVEN = st.sampled_from(["Jane", "Percy", "Ed", "Hester"])
 MANY = {"Cllr": "Cllrs", "Cllr.": "Cllrs.", "Councillor": "Councillors"}
 
 

@@ -18,7 +18,7 @@ from agendaparse.grammar.reports.recommendations import read_lead_in, split_lead
         "implication"),
         ("Implications on IT", "implication"), ("HR Advice", "implication"), ("Social Value Considerations",
         "implication"),
-        ("People Impact Assessment (PIA) and Safeguarding", "implication"), ("City Solicitor’s comments",
+        ("People Impact Assessment (PIA) and Welfare", "implication"), ("City Solicitor’s comments",
         "implication"),
         ("Comments of the Director of Finance", "implication"), ("Financial", "topic"), ("Risk Management", "topic"),
         ("List of Appendices", "appendices"), ("Background Documents", "background_papers"),
@@ -37,7 +37,7 @@ def test_known_headings(text: str, kind: str) -> None:
     "text",
     [
         "Introduction and Background", "Governance", "Background", "Alternative Options Considered", "Conclusions",
-        "Options considered and dismissed, and associated risk", "Future Work and Conclusions",
+        "Options examined and rejected, and their risk", "Further Steps and Conclusions",
         "Background Information",
         "KEY ISSUES FOR CONSIDERATION", "Evidence Base / Options to consider:",
         "The recommendations of the task group were noted",
@@ -49,9 +49,9 @@ def test_headings_of_the_body(text: str) -> None:
 
 
 def test_the_body_addressed_in_a_heading() -> None:
-    found = read_heading("Recommendation to People & Places Advisory Committee:")
+    found = read_heading("Recommendation to Parks & Leisure Advisory Committee:")
     assert found is not None
-    assert found.to == "People & Places Advisory Committee"
+    assert found.to == "Parks & Leisure Advisory Committee"
 
 
 def test_run_in_headings() -> None:
@@ -64,7 +64,7 @@ def test_run_in_headings() -> None:
     ("text", "body"),
     [
         ("Cabinet is asked to:", "Cabinet"), ("Cabinet is asked to RESOLVE that:", "Cabinet"),
-        ("That the Committee for Transport and Connectivity", "Committee for Transport and Connectivity"),
+        ("That the Committee for Harbours and Waterways", "Committee for Harbours and Waterways"),
         ("It is further recommended that Cabinet:", "Cabinet"), ("It is recommended that:", ""),
         ("Members are asked to:", ""),
         ("That the Planning Committee:", "Planning Committee"), ("That the report be noted.", None),

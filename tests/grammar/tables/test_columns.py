@@ -46,7 +46,7 @@ from agendaparse.grammar.text import fold
         ("Progress update Q2", "commentary"),
         ("Q3 2024/25", "period"),
         ("Apr-24", "period"),
-        ("Quarter 2 1st July 2019 - 30th Sept 2019", "period"),
+        ("Quarter 2 1st July 2031 - 30th Sept 2031", "period"),
         ("2024/25", "period"),
         ("Statws", "status"),
         ("Sylwadau", "commentary"),
@@ -70,7 +70,7 @@ def test_no_header_has_two_roles() -> None:
     ("header", "names"),
     [
         ("Public Health KPIs", True),
-        ("Environment & Transport KPIs", True),
+        ("Parks & Leisure KPIs", True),
         ("Customer Services", True),
         ("Key Performance Indicator", False),
         ("Success Measures", False),
@@ -87,7 +87,7 @@ def test_a_header_can_name_the_subject_of_the_table(header: str, names: bool) ->
 
 def test_periods() -> None:
     assert is_period("Quarter 2")
-    assert is_period("1st July 2019 - 30th Sept 2019")
+    assert is_period("1st July 2031 - 30th Sept 2031")
     assert not is_period("Progress in the quarter")
     assert not is_period("Lead officer")
     assert quarter_of("Q3 2024/25") == 3

@@ -64,7 +64,7 @@ def test_titles(text: str, named: bool) -> None:
 @pytest.mark.parametrize(
     ("title", "stripped", "expected"),
     [
-        ("Work Plan 2019/20 (as at 28.11.2019)", "Work Plan 2019/20", datetime.date(2019, 11, 28)),
+        ("Work Plan 2031/32 (as at 21.11.2031)", "Work Plan 2031/32", datetime.date(2031, 11, 21)),
         ("Forward Plan - as at 3 March 2025", "Forward Plan", datetime.date(2025, 3, 3)),
         ("Work Programme, updated 1st May 2025", "Work Programme", datetime.date(2025, 5, 1)),
         ("Work Programme 2025/26", "Work Programme 2025/26", None),

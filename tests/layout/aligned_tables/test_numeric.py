@@ -66,7 +66,7 @@ def test_a_numbered_heading_above_is_not_part_of_the_table():
         ),
         pytest.param(
             [
-                ["Thursday, 30th January", "Ask for:", "Philippa Weston"],
+                ["Thursday, 30th January", "Ask for:", "Perpetua Wigeon"],
                 ["Council Chamber", "Telephone:", "01632 960043"],
                 ["County Hall", "Email:", "p@example.uk"],
             ],

@@ -96,5 +96,5 @@ def test_a_header_row_alone_at_the_foot_of_a_page():
 def test_a_rule_above_a_footnote_is_not_a_table():
     canvas = Canvas()
     canvas.horizontal_rule(760, 55, 200)
-    canvas.write(55, 775, "1 Comparison with the previous quarter is included as usual.")
+    canvas.write(55, 775, "1 Figures for the mobile library are counted once in a year.")
     assert find_ruled_tables(canvas.page, canvas.page.runs) == []

@@ -179,7 +179,7 @@ def test_meeting_page() -> None:
         "Cabinet",
         "2031-01-30",
     )
-    assert pack.meeting.venue == "Darent Room, Sessions House, County Hall, Eastvale"
+    assert pack.meeting.venue == "Teasel Room, Assize House, County Hall, Eastvale"
     assert [(item.number, item.reference) for item in pack.agenda] == [("16", None), ("17", None), ("18", "31/00017")]
     (minutes,) = pack.minutes
     assert minutes.agenda_item is None

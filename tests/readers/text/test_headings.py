@@ -24,7 +24,7 @@ def test_short_line_over_prose() -> None:
 def test_numbered_line_over_its_paragraphs() -> None:
     assert headings("1.    Introduction", "", f"1.1   {PROSE}", f"      {MORE}") == ["1.    Introduction"]
     assert headings("2.0   Key issues", "", f"2.1   {PROSE}", f"      {MORE}") == ["2.0   Key issues"]
-    assert headings(PROSE, MORE, "", "52    Apologies for absence", "      Cllrs Ives and Ward.", PROSE) == [
+    assert headings(PROSE, MORE, "", "52    Apologies for absence", "      Cllrs Teal and Wren.", PROSE) == [
         "52    Apologies for absence"
     ]
 

@@ -127,10 +127,10 @@ def test_the_width_of_a_run_depends_on_its_characters() -> None:
 
 
 def test_rows_of_labels_and_values_are_not_joined() -> None:
-    text = "Venue: Parlour of the Mayor\nPresent: Cllrs Ives and Ward\nApologies: Cllr Hale\n\nMore was said.\f"
+    text = "Venue: Parlour of the Mayor\nPresent: Cllrs Teal and Wren\nApologies: Cllr Hale\n\nMore was said.\f"
     assert [item.text for item in lay_out(read_text(text)).pages[0].items if isinstance(item, Block)][:3] == [
         "Venue: Parlour of the Mayor",
-        "Present: Cllrs Ives and Ward",
+        "Present: Cllrs Teal and Wren",
         "Apologies: Cllr Hale",
     ]
 
@@ -174,7 +174,7 @@ def test_a_form_feed_at_the_end_makes_one_page() -> None:
     assert (document.paged, document.page_count) == (True, 1)
 
 
-TITLE = "2.      Declarations of Disclosable Pecuniary Interests or Other"
+TITLE = "2.      Declarations of Disclosable Pecuniary Interests and Such"
 WRAPPED_ITEMS = """1.      Petition: the crossing                                       (Pages {first})
 
 {title}

@@ -115,7 +115,7 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
             id="a letter inside a pack",
         ),
         pytest.param(
-            ("Notice of Motion", "Proposed by: Mr Brady", "Seconded by: Ms Hawkins"), False, None, "other", id="motion"
+            ("Notice of Motion", "Proposed by: Mr Broom", "Seconded by: Ms Hemlock"), False, None, "other", id="motion"
         ),
         pytest.param(
             ("Cabinet", "Date: Monday 3 June 2024 Time: 10.00 am Venue: The Hall", "PART I", "Apologies", "Budget"),

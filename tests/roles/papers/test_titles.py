@@ -32,7 +32,7 @@ def test_main_heading_of_a_report_and_of_minutes() -> None:
     ]
     assert main_heading([PageLayout(1, 595, 842, [*headings])], "report") == "The Old Mill"
     assert main_heading([PageLayout(1, 595, 842, headings[:2])], "report") == "REPORT OF THE STEWARD"
-    minutes = PageLayout(1, 595, 842, [block("Present: Cllr. Collins"), block("Apologies", heading=True)])
+    minutes = PageLayout(1, 595, 842, [block("Present: Cllr. Comfrey"), block("Apologies", heading=True)])
     assert main_heading([minutes], "minutes") is None
 
 

@@ -149,7 +149,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
         wanted = parsed.name
     words = person_key(wanted).split()
     if not words:
-        raise UsageError("There is no name to look for.", remedy='Give a surname or a whole name, such as "Pett".')
+        raise UsageError("There is no name to look for.", remedy='Give a surname or a whole name, such as "Teal".')
     # Namesakes with another given name are read too, because they decide what the surname alone can mean.
     namesakes = tables["people"].named("council", council).filter(
         pc.ends_with(pc.field("person_key"), words[-1])

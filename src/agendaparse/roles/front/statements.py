@@ -22,7 +22,7 @@ _CONTINUATION = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_UNFINISHED = regex.compile(  # "Minutes of the Transport and Connectivity" / "Policy Committee"
+_UNFINISHED = regex.compile(  # "Minutes of the Harbours and Waterways" / "Policy Committee"
     rf"\b(?:minutes?|meeting|notes)\s+(?:of|for)\s(?!.*\b(?:{'|'.join(BODY_NOUNS)}|meeting)\b)[^.:]{{3,80}}$",
     regex.IGNORECASE,
 )

@@ -45,7 +45,7 @@ OWNER: regex.Pattern[str] = regex.compile(
     r"(?:(?i:action)\s*:?\s+)?"
     r"(?P<owner>\p{Lu}[\p{L}.'’-]*(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}[\p{L}.'’-]*){0,3})"
 )
-"""The owner of an action, at the right margin: "GD", "RB/IL", "Action Jim"."""
+"""The owner of an action, at the right margin: "GD", "RB/IL", "Action Ned"."""
 _TITLE = regex.compile(
     r"""
     (?!.*\b(?:previous|last)\b)                                         # not "Minutes of the last meeting"

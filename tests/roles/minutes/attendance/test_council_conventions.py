@@ -45,12 +45,12 @@ def statuses_and_roles(minutes: Minutes) -> list[tuple[str, str, str | None]]:
             [("C Ash", "present"), ("A Elm", "present"), ("B Fir", "present")],
         ),
         (
-            "Members attending in accordance with Standing Order 25:-\nCouncillor Ash\nOthers Present\nJason Hogg (Chief Constable)",
-            [("Ash", "also_present"), ("Jason Hogg", "also_present")],
+            "Members attending in accordance with Standing Order 25:-\nCouncillor Ash\nOthers Present\nRufus Tarn (Chief Constable)",
+            [("Ash", "also_present"), ("Rufus Tarn", "also_present")],
         ),
         (
-            "Also present:\nC. Moore, Executive Director of Place\nL. Rees Jones, Head of Law",
-            [("C. Moore", "officer"), ("L. Rees Jones", "officer")],
+            "Also present:\nC. Sloe, Executive Director of Place\nL. Wyn Jones, Head of Law",
+            [("C. Sloe", "officer"), ("L. Wyn Jones", "officer")],
         ),
     ],
 )
@@ -62,14 +62,14 @@ def test_portfolios_and_second_columns_are_not_job_titles():
     cabinet = table(
         ["Members", "Portfolio"], ["Cllr Ann Ash (Leader)", "Housing"], ["Cllr Tim Elm (via Zoom)", "Roads"]
     )
-    names = table(["Adam Ash (Chairman)", "Sandy Jenner"], ["Mark Elm", "Fiona Fir"], ruled=False)
+    names = table(["Adam Ash (Chairman)", "Sandy Pipit"], ["Mark Elm", "Fiona Fir"], ruled=False)
     assert statuses(minutes_of(TITLE_BLOCK, cabinet, "**1. Minutes**\nSigned.")) == [
         ("Ann Ash", "present"),
         ("Tim Elm", "present"),
     ]
     found = minutes_of(TITLE_BLOCK + "**Members:**", names, "**1. Minutes**\nSigned.").attendance
     assert [(one.person.name, one.position) for one in found] == [
-        (name, None) for name in ("Adam Ash", "Sandy Jenner", "Mark Elm", "Fiona Fir")
+        (name, None) for name in ("Adam Ash", "Sandy Pipit", "Mark Elm", "Fiona Fir")
     ]
 
 
@@ -144,15 +144,15 @@ def test_attendance_in_the_first_item():
 
 
 def test_presiding_member_and_other_members():
-    minutes = minutes_of(TOWN_COUNCIL, "**Presiding**\nP J Glade\n**Other Members Present**\nJ Bracken\nMrs E Foyle\n",
-                         "**Officers Present**\nJ A Mullan, (Chief Executive)\nBorough Lawyer – P Toal\n",
+    minutes = minutes_of(TOWN_COUNCIL, "**Presiding**\nP J Gorse\n**Other Members Present**\nJ Bracken\nMrs E Flax\n",
+                         "**Officers Present**\nJ A Mallow, (Chief Executive)\nBorough Lawyer – P Teal\n",
                          "**1. APOLOGIES**\nNone.\n**2. FINANCE**\nNothing.")  # fmt: skip
     assert statuses_and_roles(minutes) == [
-        ("P J Glade", "present", "chair"),
+        ("P J Gorse", "present", "chair"),
         ("J Bracken", "present", None),
-        ("Mrs E Foyle", "present", None),
-        ("J A Mullan", "officer", None),
-        ("P Toal", "officer", None),
+        ("Mrs E Flax", "present", None),
+        ("J A Mallow", "officer", None),
+        ("P Teal", "officer", None),
     ]
     assert [one.position for one in minutes.attendance[3:]] == ["Chief Executive", "Borough Lawyer"]
 
@@ -167,13 +167,13 @@ def test_the_mayor_presides_at_the_council(title, role):
 
 
 def test_local_members_and_others_in_attendance():
-    minutes = minutes_of(TOWN_COUNCIL, "PRESENT:\nCllr A Beech (Chairman)\nCllr K Wyre (local Member)\n",
-                         "Mr D Tomlin, Link Officer, was in attendance.\n",
+    minutes = minutes_of(TOWN_COUNCIL, "PRESENT:\nCllr A Beech (Chairman)\nCllr K Woad (local Member)\n",
+                         "Mr D Tansy, Link Officer, was in attendance.\n",
                          "County Cllrs D Bryn and T Evan were in attendance.\n**1. APOLOGIES**\nNone.\n**2. FINANCE**\nNothing.")  # fmt: skip
     assert statuses_and_roles(minutes) == [
         ("A Beech", "present", "chair"),
-        ("K Wyre", "present", None),
-        ("Mr D Tomlin", "officer", None),
+        ("K Woad", "present", None),
+        ("Mr D Tansy", "officer", None),
         ("D Bryn", "also_present", None),
         ("T Evan", "also_present", None),
     ]
@@ -245,31 +245,31 @@ def test_colons_in_a_column_of_their_own_end_labels():
 
 
 def test_groups_of_members_and_their_apologies():
-    minutes = minutes_of("**Schools Forum**\nMinutes of the meeting held on 18 January 2012\n**PRESENT**\nSchool members:\nPaul Burr, Mary Cope\n",
-                         "Non school members:\nPeter May\nSchool Governor Services Clerk:\nSarah Bryan\n**1. Apologies for absence**\n",
-                         "School members\nGillian Lane, Nick Weller\n**2. Minutes**\nThey were agreed.")  # fmt: skip
+    minutes = minutes_of("**Schools Forum**\nMinutes of the meeting held on 18 January 2012\n**PRESENT**\nSchool members:\nHugo Dill, Enid Rusk\n",
+                         "Non school members:\nBasil May\nSchool Governor Services Clerk:\nThea Avens\n**1. Apologies for absence**\n",
+                         "School members\nHester Lane, Otto Wigeon\n**2. Minutes**\nThey were agreed.")  # fmt: skip
     assert [(name, status) for name, status, _ in statuses_and_roles(minutes)] == [
-        ("Paul Burr", "present"),
-        ("Mary Cope", "present"),
-        ("Peter May", "present"),
-        ("Sarah Bryan", "officer"),
-        ("Gillian Lane", "apologies"),
-        ("Nick Weller", "apologies"),
+        ("Hugo Dill", "present"),
+        ("Enid Rusk", "present"),
+        ("Basil May", "present"),
+        ("Thea Avens", "officer"),
+        ("Hester Lane", "apologies"),
+        ("Otto Wigeon", "apologies"),
     ]
 
 
 def test_presence_and_absence_in_one_paragraph():
-    minutes = minutes_of(TOWN_COUNCIL, "PRESENT: Councillor D. Milton (chairman), who presided, Councillors Mrs G. Copple and J. Goves and the clerk "
-                         "A. Browne. There were apologies from Councillors P. Crich (vice chairman), R. Hens and Mrs J. Reade.\n"
+    minutes = minutes_of(TOWN_COUNCIL, "PRESENT: Councillor F. Myrtle (chairman), who presided, Councillors Mrs H. Catkin and L. Gorse and the clerk "
+                         "E. Borage. There were apologies from Councillors T. Cress (vice chairman), N. Teal and Mrs K. Sedge.\n"
                          "**1. FINANCE**\nNothing.\n**2. ROADS**\nNothing.")  # fmt: skip
     assert statuses_and_roles(minutes) == [
-        ("D. Milton", "present", "chair"),
-        ("Mrs G. Copple", "present", None),
-        ("J. Goves", "present", None),
-        ("A. Browne", "officer", None),
-        ("P. Crich", "apologies", "vice_chair"),
-        ("R. Hens", "apologies", None),
-        ("Mrs J. Reade", "apologies", None),
+        ("F. Myrtle", "present", "chair"),
+        ("Mrs H. Catkin", "present", None),
+        ("L. Gorse", "present", None),
+        ("E. Borage", "officer", None),
+        ("T. Cress", "apologies", "vice_chair"),
+        ("N. Teal", "apologies", None),
+        ("Mrs K. Sedge", "apologies", None),
     ]
 
 
@@ -277,14 +277,14 @@ def test_presence_and_absence_in_one_paragraph():
     ("text", "names"),
     [
         (
-            "Councillor Macready (Chair) Druit (Deputy Chair), Allard (Group Spokesperson), Clare and Yates.",
-            [("Macready", "chair"), ("Druit", "vice_chair"), ("Allard", None), ("Clare", None), ("Yates", None)],
+            "Councillor MacTansy (Chair) Dunlin (Deputy Chair), Avocet (Group Spokesperson), Cleo and Yarrow.",
+            [("MacTansy", "chair"), ("Dunlin", "vice_chair"), ("Avocet", None), ("Cleo", None), ("Yarrow", None)],
         ),
-        ("Councillors Bryce, English (Chairman) and Garden", [("Bryce", None), ("English", "chair"), ("Garden", None)]),
-        ("Alderman Baird, Duddy and Hillis", [("Baird", None), ("Duddy", None), ("Hillis", None)]),
+        ("Councillors Brome, English (Chairman) and Garden", [("Brome", None), ("English", "chair"), ("Garden", None)]),
+        ("Alderman Bistort, Dunnock and Hemlock", [("Bistort", None), ("Dunnock", None), ("Hemlock", None)]),
         (
-            "In the Chair A. Vickers, L. Bowdler and T. Dixey.",
-            [("A. Vickers", "chair"), ("L. Bowdler", None), ("T. Dixey", None)],
+            "In the Chair A. Vetch, L. Burdock and T. Damson.",
+            [("A. Vetch", "chair"), ("L. Burdock", None), ("T. Damson", None)],
         ),
     ],
 )
@@ -311,16 +311,16 @@ def test_a_replaced_member_is_not_an_attendee():
 
 
 def test_a_roll_that_marks_those_present():
-    roll = "**PRESENT:**\n* Councillor Keith Fear\n* Graham Hinde\nThaya Iddon\n* Joyce Nickel\n"
+    roll = "**PRESENT:**\n* Councillor Cyril Fern\n* Anselm Holly\nSuki Osier\n* Mabel Nettle\n"
     key = "* Denotes Member present\n(1) Denotes category of Reserve Members\n"
     minutes = minutes_of(TOWN_COUNCIL, roll, key, "**1. FINANCE**\nNothing.\n**2. ROADS**\nNothing.")
     assert [status for _, status, _ in statuses_and_roles(minutes)] == ["present", "present", "absent", "present"]
 
 
 def test_the_public_after_the_names():
-    minutes = minutes_of(TOWN_COUNCIL, FOUR_MEMBERS, "Other Attendees: Alan Moffet, Lynn Duke (Corrie Herald) plus three members of the public\n",
+    minutes = minutes_of(TOWN_COUNCIL, FOUR_MEMBERS, "Other Attendees: Ivo Medlar, Nell Dock (Corrie Herald) plus three members of the public\n",
                          "**1. FINANCE**\nNothing.\n**2. ROADS**\nNothing.")  # fmt: skip
     assert [(name, status) for name, status, _ in statuses_and_roles(minutes)][-2:] == [
-        ("Alan Moffet", "also_present"),
-        ("Lynn Duke", "also_present"),
+        ("Ivo Medlar", "also_present"),
+        ("Nell Dock", "also_present"),
     ]

@@ -93,7 +93,7 @@ def test_apologies_in_an_item(text):
 
 
 @pytest.mark.parametrize(
-    "text", ["There were no apologies, all the Members being present.", "None.", "The clerk apologised to Cllr Ash."]
+    "text", ["There were no apologies, every Member having come.", "None.", "The clerk apologised to Cllr Ash."]
 )
 def test_no_apologies(text):
     assert all(status != "apologies" for _, status, _ in attendance("Present: Cllrs Ash and Elm", text))
@@ -101,7 +101,7 @@ def test_no_apologies(text):
 
 def test_substitutes():
     minutes = minutes_of(
-        HEAD + "Present: Cllrs Ash, Elm and Oak\nCllr Oak would be substituting, with voting rights, for Cllr Yew.\n"
+        HEAD + "Present: Cllrs Ash, Elm and Oak\nCllr Oak would be substituting, with a vote, for Cllr Yew.\n"
         + ITEMS.format(apologies="Apologies were received from Cllr Yew. Cllr Fir attended as substitute.")
     )  # fmt: skip
     replaced = {e.person.name: e.substituting_for.name for e in minutes.attendance if e.substituting_for}
@@ -116,7 +116,7 @@ def test_remote_attendance_of_a_member_listed_as_present_is_one_entry():
 
 def test_apologies_and_remote_attendance():
     found = attendance(
-        "Present: Cllrs Ash and Elm", "Cllr Yew had sent apologies but was attending the meeting virtually."
+        "Present: Cllrs Ash and Elm", "Cllr Yew had sent apologies but was attending this evening virtually."
     )
     assert ("Yew", "virtual", None) in found
     assert len(found) == 3

@@ -9,17 +9,17 @@ from agendaparse.roles.minutes.body.action_owners import attach_owners
 
 def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None:
     body = [
-        Block(text="The hedges have not", indent=60.0),
+        Block(text="The ditches have not", indent=60.0),
         Block(text="RB/IL", indent=520.0),
-        Block(text="been cut.", indent=60.0),
+        Block(text="been dug.", indent=60.0),
         Block(text="The bill is paid.", indent=60.0),
         Block(text="Tree works", indent=60.0),
-        Block(text="Action Jim", indent=450.0),
+        Block(text="Action Ned", indent=450.0),
     ]
     assign_roles(body)
     found = attach_owners(body)
     assert [(block.text, [one.text for one in block.attached("action")]) for block in found] == [
-        ("The hedges have not been cut.", ["RB/IL"]),
+        ("The ditches have not been dug.", ["RB/IL"]),
         ("The bill is paid.", []),
-        ("Tree works", ["Jim"]),
+        ("Tree works", ["Ned"]),
     ]
