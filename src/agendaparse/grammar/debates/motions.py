@@ -12,12 +12,20 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_patterns import MOVES, WITHOUT_SECONDER, MoveSyntax, placeholder
+from agendaparse.grammar.debates.move_patterns import (
+    KEYWORDS,
+    MAX_CHARS_BEFORE_NAME,
+    MOVES,
+    MoveSyntax,
+    count_placeholders,
+    placeholder,
+)
 from agendaparse.grammar.debates.movers import people_in
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.vocabulary import cached
 
 MotionKind = Literal["original", "amendment", "substantive", "procedural"]
 """The kinds of motion of the data model."""
@@ -57,7 +65,6 @@ _REJECTS_MOTION = regex.compile(
     regex.IGNORECASE,
 )
 _MOVE_STEMS = ("second", "moved", "propos", "mover", "prop:", "prop ", "prop. ", "motion of", "eiliwyd", "cynigiwyd")
-_SECONDER_STEMS = ("sec", "2nd", "supported", "eil")
 _SECONDING = regex.compile(
     r"\b(?:second(?:ed|er|s|ing|\s+by)|proposer|mover|prop|sec|eiliwyd|cynigiwyd"
     r"|(?:motion|proposition|proposal)\s+(?:of|by|from))\b"
@@ -172,20 +179,30 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
         names: The people known to attend, so that names without a title are recognised.
     """
     people = people_in(text, names) if mentions_move(text) else []
-    if not people:
-        return []
-    if _NOTICE.match(text):
+    if not people or _NOTICE.match(text):
         return []
     masked = _MaskedText(text, people)
+    moves = (_move(text, syntax, match, masked) for syntax, match in _matches(masked.text, people))
+    return sorted(moves, key=lambda move: move.start)
+
+
+@cached(maxsize=1024)  # quotations, decisions and the wording of motions all end at a move
+def has_move(text: str) -> bool:
+    """Return whether a paragraph names a mover or a seconder."""
+    return bool(find_moves(text))
+
+
+def _matches(masked: str, people: Sequence[PersonText]) -> list[tuple[MoveSyntax, regex.Match[str]]]:
+    """Match the patterns in order of precedence, without overlaps, until every name is part of a match."""
+    lower, start = masked.lower(), max(0, people[0].start - MAX_CHARS_BEFORE_NAME)
     found: list[tuple[MoveSyntax, regex.Match[str]]] = []
-    is_seconded = contains_any(masked.text.lower(), _SECONDER_STEMS)
     for syntax, pattern in MOVES.items():
-        if not is_seconded and syntax not in WITHOUT_SECONDER:
-            continue
-        for match in pattern.finditer(masked.text):
+        for match in pattern.finditer(masked, start) if contains_any(lower, KEYWORDS[syntax]) else ():
             if not any(match.start() < other.end() and other.start() < match.end() for _, other in found):
                 found.append((syntax, match))
-    return sorted((_move(text, syntax, match, masked) for syntax, match in found), key=lambda move: move.start)
+        if sum(count_placeholders(match.group()) for _, match in found) == len(people):
+            break
+    return found
 
 
 def find_unnamed_move(text: str) -> Move | None:

@@ -20,7 +20,7 @@ _SOMEBODY = r"\x00\d+\x01"
 _LINK = r"\s*[,;.]?\s*(?:and|&|and\s+it\s+was|it\s+was|was|which\s+was|who\s+was)?\s*(?:then\s+|duly\s+|formally\s+)?"
 _ADVERBS = r"(?:(?:then|also|formally|duly|further|subsequently|accordingly|had|therefore|thereafter)\s+){0,2}"
 _QUESTION = r"""
-    (?: (?: an? | the | this | following | further | second | third | substantive | original | above | procedural
+    \b(?: (?: an? | the | this | following | further | second | third | substantive | original | above | procedural
           | alternative | friendly | closure | counter | budget | report
           | officers?['’]?s? | her | his | their )\s+ ){0,4}
     (?: amendment | motion | recommendations? | proposal | proposition | resolution | closure | adoption
@@ -107,10 +107,32 @@ MOVES: dict[MoveSyntax, regex.Pattern[str]] = {
 }
 """The pattern of each syntax, in order of precedence. Groups `mover` and `seconder` hold the index of a person."""
 
-WITHOUT_SECONDER: tuple[MoveSyntax, ...] = ("caption", "mover", "informal", "by")
-"""Those that need no word for seconding."""
+KEYWORDS: dict[MoveSyntax, tuple[str, ...]] = {
+    "active": ("seconded",),
+    "seconder_first": ("seconded", "supported"),
+    "around": ("seconded",),
+    "passive": ("second", "sec ", "sec.", "sec:", "sec-", "sec–", "2nd", "eiliwyd", "eilydd"),
+    "both": ("and seconded",),
+    "motion_of": ("seconded",),
+    "noun": ("seconded by",),
+    "caption": ("motion", "amendment"),
+    "mover": ("proposed", "moved", "motion", "amendment"),
+    "informal": ("proposed", "moved"),
+    "by": ("proposed by", "moved by", "motion of"),
+    "seconded_by": ("seconded", "seconder"),
+    "seconds": ("seconded", "seconding"),
+}
+"""A text can only match a pattern if it has one of these, in lower case: a cheap test before the pattern."""
+
+MAX_CHARS_BEFORE_NAME = 200
+"""No match starts further before its first name than this."""
 
 
 def placeholder(index: int) -> str:
     """Return what the patterns expect in place of the name of the person with this index."""
     return f"\x00{index}\x01"
+
+
+def count_placeholders(text: str) -> int:
+    """Return how many names were replaced in a text."""
+    return text.count("\x00")

@@ -85,10 +85,11 @@ _DIVISION_SCORE = regex.compile(  # both sides at once: "the amendment was carri
     \s+to\s (?P<rival_count>{NUMBER}) \s+ (?:votes?\s+)? for\s+the\s+ (?P<rival>{_MOTION_OR_AMENDMENT})\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
-_STEMS = (
-    "for", "favour", "favor", "support", "aye", "yes", "blaid", "against", "no", "nay", "oppos", "erbyn", "abs",
-    "ymatal", "vot", "conflict", "in the chair", "agree:", "agree ",
-)  # fmt: skip
+_SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the start of its paragraph
+    r"""\b(?: (?:for|yes|yea|no|noes?|nays?|ayes?|agree|disagree)\b | not\ (?:present|vot) | in\ the\ chair
+            | favou?r | support | blaid | against | oppos | dissent | erbyn | abs | ymatal | vot | conflict )""",
+    regex.VERBOSE,
+)
 _MARKED_SIDE = regex.compile(  # a cheap test for a heading that does not start its paragraph
     r"(?i:\bvot|\babst|\b(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
 )
@@ -204,7 +205,7 @@ def _supporters(question: str, count: str | None) -> SideText:
 
 
 def _starts_like_heading(text: str) -> bool:
-    return contains_any(text[:HEADING_WINDOW].lower(), _STEMS)
+    return _SIDE_WORD.search(text[:HEADING_WINDOW].lower()) is not None
 
 
 def _is_heading(match: regex.Match[str]) -> bool:

@@ -155,8 +155,8 @@ def _is_aligned(line: FieldLine, header: Block) -> bool:
 
 def text_of(lines: Sequence[FieldLine]) -> str:
     """The lines as running text, in which each ends a sentence unless the next one continues it."""
-    text = ""
-    for line in lines:
-        continues = not text or text[-1] in ".;:," or line.text[0].islower() or text.lower().endswith(("that", " be"))
-        text += (" " if continues else ". ") + line.text
-    return text.strip()
+    parts = [line.text for line in lines[:1]]
+    for above, line in pairwise(lines):
+        continues = line.text[0].islower() or above.text.lower().endswith((*".;:,", "that", " be"))
+        parts += [" " if continues else ". ", line.text]
+    return "".join(parts).strip()

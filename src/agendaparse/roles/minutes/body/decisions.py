@@ -11,7 +11,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VERBS, VOTE_NOTE
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
-from agendaparse.grammar.debates.motions import find_moves, mentions_move
+from agendaparse.grammar.debates.motions import has_move, mentions_move
 from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_reason
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
@@ -233,7 +233,7 @@ def _interrupts(block: Block) -> bool:
         return not (is_clause and not cue.punctuated) and not (cue.in_text and block.label is not None)
     if block.label is not None or block.bullet or is_operative(block.text):
         return False
-    return bool(find_moves(block.text) or find_results(block.text) or parse_side(block.text))
+    return bool(has_move(block.text) or find_results(block.text) or parse_side(block.text))
 
 
 def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> Decision | None:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import find_moves, mentions_move
+from agendaparse.grammar.debates.motions import has_move, mentions_move
 from agendaparse.grammar.debates.results import find_results
 
 MAX_QUOTATION_BLOCKS = 60
@@ -38,7 +38,7 @@ def quotation_end(body: Sequence[Block], start: int) -> int:
         text = body[index].text
         if resumes is None and find_results(text):
             resumes = index
-        if find_moves(text):
+        if has_move(text):
             return (resumes or index) - 1
         if _closes_quotation(text) or (straight and text.count('"') % 2 == 1):
             return index

@@ -6,7 +6,7 @@ from collections.abc import Sequence, Set
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import MotionKind, find_moves, mentions_move
+from agendaparse.grammar.debates.motions import MotionKind, has_move
 from agendaparse.grammar.debates.narrative import is_operative, is_proceedings
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
@@ -72,7 +72,7 @@ def _interrupts(block: Block) -> bool:
         return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
     if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
         return True
-    if mentions_move(block.text) and find_moves(block.text):
+    if has_move(block.text):
         return True
     if block.bullet or is_operative(block.text):
         return False

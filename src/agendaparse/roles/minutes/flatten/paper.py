@@ -58,9 +58,12 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
 
 def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
     tables = [item for item in items if isinstance(item, Table)]
+    if not tables:
+        yield from map(working_copy, blocks_in(items))
+        return
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     layouts = find_layout_tables([table for table in tables if table.ruled], total)
-    frames = heading_boxes(tables, body) | (tables_in_sequence(items) if tables else set())
+    frames = heading_boxes(tables, body) | tables_in_sequence(items)
     is_notice = _is_notice(tables, total)
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None
