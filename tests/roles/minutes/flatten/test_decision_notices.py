@@ -133,3 +133,33 @@ def test_each_layout_of_notice_gives_the_same_items(tables):
         ("5", "Mill", ["That it be let."]),
         ("6", "Pond", ["To fill it."]),
     ]
+
+
+LET, FILL = "That it be let.", "To fill it."
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["Item No and Status", "Subject", "Decision"], ["5\nKey decision", "Mill", LET], ["6 (Open)", "Pond", FILL]],
+        [["Item", "Status", "Title", "Decision"], ["5", "Key decision", "Mill", LET], ["6", "Open", "Pond", FILL]],
+        [["Item / Status", "Decision of the Cabinet"], ["5. Mill\nKey decision", LET], ["6. Pond\nOpen", FILL]],
+        [["Item 5\nKey decision", "Mill"], ["Decision", LET], ["Item 6 (Open)", "Pond"], ["Decision", FILL]],
+        [
+            *(["Agenda item", "5 Key decision"], ["Title", "Mill"], ["Decision", LET]),
+            *(["Agenda item", "6 (Open)"], ["Title", "Pond"], ["Decision", FILL]),
+        ],
+    ],
+)
+def test_the_status_of_an_item_is_text_and_not_part_of_its_number_or_title(rows):
+    items = minutes_of("**Present**\nCllr Ash", table(*rows)).items
+    assert [(item.number, item.title, [one.text for one in item.resolutions]) for item in items] == [
+        ("5", "Mill", [LET]),
+        ("6", "Pond", [FILL]),
+    ]
+    assert "Key decision" in items[0].paragraphs[0].text
+
+
+def test_a_title_that_is_a_word_for_a_status_is_kept():
+    notice = table(["Item", "Title", "Decision"], ["5", "Urgent decision", LET], ["6", "Pond", FILL])
+    assert [item.title for item in minutes_of("**Present**\nCllr Ash", notice).items] == ["Urgent decision", "Pond"]

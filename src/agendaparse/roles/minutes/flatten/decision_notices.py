@@ -20,20 +20,35 @@ MAX_CAPTION_CHARS = 60
 
 _SUBJECT = regex.compile(
     r"""
-    (?: subject(?:\s+matter)? | topic | matter(?:\s+considered)? | issue | report
+    (?: subject(?:\s+matter)? | topic | matter(?:\s+considered|\s+for\s+decision)? | issue | report
       | (?:(?:report|item|decision)\s+)?title(?:\s+of\s+(?:the\s+)?(?:report|decision))?
-      | (?:agenda\s+)?item(?:\s+(?:and\s+)?(?:title|subject))?
+      | (?:agenda\s+)?item(?:\s+(?:(?:no\.?|number)\s+)?(?:and\s+|&\s+)?(?:title|subject))?
     )\s*:?
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NUMBER = regex.compile(
-    r"(?:(?:agenda\s+)?item|agenda|minute|min\.?)(?:\s+(?:no|number|ref))?[.:]?|(?:no|number)[.:]?", regex.IGNORECASE
+    r"""
+    (?: (?:(?:agenda\s+)?item|agenda|minute|min\.?)(?:\s+(?:no|number|ref))?
+      | (?:decision\s+)?(?:no|number) | ref
+    ) [.:]?""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _DECISION = regex.compile(
-    r"(?:the\s+|summary\s+of\s+)?(?:decision|resolution)(?:s|\(s\))?(?:\s+(?:taken|made|reached))?\s*:?|resolved\s*:?",
-    regex.IGNORECASE,
+    r"""
+    (?: (?:the\s+|summary\s+of\s+)?(?:decision|resolution)(?:s|\(s\))?(?:\s+(?:taken|made|reached))?
+        (?: \s*/\s*resolutions? | \s+of\s+(?:the\s+)?(?:cabinet|executive|committee) )?
+      | resolved
+    ) \s*:?""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
+_STATUS_WORD = r"""
+    (?: (?:(?:not\s+a\s+|non[\s-]?)?key|executive|urgent)(?:\s+decision)? | open | public | private | exempt
+      | (?:un)?restricted | confidential | part\s+(?:[12AB]|I{1,2}) | for\s+(?:decision|information|noting) )"""
+_STATUS = regex.compile(  # after the number of an item: "Key decision", "(Open)", "Non-key, Part 1"
+    rf"[(\[]?{_STATUS_WORD}(?:\s*[,/–-]\s*{_STATUS_WORD})?[)\]]?", regex.IGNORECASE | regex.VERBOSE
+)
+_AND_STATUS = regex.compile(r"\s*(?:and|[&/(])\s*(?:decision\s+)?(?:status|type|key(?:\s+decision)?)\??\)?$", regex.I)
 _ROW_LETTER = regex.compile(r"\(?\p{L}\)|\(?\d{1,2}[.)]|\d{1,2}\.?")
 
 _Row = list[Block]
@@ -59,7 +74,7 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
     decides = any(_has_label(row, _DECISION) for row in rows)
     subjects = [index for index, row in enumerate(rows) if _is_subject(row)]
     if decides and not subjects and _is_numbered_title(rows[0]) and (table.ruled or _has_decision_cell(table)):
-        subjects = [0]
+        subjects = _numbered_titles(rows)
     if not (decides and subjects) and not (among_forms and (decides or subjects)):
         return None
     starts = [index - (index > 0 and _number_in(rows[index - 1]) is not None) for index in subjects]
@@ -69,6 +84,31 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
     for subject, (start, end) in zip(subjects, pairwise([*starts, len(rows)]), strict=True):
         blocks += _read_one_form(rows[start:end], rows[subject])
     return blocks
+
+
+def _numbered_titles(rows: Sequence[_Row]) -> list[int]:
+    """The first row, and each later numbered title that has a decision of its own before the next one."""
+    titles = [index for index, row in enumerate(rows) if _is_numbered_title(row)]
+    return [
+        start
+        for start, end in pairwise([*titles, len(rows)])
+        if start == 0 or any(_has_label(row, _DECISION) for row in rows[start:end])
+    ]
+
+
+def _split_status(blocks: Sequence[Block]) -> tuple[list[Block], list[Block]]:
+    """Separate the number and title of an item from a status beside them, such as "Key decision"."""
+    heading: list[Block] = []
+    status: list[Block] = []
+    for block in blocks:
+        text = block.full_text
+        number = parse_heading_number(text)
+        if number is not None and _STATUS.fullmatch(text, number.end):
+            heading.append(block.excerpt(text[: number.end].strip()))
+            status.append(block.excerpt(text[number.end :]))
+        else:
+            (status if heading and _STATUS.fullmatch(text) else heading).append(block)
+    return heading, status
 
 
 def _has_decision_cell(table: Table) -> bool:
@@ -89,20 +129,30 @@ def _read_one_form(rows: Sequence[_Row], subject: _Row) -> list[Block]:
     if _has_label(subject, _SUBJECT):
         blocks = [_subject_heading(subject[1:], _number_in(number_row) if number_row else None)]
     else:  # "22. Approval of Minutes", or "Item 5" beside the title
-        blocks = [_subject_heading(subject)]
+        blocks = _heading_and_status(subject)
     for row in rows:
         if row is number_row:
             blocks[0].sources += tuple(row)
+            blocks += _value_blocks(_split_status(row[1:])[1], None)
         elif row is not subject:
             blocks += _field_blocks(row)
     return blocks
+
+
+def _heading_and_status(blocks: Sequence[Block]) -> list[Block]:
+    heading, status = _split_status(blocks)
+    if all(_number_only(block.full_text) for block in heading):  # "Urgent" is the title itself
+        return [_subject_heading(blocks)]
+    return [_subject_heading(heading), *_value_blocks(status, None)]
 
 
 def _row_blocks(row: Sequence[Cell]) -> _Row:
     """The label of a row, without a letter before it, and the blocks beside or below it."""
     blocks = [block for cell in row for block in cell.blocks if block.text.strip() or block.label]
     while blocks[1:] and _ROW_LETTER.fullmatch((blocks[0].text or blocks[0].label or "").strip()):
-        if blocks[0].full_text[0].isdecimal() and len(blocks) == 2:  # the number of an item, beside its title
+        if (
+            blocks[0].full_text[0].isdecimal() and len(_split_status(blocks)[0]) <= 2
+        ):  # the number of an item, beside its title
             break
         blocks = blocks[1:]
     return [*_split_decision_label(blocks[0]), *blocks[1:]] if blocks else []
@@ -123,7 +173,8 @@ def _has_label(row: _Row, label: regex.Pattern[str]) -> bool:
 
 def _number_in(row: _Row) -> Label | None:
     """The number in a row such as "Agenda item | 5"."""
-    return _number_only(row[1].full_text) if len(row) == 2 and _has_label(row, _NUMBER) else None
+    value, _ = _split_status(row[1:]) if _has_label(row, _NUMBER) else ([], [])
+    return _number_only(value[0].full_text) if len(value) == 1 else None
 
 
 def _number_only(text: str) -> Label | None:
@@ -135,11 +186,10 @@ def _number_only(text: str) -> Label | None:
 
 
 def _is_numbered_title(row: _Row) -> bool:
-    return (
-        bool(row[0].label and row[0].text)
-        if len(row) == 1
-        else len(row) == 2 and _number_only(row[0].full_text) is not None
-    )
+    row, _ = _split_status(row)
+    if len(row) == 1:
+        return bool(row[0].label and row[0].text)
+    return len(row) == 2 and _number_only(row[0].full_text) is not None
 
 
 def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
@@ -177,11 +227,13 @@ class NoticeColumns:
 
     Attributes:
         captions: The caption of each column.
-        subject: The column of titles; a column before it holds the numbers.
+        subject: The column of titles.
+        numbered: Whether the first column holds the numbers of the items.
     """
 
     captions: tuple[str, ...]
     subject: int
+    numbered: bool
 
     @classmethod
     def of(cls, table: Table) -> NoticeColumns | None:
@@ -190,12 +242,13 @@ class NoticeColumns:
         if len(row) != table.width or any(len(cell.text) > MAX_CAPTION_CHARS for cell in row):
             return None
         captions = tuple(cell.text.strip() for cell in row)
-        decision = next((column for column, text in enumerate(captions) if _DECISION.fullmatch(text)), 0)
-        subjects = [column for column, text in enumerate(captions[:decision]) if _SUBJECT.fullmatch(text)]
-        if not subjects or subjects[-1] > 1:
+        labels = [_AND_STATUS.sub("", caption) for caption in captions]
+        decision = next((column for column, text in enumerate(labels) if _DECISION.fullmatch(text)), 0)
+        subjects = [column for column, text in enumerate(labels[:decision]) if _SUBJECT.fullmatch(text)]
+        if not subjects:
             return None
-        numbered = subjects[-1] == 1 and (not captions[0] or _NUMBER.fullmatch(captions[0]) is not None)
-        return cls(captions, subjects[-1]) if numbered or subjects[-1] == 0 else None
+        numbered = subjects[-1] > 0 and (not labels[0] or _NUMBER.fullmatch(labels[0]) is not None)
+        return cls(captions, subjects[-1], numbered) if numbered or subjects[-1] == 0 else None
 
     def read(self, table: Table) -> list[Block]:
         """Read the rows of the notice, or of a later table that continues it."""
@@ -212,10 +265,12 @@ class NoticeColumns:
 
     def _read_row(self, cells: dict[int, Cell]) -> list[Block]:
         blocks: list[Block] = []
+        in_heading = [0, self.subject] if self.numbered else [self.subject]
         if self.subject in cells:  # otherwise the row continues the one above
-            title = [block for column in range(self.subject + 1) if column in cells for block in cells[column].blocks]
-            blocks.append(_subject_heading(title))
+            blocks += _heading_and_status(
+                [one for column in in_heading if column in cells for one in cells[column].blocks]
+            )
         for column, cell in cells.items():
-            if column > self.subject or self.subject not in cells:
+            if column not in in_heading or self.subject not in cells:
                 blocks += _value_blocks(cell.blocks, self.captions[column])
         return blocks
