@@ -78,8 +78,13 @@ _DASH_BULLET = regex.compile(rf"\s*(?P<mark>[{DASH_BULLETS}])(?:\s+(?!\d+\s*[-�
 _ENCLOSED = regex.compile(  # "(1)", "(aa)", "(iv)"
     r"\s*\(\s*(?P<value>\d{1,3}[a-z]?|[a-z]|([a-z])\2|[A-Z]|[ivxl]{1,7}|[IVX]{1,6})\s*\)(?:\s+|$|(?=\p{L}))"
 )
-_REFERENCE = regex.compile(  # "F/12/26", "24/056"
-    r"\s*(?P<value>[A-Z]{1,4}(?:/\d{1,4}){1,3}|(?:20)?\d\d/\d{3})\.?(?:(?<=\.)\s*|\s+|$)(?![-–—]\s)"
+_REFERENCE = regex.compile(
+    r"""
+    \s*(?P<value> [A-Z]{1,4}(?:/\d{1,4}){1,3}       # F/12/26
+                | (?:20)?\d\d/\d{3}                 # 24/056
+                | \d\d\.[A-Z]{1,4}\.\d{1,4}         # 31.PC.12
+    ) \.? (?:(?<=\.)\s*|\s+|$) (?![-–—]\s)""",
+    regex.VERBOSE,
 )
 _DECIMAL = regex.compile(  # "5.1", "5.1.2a)", "5.1.Trees"
     r"\s*(?P<value>\d{1,4}(?:\s?\.\d{1,3}){1,4}[a-z]?)(?P<style>[.):]?)(?:\s+|$|(?<=[.):])(?=\p{Lu}\p{Ll}))"

@@ -42,6 +42,7 @@ def headings_on_pages(*pages):
         ("31/{}/Plan", "31/{}/Plan"),
         ("OS {}", "OS {}"),
         ("71.{}", "71.{}"),
+        ("31.PC.{}", "31.PC.{}"),
     ],
 )
 def test_each_number_format_is_found(printed, value, capitals):

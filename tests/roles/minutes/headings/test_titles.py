@@ -40,6 +40,9 @@ def test_an_upper_case_title_may_start_a_sentence() -> None:
 @pytest.mark.parametrize(
     ("line", "title"),
     [
+        ("Budget Monitoring - Second Quarter 2031/32", "Budget Monitoring - Second Quarter 2031/32"),
+        ("Harbour Plan - Phase 2", "Harbour Plan - Phase 2"),
+        ("Budget Update - Councillor Ann Ash", "Budget Update"),
         ("Grass Cutting, It was agreed to ask for a price.", "Grass Cutting"),
         (
             "To invite Councillors to declare an interest. None was declared.",

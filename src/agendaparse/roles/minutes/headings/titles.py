@@ -6,12 +6,12 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.roles.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
 
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
-MAX_SUBTITLE_WORDS = 6  # after the dash in a title
 MAX_MINOR_WORD_CHARS = 3  # of a word such as "and", which is in lower case even in a title
 MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
 
@@ -26,6 +26,9 @@ _PUNCTUATED_TITLE = regex.compile(
     | (?P<title>\p{Lu}[^.:;]{2,110}) [:.]?$                                             # Finance.
     """,
     regex.VERBOSE,
+)
+_STANDING_SUBJECT = regex.compile(  # the usual titles that often have a second half: "Budget Monitoring – Quarter Two"
+    r"\b(?:budget|update|monitoring|annual\s+report|work\s+programme)\b", regex.IGNORECASE
 )
 _COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
 _UPPER_CASE_TITLE = regex.compile(
@@ -126,11 +129,12 @@ def _plain_end(text: str) -> int:
 
 def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
     """Whether the words after a dash are the second half of a title, as in "Trees – Future Options"."""
-    words = [word for word in text[title.end() :].split() if len(word) > MAX_MINOR_WORD_CHARS]
-    dashed = title.group().rstrip()[-1:] in "-–—" and not STANDING_ITEMS.search(title["title"])
-    return (
-        dashed
-        and 0 < len(words) <= MAX_SUBTITLE_WORDS
-        and all(word[0].isupper() for word in words)
-        and text[-1].isalpha()
-    )
+    if title.group().rstrip()[-1:] not in "-–—" or not (text[-1].isalnum() or text[-1] == ")"):
+        return False
+    rest = text[title.end() :]
+    words = [word for word in rest.split() if len(word) > MAX_MINOR_WORD_CHARS]
+    if not words or any(word[0].islower() for word in words) or ". " in rest or SENTENCE_WORD.search(rest):
+        return False
+    if _STANDING_SUBJECT.search(title["title"]):
+        return len(words) > 1 and rest[0].isupper() and not starts_with_person(rest)
+    return not STANDING_ITEMS.search(title["title"])
