@@ -28,7 +28,9 @@ VERBS: WordList[Verb] = WordList("decisions", {
 """The printed cue words, English and Welsh, and what each means."""
 
 _VERB = VERBS.pattern
-_ADVERB = r"(?:(?:further|also|then|therefore|duly|accordingly|formally|subsequently|hereby|thereupon|thereafter)\s+)?"
+_ADVERB = r"""
+    (?: (?:further|also|then|therefore|duly|accordingly|formally|subsequently|hereby|thereupon|thereafter|otherwise)
+        \s+ )?"""
 _COUNT = r"(?:\d{1,3}|none|nil|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w{3,5}teen)\b"
 _SIDE = r"(?:votes?\s+)?(?:for|in\s+favou?r|against|abst\w+)"
 _MAJORITY = rf"""
@@ -44,10 +46,10 @@ _MAJORITY = rf"""
           | (?:by|with)\s+{_COUNT}\s+{_SIDE}(?:,?\s+(?:(?:and|with|to)\s+)?{_COUNT}\s+{_SIDE}){{0,2}}
         ) \s* )"""
 _BRACKET = r"""
-    (?: \( (?![1aiA]\)\s+\p{L})                                         # not the label of the first clause
-           (?: [^()]{1,24}                                              # (24/117.2), (unanimously)
-             | [^()]{0,60}\b(?i:for|against|favou?r|unanim\w+|majority|vot\w+|abst\w+|dissent\w*)\b[^()]{0,90} )
-        \) \s* )"""
+    (?: [(\[] (?![1aiA][)\]]\s+\p{L})                                   # not the label of the first clause
+           (?: [^()\]]{1,24}                                            # (24/117.2), (unanimously)
+             | [^()\]]{0,60}\b(?i:for|against|favou?r|unanim\w+|majority|vot\w+|abst\w+|dissent\w*)\b[^()\]]{0,90} )
+        [)\]] \s* )"""
 _AFTER = rf"""
     (?P<after> (?:\s+(?:of|by)\s+(?:the\s+)?{BODY}(?=\s*:|\s+that\b))?  # Decision of the Committee:
         \s* (?:[:–—-]\s*(?=\((?i:unanim|by\s|nem|with\s|\d+\s)))?       # RESOLVED: (unanimously)
@@ -84,7 +86,8 @@ WITH_SUBJECT: regex.Pattern[str] = regex.compile(
           | (?P<individual> (?:Deputy\s+)?(?:Leader(?:\s+of\s+the\s+Council)?|Mayor)
               | (?:Executive\s+)?(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder|Councillor)
                 (?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
-          | (?<=[Tt]he\s)(?:sub-)?(?:council|committee|board|panel|cabinet|forum|meeting) ) )
+          | (?<=[Tt]he\s)(?:sub-)?(?:council|committee|board|panel|cabinet|forum|meeting)
+          | (?<=The\s)(?:\p{{Lu}}[\p{{L}}-]+\s){{0,3}}\p{{Lu}}[\p{{L}}-]+(?=\sRESOLVED) ) ) # any body, before capitals
     :?\s+ (?:(?P<perfect>has|have|had)\s+)?
     (?i:{_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER})""",
     regex.VERBOSE,

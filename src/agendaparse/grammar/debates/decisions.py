@@ -41,7 +41,7 @@ _DECISION_START = regex.compile(
 )
 _NO_DECISION = regex.compile(
     r"""
-      \W*(?:none|nil|n/a|dim)\W*$                                                   # Decisions: none
+      \W*(?:none|nil|n/a|dim|items?)\W*$                                            # Decisions: none; RESOLVED ITEM
     | (?!proposed|moved)[^.:;()]{2,40}?[.,;]?\s+(?:and\s+)?seconded\b(?!\s+and\b)   # Approved: Ash, seconded: Elm
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -210,7 +210,7 @@ def _is_impersonal_cue(match: regex.Match[str], *, emphasised: bool) -> bool:
         return punctuated
     if verb == "noted":
         return ":" in match["after"]
-    if introduces or (verb == "recommended" and patterns.ADDRESSEE.match(rest)):
+    if introduces or printed == "penderfynwyd" or (verb == "recommended" and patterns.ADDRESSEE.match(rest)):
         return True
     return match["verb"].isupper() and (verb == "resolved" or (verb == "agreed" and _OBJECT.match(rest) is not None))
 

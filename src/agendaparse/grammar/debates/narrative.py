@@ -30,11 +30,19 @@ _SUBJUNCTIVE = regex.compile(  # "the fee be waived", but not "would be waived"
     r"(?:\w+ed|given|made|sent|set|let|sold|paid|held|taken|drawn|kept|put|brought|sought|undertaken|withdrawn)\b",
     regex.IGNORECASE,
 )
+_DECIDING_VERB = regex.compile(
+    r"""
+    (?:(?:also|further|unanimously)\s+)?
+    (?: agreed|approved|noted|resolved|recommended|endorsed|authorised|delegated|instructed|adopted|confirmed|welcomed
+      | remitted|deferred|appointed|requested|accepted )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _PAST_TENSE = regex.compile(
     r"""
     \b(?<!\b(?:that|which|who|as)\s)
     (?: was|were|had|said|spoke|left|took|gave|felt|thanked|asked|advised|explained|stated|replied|responded|queried
       | informed|reminded|commented|joined|withdrew|drew|heard|undertook|wished|arrived|adjourned|ended|abstained|voted
+      | returned(?=\s+to\s+the\s+(?:meeting|room|[Cc]hamber|[Cc]hair)\b)
       | (?<=\p{L}\s)(?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s) \p{Ll}+ed
         (?=\s+(?:that|the|a|an|his|her|their)\b)
     )\b""",
@@ -64,15 +72,18 @@ _AFTERWORD = regex.compile(
           | supporting\s+documents | background\s+papers | comments? | discussion | minutes )
         \s*(?:[:–—]|-\s|\.?$)                                       # a label: "Reasons:", "Action by - Clerk"
       | (?-i:REASONS?\s+(?=\p{Lu}\p{Ll}))                            # a caption that layout joined to its text
+      | (?:summary|statement)\s+of\s+(?:the\s+)?reasons\b
       | (?:the\s+)?reasons?(?:\s?\(s\))?\s+for\s+(?:the\s+|this\s+|these\s+)?(?:\w+['’]s\s+)?
         (?:decision|recommendation|resolution|urgency|call)         # Reasons for the decision
       | (?:details\s+of\s+)?(?:any\s+)?(?:alternatives?|other)(?:\s+options?|\s+courses?\s+of\s+action)?
-        \s+(?:\w+\s+)?considered
+        \s+(?:\w+\s+)?(?:considered|rejected)
       | (?:alternative|other)\s+options?\s*(?:[:–—-]|\.?$) | options?\s+(?:considered|rejected)
       | (?:record\s+of\s+)?(?:any\s+)?(?:conflicts?\s+of\s+interests?|interests?\s+declared|dispensations?\s+granted)
       | th(?:is|e|ese)\s+(?:(?:is|was)\s+(?:not\s+)?a\s+(?:non-)?key\s+decision       # This is a key decision
           | decisions?\b[^.]{0,80}\b(?:call(?:ed)?[\s-]in|comes?\s+into\s+(?:force|effect)))
       | a\s+copy\s+of\b[^.]{0,80}\b(?:is|are)\s+(?:attached|appended|filed|available) # A copy of it is attached
+      | (?:the\s+|an?\s+)?(?:full\s+)?(?:details|debate|discussion|recording|webcast)\b[^.]{0,80}?
+        \b(?:can\s+be\s+\w+|(?:is|are)\s+available)\s+(?:on|at|via|here)\b     # The debate can be viewed on the webcast
       | note\s+of\s+(?:any\s+)?dispensation | (?:post[\s-]meeting|clerk['’]s)\s+note | report\s+(?:by|of)\s.*\)\.?$
     )""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -95,6 +106,11 @@ def is_operative(text: str) -> bool:
         return True
     subjunctive = _SUBJUNCTIVE.search(text, 0, MAIN_VERB_WINDOW)
     return subjunctive is not None and _PAST_TENSE.search(text, 0, subjunctive.start()) is None
+
+
+def starts_with_deciding_verb(text: str) -> bool:
+    """Return whether a clause is a decision in the past tense, with its subject above the list: "noted the report"."""
+    return _DECIDING_VERB.match(text) is not None
 
 
 def is_narrative(text: str) -> bool:

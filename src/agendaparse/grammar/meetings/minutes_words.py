@@ -17,7 +17,8 @@ BODY_NOUNS: tuple[str, ...] = (
 BODY: str = (
     r"(?:(?:\p{Lu}[\p{L}'’\-]*|&|and|of|for|the|,)\s+){0,12}?"
     r"(?:(?:Sub|Joint)[\s-])?(?:Committees?|Council|Cabinet|Executive|Panel|Board|Forum|Working\s+(?:Group|Party)|"
-    r"Commission|Assembly|Authority|Trustees|Task\s+Group|Pwyllgor|Cyngor|COMMITTEE|COUNCIL|CABINET|PANEL|BOARD)\b"
+    r"Commission|Assembly|Authority|Trustees|Task\s+Group|Review\s+Body|Pwyllgor|Cyngor|"
+    r"COMMITTEE|COUNCIL|CABINET|PANEL|BOARD)\b"
 )
 """A pattern for the name of a body."""
 

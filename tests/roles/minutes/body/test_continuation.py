@@ -108,6 +108,14 @@ EXTENTS = [
         )
     ),
     "RESOLVED:\n<That the pier be let.>\nReason: To raise income.",
+    "RESOLVED:\n<That the pier be let.>\nResource implications\nTo be met from reserves.",
+    "RESOLVED:\n<To let the pier.\nKiosks\nTo sell the kiosks.>",
+    "RESOLVED:\n<That the pier be let.>\nSummary of reasons\nThat income is needed.",
+    "RESOLVED:\n<That the pier be let.>\nCouncillor Ash returned to the meeting.",
+    "RESOLVED:\n<That the pier be let.>\nThe full debate can be viewed on the webcast.",
+    "Decision\n<1. Noted the survey.\n2. Agreed to let the pier.>",
+    "Penderfynwyd <gosod y pier.>",
+    "RESOLVED:\n<**Harbour Estate**\nThat the pier be let.>",
 ]
 
 
@@ -159,7 +167,7 @@ def test_movers_and_votes_are_not_part_of_a_decision(decision, text):
 
 @pytest.mark.parametrize("marked", [*CUES, *EXTENTS, *NARRATIVE])
 def test_the_resolution_is_the_text_between_angle_brackets(marked):
-    expected = [" ".join(text.replace("__", "").split()) for text in re.findall(r"<(.*?)>", marked, re.DOTALL)]
+    expected = [" ".join(re.sub(r"__|\*\*", "", text).split()) for text in re.findall(r"<(.*?)>", marked, re.DOTALL)]
     assert resolutions_of(re.sub("[<>]", "", marked)) == expected
 
 

@@ -147,6 +147,10 @@ def test_the_group_heading_resolved_items_is_not_a_cue():
     [
         "R E S O L V E D -",
         "RESOLVED FURTHER",
+        "RESOLVED [5 for, 2 against]",
+        "The Harbour Partnership RESOLVED",
+        "The Local Review Body agreed:",
+        "The Committee otherwise AGREED",
         "RESOLVED ON A NAMED VOTE",
         "RESOLVED, with Councillors Fir and Oak abstaining,",
         "Resolved/-",
@@ -180,3 +184,32 @@ def test_the_group_heading_resolved_items_is_not_a_cue():
 )
 def test_each_cue_introduces_the_decision(cue):
     assert [one.text for one in item_of(f"{cue} That the fee be waived.").resolutions] == ["That the fee be waived."]
+
+
+@pytest.mark.parametrize(
+    "advice",
+    [
+        "RECOMMENDED that it be sold. | Councillor Ash moved, seconded by Councillor Elm, that it be let.",
+        "Recommended: That the pier be let. | Members spoke.",
+        "Recommended - Refusal",
+        "It is RECOMMENDED that it be sold. | Members spoke.",
+        "Recommendation to Council: | That it be sold. | Members were against this.",
+    ],
+)
+def test_advice_to_the_meeting_is_not_a_resolution(advice):
+    item = item_of(f"{advice} | RESOLVED that the pier be let.")
+    assert [one.text for one in item.resolutions] == ["that the pier be let."]
+
+
+@pytest.mark.parametrize(
+    ("text", "decisions"),
+    [
+        ("RECOMMENDED that it be sold. | AGREED TO RECOMMEND that it be let.", ["that it be let."]),
+        ("RECOMMENDED that it be sold. | RESOLVED that it be valued.", ["that it be sold.", "that it be valued."]),
+        ("RECOMMENDED that it be sold. | RECOMMENDED that it be sold.", ["that it be sold."] * 2),
+        ("RESOLVED to value it. | RECOMMENDATION TO COUNCIL | That it be sold.", ["to value it.", "That it be sold."]),
+        ("RESOLVED and RECOMMENDED that it be sold.", ["that it be sold."]),
+    ],
+)
+def test_the_meetings_own_recommendations_are_kept(text, decisions):
+    assert [one.text for one in item_of(text).resolutions] == decisions

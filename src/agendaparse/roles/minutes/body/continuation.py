@@ -13,7 +13,14 @@ from enum import Enum, auto
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import labels_in
-from agendaparse.grammar.debates.narrative import is_action, is_afterword, is_narrative, is_operative, is_reason
+from agendaparse.grammar.debates.narrative import (
+    is_action,
+    is_afterword,
+    is_narrative,
+    is_operative,
+    is_reason,
+    starts_with_deciding_verb,
+)
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.numbers.labels import Label, follows
 from agendaparse.grammar.sentences import is_finished, is_unfinished
@@ -167,7 +174,10 @@ class Continuation:
         child = self.intro.number is not None and number.value.startswith(f"{self.intro.number.value}.")
         if child or ((in_series or (self._labels and starts_list(block))) and is_operative(block.text)):
             return True
-        return in_series and block.bold and self._blocks[-1].bold if self._blocks else False
+        if not (in_series and self._blocks):
+            return False
+        same_wording = all(starts_with_deciding_verb(one.text) for one in (self._blocks[0], block))
+        return same_wording or (block.bold and self._blocks[-1].bold)
 
     def _is_sibling(self, number: Label) -> bool:
         """Whether a label is the next after that of `intro`, at the same level."""
@@ -210,9 +220,19 @@ class Continuation:
             return _Judgement.INCLUDE if text.startswith("That ") and not self._unsure else _Judgement.UNSURE
         if self._is_plain_after_bold(block) or (block.emphasised and _is_caption(block)):
             return _Judgement.UNSURE
+        if self._is_value_of_caption(block):
+            return _Judgement.STOP
         if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._is_next_sentence(block))):
             return _Judgement.INCLUDE
         return _Judgement.UNSURE
+
+    def _is_value_of_caption(self, block: Block) -> bool:
+        """Whether "To ..." under a caption such as "Purpose" is a field of its own, after a text worded otherwise."""
+        if not (block.text.startswith("To ") and self._unsure and self._unsure[-1].text):
+            return False
+        texts = (self.inline_text, *(one.text for one in self._blocks))
+        has_infinitive = any(text.lower().startswith("to ") for text in texts)
+        return _is_caption(self._unsure[-1]) and is_finished(self._last_text) and not has_infinitive
 
     def _is_parallel(self, block: Block) -> bool:
         """Whether a paragraph starts with the same body as the one before: "The Panel noted ...", "The Panel ..."."""
@@ -271,7 +291,14 @@ class Continuation:
         return (self.intro.bold and first.bold and block.bold) or (bool(self._blocks) and first.italic and block.italic)
 
     def _is_plain_after_bold(self, block: Block) -> bool:
-        return not block.bold and bool(self._blocks) and all(one.bold for one in self._blocks if one.text)
+        """Whether a plain block follows a bold text. A bold caption above "That ..." is not yet the text."""
+        is_bold = bool(self._blocks) and all(one.bold for one in self._blocks if one.text)
+        return is_bold and not block.bold and not (self._has_only_caption and block.text.startswith("That "))
+
+    @property
+    def _has_only_caption(self) -> bool:
+        first, *rest = self._blocks
+        return not (rest or self._unsure or self.inline_text) and _is_caption(first) and not is_operative(first.text)
 
     def _is_indented(self, block: Block) -> bool:
         """Whether a block is in line with a text that is indented from `intro`."""

@@ -9,10 +9,24 @@ from itertools import takewhile, zip_longest
 from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.advice import (
+    adopts_advice,
+    advises_outcome,
+    is_advice_cue,
+    is_plain_recommended,
+    recommends_formally,
+    repeats_advice,
+)
 from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VERBS, VOTE_NOTE
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
-from agendaparse.grammar.debates.motions import has_move, mentions_move
-from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_reason
+from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
+from agendaparse.grammar.debates.narrative import (
+    is_action,
+    is_narrative,
+    is_operative,
+    is_reason,
+    starts_with_deciding_verb,
+)
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
@@ -25,7 +39,7 @@ from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_s
 from agendaparse.roles.minutes.body.quotations import inside_quotations
 
 _LEAD_IN_ONLY = regex.compile(
-    rf"(?:(?i:that|to|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
+    rf"(?:(?i:that|to|and|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
 )
 _ONE_QUOTATION = regex.compile(r"[“\"](?P<text>[^“”\"]+)[”\"]\.?")
 _ONLY_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
@@ -33,11 +47,6 @@ _BODY_BEFORE_LIST = regex.compile(
     rf"""{INTRODUCTION}(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)
     (?:\s+(?:unanimously|thereafter|therefore|then))? \s*(?:[:;]\s*[-–—]*|[-–—]+)?""",
     regex.IGNORECASE | regex.VERBOSE,
-)
-_DECIDED_CLAUSE = regex.compile(
-    r"(?:(?:also|further|unanimously)\s+)?(?:agreed|approved|noted|resolved|recommended|endorsed|authorised|delegated|"
-    r"instructed|adopted|confirmed|welcomed|remitted|deferred|appointed|requested|accepted)\b",
-    regex.IGNORECASE,
 )
 _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "RESOLVED"
     r"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{Lu}[\p{L}-]+|(?<=\.\s)(?:Members|Councillors))"
@@ -47,15 +56,13 @@ _STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", r
 _DECISION_CAPTION = regex.compile(
     r"""
     (?: resolved | agreed | decided | (?P<advice>recommended)               # without emphasis or a colon
+      | recommendations?\ to\ (?:the\ |full\ )?(?:council|cabinet|executive)
       | (?P<noted>noted(?=:))                                               # Noted:
       | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
       | (?:decision|resolution)\ (?:no\.?\ )?\d[\d/.]*                        # Resolution No. 31/12
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
     ) [\s:–-]*""",
     regex.IGNORECASE | regex.VERBOSE,
-)
-_ADOPTS_ADVICE = regex.compile(
-    r"that\s+the\s+recommendations?\s+be\s+(?:adopted|approved|agreed)\W*$", regex.IGNORECASE
 )
 _HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
 MAX_CAPTION_CHARS = 100
@@ -82,6 +89,11 @@ class Decision:
     end: int
     continuation: list[Block] = field(default_factory=list)
     clauses: list[DecisionClause] = field(default_factory=list)
+
+    @property
+    def printed_cue(self) -> str:
+        """The words of its block before its text."""
+        return self.first.text[: self.cue.end]
 
     @property
     def text(self) -> str:
@@ -111,7 +123,7 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[ItemParagraph]) -
         here = [] if index in quoted else _decisions_at(body, index, starts)
         found += [decision for decision in here if not _LEAD_IN_ONLY.fullmatch(decision.text)]
         index = here[-1].end if here else index + 1
-    found = _without_advice(_without_narrative(found, body))
+    found = _without_advice(_without_narrative(found, body), body)
     for decision in found:
         decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
     _set_roles(body, found)
@@ -129,7 +141,8 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
         return [listed]
     cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
     if not cues and _heads_decision(body, index):
-        verb = VERBS.built_in.get(block.text.lower().rstrip(" :–-"), "resolved")
+        caption = block.text.lower().rstrip(" :–-")
+        verb = VERBS.built_in.get(caption, "recommended" if caption.startswith("recommend") else "resolved")
         cues = [Cue(verb, 0, len(block.text), punctuated=True)]
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
@@ -168,7 +181,7 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
         return below.number is not None
     if caption["advice"]:  # as a heading it may introduce the officers' advice
         return below.text.startswith(("that ", "to "))
-    return is_operative(below.text) or (starts_list(below) and _DECIDED_CLAUSE.match(below.text) is not None)
+    return is_operative(below.text) or (starts_list(below) and starts_with_deciding_verb(below.text))
 
 
 def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
@@ -229,7 +242,7 @@ def _interrupts(block: Block) -> bool:
     if block.table is not None:
         return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
     if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
-        is_clause = block.label is not None and not cue.capitals and _DECIDED_CLAUSE.match(block.text)
+        is_clause = block.label is not None and not cue.capitals and starts_with_deciding_verb(block.text)
         return not (is_clause and not cue.punctuated) and not (cue.in_text and block.label is not None)
     if block.label is not None or block.bullet or is_operative(block.text):
         return False
@@ -246,7 +259,7 @@ def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> D
     ):
         return None
     lead = _BODY_BEFORE_LIST.fullmatch(block.text)
-    if lead is None or not _DECIDED_CLAUSE.match(body[index + 1].text):
+    if lead is None or not starts_with_deciding_verb(body[index + 1].text):
         return None
     continuation = Continuation(block, block.text, starts, lambda one: one.label is None and _interrupts(one)).read(
         body[index + 1 :]
@@ -305,14 +318,32 @@ def _is_formal(decision: Decision) -> bool:
     return decision.cue.formal and (decision.cue.punctuated or not is_plain_verb)
 
 
-def _without_advice(decisions: Sequence[Decision]) -> list[Decision]:
-    """Drop the officers' "RECOMMENDED that ..." where the next decision is "that the recommendation be adopted"."""
+def _without_advice(decisions: Sequence[Decision], body: Sequence[Block]) -> list[Decision]:
+    """Drop the recommendations that were made to the meeting, which minutes copy from the report with their cue."""
     return [
         one
         for one, following in zip_longest(decisions, decisions[1:])
-        if not (one.cue.verb == "recommended" and following and _ADOPTS_ADVICE.match(following.text))
-        or _ADOPTS_ADVICE.match(one.text)
+        if not (one.cue.verb == "recommended" and following and _is_advice(one, following, body))
     ]
+
+
+def _is_advice(recommendation: Decision, following: Decision, body: Sequence[Block]) -> bool:
+    """Return whether the meeting decides on a recommendation, which is therefore not its own.
+
+    That is so if the next decision adopts or repeats it, or if it has an officer's cue. A plain "RECOMMENDED" is also
+    advice if the meeting words its own recommendations differently, or if a motion is moved directly after it.
+    """
+    cue, next_cue = recommendation.printed_cue, following.printed_cue
+    if adopts_advice(recommendation.text):
+        return False
+    if adopts_advice(following.text) or (is_advice_cue(cue) and not is_advice_cue(next_cue)):
+        return True
+    if following.cue.verb == "recommended":
+        return is_plain_recommended(cue) and recommends_formally(next_cue)
+    if repeats_advice(following.text, recommendation.text) or advises_outcome(recommendation.text):
+        return True
+    below = body[recommendation.end : following.start + 1][:1]
+    return is_plain_recommended(cue) and any(move.text for block in below for move in find_moves(block.text))
 
 
 def _is_prominent(decision: Decision) -> bool:
