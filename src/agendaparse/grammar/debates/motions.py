@@ -16,6 +16,7 @@ from agendaparse.grammar.debates.move_patterns import (
     KEYWORDS,
     MAX_CHARS_BEFORE_NAME,
     MOVES,
+    OFFERS_MOVE,
     MoveSyntax,
     count_placeholders,
     placeholder,
@@ -60,14 +61,12 @@ _CONDUCT = regex.compile(
     """,
     _FLAGS,
 )
-_REJECTS_MOTION = regex.compile(
-    r"to\s+reject\s+the\s+(?:\w+\s+)?motion|that\s+the\s+motion\s+(?:be|is|was)\s+(?:lost|rejected|defeated|not\b)",
-    regex.IGNORECASE,
-)
-_MOVE_STEMS = ("second", "moved", "propos", "mover", "prop:", "prop ", "prop. ", "motion of", "eiliwyd", "cynigiwyd")
+_MOVE_STEMS = ("second", "mov", "propos", "prop:", "prop ", "prop. ", "motion of", "eiliwyd", "cynigi")
 _SECONDING = regex.compile(
-    r"\b(?:second(?:ed|er|s|ing|\s+by)|proposer|mover|prop|sec|eiliwyd|cynigiwyd"
-    r"|(?:motion|proposition|proposal)\s+(?:of|by|from))\b"
+    rf"""\b(?: second(?:ed|er|s|ing|\s+by) | proposer | mover | prop | sec | eiliwyd | cynigi(?:wyd|odd)
+             | (?:motion|proposition|proposal)\s+(?:of|by|from) | in\ (?:moving|proposing)\ (?:the|h\w\w)
+             | {OFFERS_MOVE} )\b""",
+    regex.VERBOSE,
 )
 _CAPTION_WITH_MOVERS = regex.compile(r"(?:motion|(?:\w+ )?amendment)(?: \w)? ?\(")
 _UNNAMED_MOVE = regex.compile(  # "A motion to grant it was moved, seconded and ...", "It was moved and seconded that"
@@ -91,7 +90,7 @@ _WORDING = regex.compile(
     r"""
     [\s,;:]* (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
     (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal)s?\b[^:“"]{0,120}?)?
-    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|\bto\s|[“"]|\b[fb]od\b) )
+    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|\bto\s|[“"]|\b[fb]od\b|\by\s+dyl) )
     (?P<wording>.+)""",
     _FLAGS | regex.DOTALL,
 )
@@ -116,6 +115,7 @@ _OUTCOME_AS_PREDICATE = regex.compile(rf"\s*,?\s+(?:was|were|is)\s+{_OUTCOME}.*"
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
+    r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:a|no)\s+seconder\b.*"  # "... but failed to find a seconder"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(
@@ -256,11 +256,6 @@ def is_deferral(text: str) -> bool:
     return _DEFERRAL.search(text, 0, MAX_ANNOUNCEMENT_CHARS) is not None
 
 
-def rejects_motion(decision: str) -> bool:
-    """Return whether a decision turns the motion down: "to reject the motion", "that the motion be not carried"."""
-    return _REJECTS_MOTION.match(decision) is not None
-
-
 class _MaskedText:
     """A text with a placeholder for each person, and the way back to the original."""
 
@@ -297,7 +292,7 @@ def _move(text: str, syntax: MoveSyntax, match: regex.Match[str], masked: _Maske
     has_seconder = seconder is not None or _SECONDED_BY_SOMEBODY.search(text, end) is not None
     has_formal_words = syntax == "motion_of" or (groups.get("verb") or "").lower() == "moved"
     formal = has_seconder or has_formal_words or bool(question_named(called))
-    recalled = syntax in ("motion_of", "noun") or _RECALLED.search(before) is not None
+    recalled = syntax in ("motion_of", "noun", "in_moving") or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
     aim = aim_of(called) if wording is None else None
     group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
@@ -324,7 +319,7 @@ def _wording(syntax: MoveSyntax, between: str, rest: str, tail: str) -> tuple[st
         rest: The rest of the sentence after the movers.
         tail: The rest of the paragraph after the movers.
     """
-    if syntax == "informal":
+    if syntax in ("informal", "offer"):
         return _OUTCOME_AS_CLAUSE.sub("", rest).strip() or None, False
     if syntax == "around":
         return between.strip(), False

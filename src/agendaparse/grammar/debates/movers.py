@@ -10,6 +10,7 @@ from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.text import folded_words
 
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
@@ -17,7 +18,7 @@ _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name befor
 )
 _BY_OFFICE = regex.compile(
     rf"""
-      (?<=\b(?i:moved|proposed|seconded)\s+by\s+) {OFFICE} (?!\s+of\b|\s*[,(]\s*{ANY_TITLE}\b)
+      (?<=\b(?i:moved|proposed|seconded)\s+(?:by|from)\s+) {OFFICE} (?!\s+of\b|\s*[,(]\s*{ANY_TITLE}\b)
     | (?<![\p{{L}}-]|(?<!\band)(?<=\p{{L}})\s) {OFFICE}
       (?i:(?=\s*,?\s*(?:(?:then|also|duly|formally)\s+)?(?:moved|proposed|seconded)\b))
     """,
@@ -45,6 +46,15 @@ _UNTITLED_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the
     \b(?i:proposed|proposer|moved|mover|prop|approved)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<mover>{_ANY_NAME})
     \s*[,;/.&–-]?\s*(?:and\s)?
     (?i:second(?:ed|er)?|sec)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<seconder>{_ANY_NAME})""",
+    regex.VERBOSE,
+)
+_TITLED_OR_NOT = rf"(?:(?:{ANY_TITLE})\.?\s)?"
+_TWO_NAMES = rf"{_TITLED_OR_NOT}(?P<mover>{_ANY_NAME}) (?:\sand\s|\s?[/&]\s?) {_TITLED_OR_NOT}(?P<seconder>{_ANY_NAME})"
+_NAMED_TOGETHER = regex.compile(  # the second name shares the title of the first, or neither has one
+    rf"""
+      \b(?i:(?:moved|proposed)\sand\sseconded) (?:\sby\s|\s?\() {_TWO_NAMES}    # moved and seconded (Cllrs Ash and Elm)
+    | (?<![\p{{L}}'’-]) {_TWO_NAMES} \s(?i:(?:moved|proposed)\sand\sseconded)\b  # Cllrs Ash and Elm moved and seconded
+    """,
     regex.VERBOSE,
 )
 _SECONDER_IN_CAPTION = regex.compile(  # "Motion (Councillors Ash and Elm)"
@@ -75,10 +85,16 @@ def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[Pe
     parts = [part.strip() for part in _BETWEEN_MOVERS.split(text.strip(" :;.")) if part.strip()]
     if len(parts) != 2:
         return None
-    unknown = [part for part in parts if not is_known(part, attending)]
+    unknown = [part for part in parts if not _is_only_name(part, attending)]
     if len(unknown) > 1 or not all(map(_INITIAL_AND_SURNAME.fullmatch, unknown)):
         return None
     return PersonText(name=parts[0], raw=parts[0]), PersonText(name=parts[1], raw=parts[1])
+
+
+def _is_only_name(text: str, attending: Sequence[PersonText]) -> bool:
+    """Return whether a text has nothing but an attendee's names and initials, unlike "Tribute to Cllr Ash"."""
+    words = {word for word in folded_words(text) if len(word) > 1 and word.isalpha()}
+    return is_known(text, attending) and any(words.issubset(folded_words(person.name)) for person in attending)
 
 
 def _with_office(text: str, person: PersonText) -> PersonText:
@@ -99,7 +115,9 @@ def _untitled_movers(text: str, attending: Sequence[PersonText]) -> list[PersonT
         for match in _UNTITLED_MOVER.finditer(text)
         if any(same_person(match["name"], person) is not None for person in attending)
     ]
-    paired = [match.span(group) for match in _UNTITLED_PAIR.finditer(text) for group in ("mover", "seconder")]
+    together = _NAMED_TOGETHER.finditer(text) if "and seconded" in text.lower() else ()
+    pairs = (*_UNTITLED_PAIR.finditer(text), *together)
+    paired = [match.span(group) for match in pairs for group in ("mover", "seconder")]
     if (second := _SECONDER_IN_CAPTION.match(text) or _SECOND_OF_TWO_NAMES.search(text)) is not None:
         paired.append(second.span("name"))
     return [

@@ -11,8 +11,16 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, part_in, reference_in
-from agendaparse.grammar.debates.votes import Outcome, VoteText, outcome_of, parse_vote
+from agendaparse.grammar.debates.questions import (
+    Aim,
+    QuestionKind,
+    QuestionReference,
+    aim_of,
+    part_in,
+    question_named,
+    reference_in,
+)
+from agendaparse.grammar.debates.votes import NUMBER, Outcome, VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -24,7 +32,7 @@ _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all",
-    "successful", " won", "finding", "referred", "show of hands", "division", "incorporat",
+    "successful", " won", "seconde", "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
@@ -37,6 +45,28 @@ _NOT_ASSERTED = regex.compile(
     | \b(?:said|stated|advised|explained|reminded|informed|reported|noted|commented|felt|hoped|asked|indicated|warned
          |clarified|confirmed|recalled|added|pointed\s+out)\s+(?:\w+\s+){0,2}?(?:that|whether|if|why)\b[^;]*
     """,
+    _FLAGS,
+)
+_ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
+    rf"""
+    \b(?:declared|announced|confirmed|advised)\s+(?:that\s+)?
+    (?: the\s+(?:\w+\s+)?(?:motion|amendment)\s+(?:was|had\s+been|to\s+have\s+been)\s+(?:\w+ly\s+|therefore\s+)?
+        (?:carried|lost|defeated)\W*$                                   # declared that the motion had been lost
+      | {NUMBER}\s+(?:members|councillors)\s+had\s+voted                # advised that 5 Members had voted for
+    )""",
+    _FLAGS,
+)
+_BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but not "Two Members voted against it"
+    r"""
+    (?:the\s+|an?\s+majority\s+of\s+)? (?:council|committee|cabinet|board|panel|members) \s+ (?:\w+ly\s+|then\s+)?
+    voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?
+    (?: (?P<lost>against|to\s+reject) | for | in\s+favou?r\s+of | to\s+(?:accept|approve|support) )
+    \s+the\s+(?:\w+\s+)?(?:motion|amendment)\b(?!\s*(?::|as\s+follows|and\b))""",
+    _FLAGS,
+)
+_NO_SECONDER = regex.compile(
+    r"""\b(?: no\s+seconder | (?:was|were)\s+not\s+seconded
+            | (?:fail\w+\s+to|did\s+not|unable\s+to)\s+\w+\s+a\s+seconder )\b""",
     _FLAGS,
 )
 _CLAUSE_BREAK = regex.compile(
@@ -72,6 +102,7 @@ _VOTE_TAKEN = regex.compile(
 _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to be mentioned
     rf"""
       \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
+    | ^motion\s+status:
     | \bnot\s+(?:supported|agreed)\b | \bdeclared\s+(?:to\s+be\s+)?won\b
     | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
     | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
@@ -127,6 +158,16 @@ _OUTCOME_NEXT = regex.compile(
     (?!\s+(?:that|to|by)\b)""",
     _FLAGS,
 )
+_QUESTION_DECIDED = r"the\s+(?P<question>(?:\w+\s+){0,2}?(?:motion|amendment))\b"
+_DECIDES_QUESTION = regex.compile(
+    rf"""
+      (?P<lost> to\s+reject | (?:not\s+to|to\s+not)\s+(?:adopt|accept|approve|support) )\s+{_QUESTION_DECIDED}
+    | that\s+{_QUESTION_DECIDED}\s+
+      (?: (?P<lost> (?:be|is|was)\s+not | not\s+be )\b                  # that the motion be not carried
+        | (?:be|is|was)\s+(?P<verb>\w+) )                               # that the motion be withdrawn
+    """,
+    _FLAGS,
+)
 _APPROVAL_BEFORE = regex.compile(
     r"""
       (?:^|[.;:]\s)
@@ -157,6 +198,7 @@ class VoteResult:
         accepted: Whether it says that the mover of the motion accepted an amendment, so that no vote was needed.
         decided: What was done with an application, where the clause says that instead of "carried" or "lost".
         on_division: Whether it calls the vote a division.
+        unseconded: Whether it only says that nobody seconded the question.
     """
 
     start: int
@@ -168,6 +210,7 @@ class VoteResult:
     accepted: bool = False
     decided: Aim | None = None
     on_division: bool = False
+    unseconded: bool = False
 
 
 @lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
@@ -179,7 +222,7 @@ def find_results(text: str) -> tuple[VoteResult, ...]:
         _parse_clause(clause, start + offset)
         for start, sentence in sentences(text)
         if contains_any(sentence.lower(), _STEMS)
-        for offset, clause in _clauses(_NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence))
+        for offset, clause in _clauses(_asserted(sentence))
     )
     return tuple(_with_quoted_part(result, text) for result in results if result is not None)
 
@@ -190,9 +233,29 @@ def outcome_after(text: str, end: int) -> Outcome | None:
     return outcome_of(match["outcome"]) if match is not None else None
 
 
+def outcome_in_decision(decision: str) -> tuple[QuestionKind | None, Outcome] | None:
+    """Read a decision that is about a question itself: "that the amendment be lost", "not to adopt the motion".
+
+    Returns:
+        What it calls the question, and the outcome; None for any other decision.
+    """
+    match = _DECIDES_QUESTION.match(decision)
+    if match is None:
+        return None
+    outcome = "lost" if match["lost"] else outcome_of(match["verb"])
+    return (question_named(match["question"]), outcome) if outcome is not None else None
+
+
 def approved_before(text: str, start: int) -> bool:
     """Return whether the text before the movers reports an approval: "Approved (proposed Cllr Ash ..."."""
     return _APPROVAL_BEFORE.search(text, 0, start) is not None
+
+
+def _asserted(sentence: str) -> str:
+    """Blank out quotations, the wording of motions and reported speech, keeping the offsets of the rest."""
+    if _ANNOUNCED.search(sentence):
+        return sentence
+    return _NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence)
 
 
 def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
@@ -215,14 +278,18 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
         if _DECLINED.search(clause):
             return None
     lower = clause.lower()
+    if "seconde" in lower and _NO_SECONDER.search(clause) and outcome_of(_NO_SECONDER.sub("", clause)) is None:
+        return VoteResult(start, end, reference_in(clause), unseconded=True)
     vote, put = _vote_in(clause), contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
     voted = put or (contains_any(lower, ("vot", "division", "hands")) and _VOTE_TAKEN.search(clause) is not None)
+    if vote is None and "voted" in lower and (body := _BODY_VOTED.match(clause)):
+        return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
     if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
         return None
     result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
     result = _with_outcome(result, clause)
-    if counted or (result.outcome is not None and _AFTER_SECONDER.search(clause)):
+    if counted or (result.outcome is not None and (_AFTER_SECONDER.search(clause) or _ANNOUNCED.search(clause))):
         return result
     if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):
         return None

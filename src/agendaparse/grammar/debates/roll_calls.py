@@ -27,12 +27,14 @@ _QUESTION = r"""
     (?: (?:\w+(?:['’]s)?\s+){0,2}?
         (?: amendment(?:\s+(?-i:[1-9A-H])\b(?=\s*[:(–-]))? | motion | recommendations? | proposal | resolution
           | application | budget | approval | refusal | deferral )\b
+        (?:\s+\(\w{1,2}\)(?=\s*[:–-]\s*\d{1,3}\W*$))?                  # its own number: "recommendation (4) - 38"
         (?:\s+(?:\(?as\s+(?:amended|adjusted)\)?|to\s+(?:approve|refuse|defer|grant)))?
         (?:\s+(?:by|of|in\s+the\s+name\s+of)\s+(?:the\s+)?(?-i:(?:\p{Lu}[\p{L}'’.-]*\s?){1,4}))? )"""
 _HEADING = regex.compile(
     rf"""
     (?: ^\(? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s) | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
-    (?:(?P<count>{NUMBER})\s+(?![-–]))?                                 # 4 Councillors voted in favour
+    (?: (?P<count>{NUMBER})\s+(?![-–])                                  # 4 Councillors voted in favour
+      | ^(?P<count>{NUMBER})\s[-–]\s(?=(?:in\s)?\w+$) )?                # 4 - In favour
     (?:the\s+following\s+(?:(?P<count>{NUMBER})\s+)?)?
     (?:(?:total\s+)?number\s+of\s+|total\s+(?=votes))?
     (?P<subject> (?:(?:there|those|members?|{ANY_CLLR}|votes?)\s+){{0,2}}

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.votes import SIDES
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLES
@@ -27,6 +28,7 @@ _COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"
     r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})(?:\s(?:votes?|members?))?[\s).]*$",
     regex.IGNORECASE,
 )
+_SIDE_ONLY = regex.compile(rf"(?:{'|'.join(SIDES.values())})\.?", regex.IGNORECASE)  # "2 - Against 1 - Abstention"
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
     rf"(?<![\p{{L}}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
@@ -65,7 +67,7 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
 def is_name_list(text: str) -> bool:
     """Return whether a text can be a list of names: apart from links and brackets, it has no ordinary words."""
     names = _BRACKETS.sub("", split_count(text)[0])
-    return any(char.isupper() for char in names) and _ORDINARY_WORD.search(names) is None
+    return any(map(str.isupper, names)) and not (_ORDINARY_WORD.search(names) or _SIDE_ONLY.fullmatch(names))
 
 
 def split_count(text: str) -> tuple[str, int | None]:

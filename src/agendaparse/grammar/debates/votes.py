@@ -16,8 +16,11 @@ Outcome = Literal["carried", "lost", "withdrawn", "deferred"]
 """What becomes of a motion."""
 
 SIDES: dict[Side, str] = {
-    "ayes": r"(?:in\s+favou?r|in\s+support|for|ayes?|yes|yea|o\s+blaid|supporting|supported)",
-    "noes": r"(?:against|noes?|nays?|opposed|opposing|yn\s+erbyn|dissenting|dissent)",
+    "ayes": r"(?:(?<!not\s)in\s+favou?r|in\s+support|for|ayes?|yes|yea|o\s+blaid|supporting|supported)",
+    "noes": (
+        r"(?:against|noes?|nays?|opposed|opposing|yn\s+erbyn|dissenting|dissent|not\s+in\s+favou?r"
+        r"|(?<=yes\W{1,3}\d\d?\W{1,3})no)"  # "Yes 5, No 2", but not "Amendment No 2"
+    ),
     "abstentions": r"(?:abst(?:ain(?:ed|ing|s)?|en[ts]ions?(?:\(s\))?|\.)|wedi\s+ymatal|ymatal\w*|not\s+voting)",
 }
 """The words for each side of a vote."""
@@ -72,14 +75,14 @@ _SIDE_FIRST: dict[Side, regex.Pattern[str]] = {  # "For the motion: 7"
 }
 _SIDE_STEMS: dict[Side, tuple[str, ...]] = {
     "ayes": ("for", "favour", "favor", "aye", "yes", "yea", "blaid", "support"),
-    "noes": ("against", "noe", "nay", "oppos", "erbyn", "dissent"),
+    "noes": ("against", "noe", "nay", "oppos", "erbyn", "dissent", "not in fav", "yes"),
     "abstentions": ("abst", "ymatal", "not voting"),
 }
 _SCORE = regex.compile(
     rf"""
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
-    | \b(?:carried|lost|agreed|defeated|passed|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
+    | \b(?:carried|lost|agreed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
     | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
@@ -120,7 +123,7 @@ _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weake
             | (?P<deferred> deferred | adjourned | postponed | (?:left|laid)\s+on\s+the\s+table
                 | stood\s+(?:over|referred) | gohiriwyd )
             | (?P<carried> agreed | passed | approved | adopted | accepted | won | (?<=was\s)confirmed(?=\s+by\s+all)
-                | (?<=was\s)successful
+                | (?<=was\s)successful | (?<=was\s(?:\w+ly\s)?)supported(?=\W*$)
                 | became\s+the\s+(?:finding|decision) | derbyniwyd | ch?ytunwyd | ch?ymeradwywyd ) )\b""",
         regex.IGNORECASE | regex.VERBOSE,
     ),

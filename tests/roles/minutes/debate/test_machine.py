@@ -88,7 +88,25 @@ DEBATES = [
     ("Councillor Ash (Cabinet Member for Ports) moved the report. In seconding the motion, Councillor Elm praised the pier.\nRESOLVED that it be let.", "original Ash carried"),
     ("Mr Ash proposed and Mr Elm seconded that the record is true, and this was confirmed by all present.", "original Ash carried"),
     (MOTION + "On being put to the vote 4 VOTES were cast IN FAVOUR and\n1 VOTE was cast AGAINST with 0 ABSTENTIONS.", "original Ash carried 4-1-0"),
-    # Words that are no result
+    (MOTION + AMENDMENT + "The amendment was lost.\nThe original proposal standing in the name of Councillor Ash and seconded by Councillor Elm was put and passed.", "original Ash carried; amendment Fir lost"),
+    # Announced results
+    (MOTION + "The Mayor declared that the motion had been lost.", "original Ash lost"),
+    (MOTION + "The Solicitor advised that 4 Members had voted for the motion and 1 against.", "original Ash carried 4-1"),
+    (MOTION + AMENDMENT + "The Committee voted against the amendment.\nMembers voted in favour of the motion.", "original Ash carried; amendment Fir lost"),
+    (MOTION + "On being put to the vote, the motion was supported.", "original Ash carried"),
+    (MOTION + "Motion status: Rejected", "original Ash lost"),
+    # Questions without a seconder
+    ("Councillor Ash moved that the pier be let. There was no seconder.\nRESOLVED that the pier be sold.", "original Ash"),
+    (MOTION + "Councillor Fir moved an amendment, which was not seconded.\nOn being put to the vote it was carried.", "original Ash carried; amendment Fir"),
+    (MOTION + "Councillor Fir moved an amendment that it be sold but, on failing to find a seconder, the amendment fell.", "original Ash; amendment Fir lost"),
+    # Resolutions about the question itself
+    (MOTION + "RESOLVED not to adopt the Notice of Motion.", "original Ash lost"),
+    (MOTION + "RESOLVED that the motion not be supported.", "original Ash lost"),
+    (MOTION + "RESOLVED that the motion be withdrawn.", "original Ash withdrawn"),
+    (MOTION + AMENDMENT + "RESOLVED that the amendment be lost.\nRESOLVED that the motion be carried.", "original Ash carried; amendment Fir lost"),
+    # Words that are not a result
+    (MOTION + "Councillor Oak confirmed that the motion was lost in 2019.", "original Ash"),
+    (MOTION + "Councillor Oak voted against the motion.", "original Ash"),
     (MOTION + "Councillor Oak said that a similar motion was lost in 2019.\nCouncillor Fir withdrew from the meeting.", "original Ash"),
     (MOTION + "The Chair explained the effect if the motion was carried.", "original Ash"),
 ]  # fmt: skip

@@ -269,3 +269,39 @@ def test_each_point_of_a_list_has_its_movers() -> None:
 )
 def test_movers_seconders_and_counts_are_read(text, motions):
     assert "; ".join(map(summary_with_seconder, item_of(text).motions)) == motions
+
+
+@pytest.mark.parametrize(
+    "movers",
+    [
+        "MOVED AND SECONDED (Councillors Ash and Elm) that it be let.",
+        "It was MOVED AND SECONDED (Ash/Elm): | That it be let.",
+        "It was moved and seconded by Councillors Ash and Elm respectively that it be let.",
+        "Councillors Ash and Elm moved and seconded that it be let.",
+        "Councillor Ash, on behalf of Councillor Fir, moved that it be let, seconded by Councillor Elm.",
+        "Councillor Ash made a proposal to let it, which was seconded by Councillor Elm.",
+        "Councillor Ash said that she was happy to move the recommendation. Councillor Elm seconded.",
+        "Councillor Ash proposed that it be let. Councillor Elm was the seconder.",
+        "Councillor Ash's proposal to let it was seconded by Councillor Elm.",
+        "It was proposed from the Chair and seconded by Councillor Elm that it be let.",
+        "In moving the motion, Councillor Ash praised the pier. | Councillor Elm seconded the motion.",
+        f"{MOTION_MOVED} | In moving the motion, Councillor Ash praised the pier.",
+        "Cynigiodd y Cynghorydd Ash ac eiliodd y Cynghorydd Elm y dylid ei osod.",
+    ],
+)
+def test_each_wording_gives_one_motion_with_both_movers(movers):
+    motions = item_of(f"{movers} | The motion was lost.").motions
+    assert [summary_with_seconder(motion) for motion in motions] == ["original Ash/Elm lost"]
+
+
+@pytest.mark.parametrize(
+    ("title", "text"),
+    [
+        ("LIBRARY", "Councillor Ash was happy to move the recommendation. | RESOLVED that it be let."),
+        ("LIBRARY", "Councillor Ash was not prepared to move the recommendation. Councillor Elm seconded."),
+        ("Tribute to Councillor Ash and Councillor Elm", "The Chair spoke."),
+    ],
+)
+def test_an_unseconded_offer_or_two_names_in_a_title_are_not_a_motion(title, text):
+    item = item_of(text, title)
+    assert (item.title, item.motions) == (title, ())

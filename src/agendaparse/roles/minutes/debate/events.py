@@ -21,6 +21,7 @@ class Question:
         group: The political group after which the minutes name it.
         formal: Whether it is certainly a motion, and not a suggestion in the discussion.
         amended: Whether an amendment to it was carried or accepted.
+        unseconded: Whether the minutes say that nobody seconded it, so that it cannot be put to the vote.
         inferred: Whether its outcome follows from its tally, and is not declared.
         conflicts: The blocks that declare another outcome for it after it was decided.
     """
@@ -38,6 +39,7 @@ class Question:
     group: str | None = None
     formal: bool = True
     amended: bool = False
+    unseconded: bool = False
     inferred: bool = False
     conflicts: list[Block] = field(default_factory=list)
 
@@ -68,6 +70,13 @@ class Seconded:
     seconder: PersonText | None
     sources: list[Block]
     text: str | None = None
+
+
+@dataclass(slots=True)
+class Unseconded:
+    """Nobody seconded the question that was moved last."""
+
+    sources: list[Block]
 
 
 @dataclass(slots=True)
@@ -120,4 +129,4 @@ class Resolved:
     with_movers: bool = False
 
 
-Event = Moved | Seconded | Accepted | Ballot | Division | Resolved
+Event = Moved | Seconded | Unseconded | Accepted | Ballot | Division | Resolved

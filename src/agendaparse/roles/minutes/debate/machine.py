@@ -11,8 +11,9 @@ from collections.abc import Iterator
 from functools import reduce
 from operator import add
 
-from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural, rejects_motion
+from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural
 from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
+from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.grammar.text import fold
@@ -25,6 +26,7 @@ from agendaparse.roles.minutes.debate.events import (
     Question,
     Resolved,
     Seconded,
+    Unseconded,
 )
 from agendaparse.roles.minutes.debate.tally import Tally
 
@@ -39,6 +41,7 @@ class Debate:
         self._questions: list[Question] = []
         self._pending: list[Question] = []
         self._last_moved: Question | None = None
+        self._last_named: Question | None = None  # whose movers were named last, also if only to refer to it
         self._last_put: Question | None = None
         self._last_resolved: Question | None = None  # carried by the latest resolution, which its vote may follow
         self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
@@ -55,6 +58,8 @@ class Debate:
                 self._on_moved(event)
             case Seconded():
                 self._on_seconded(event)
+            case Unseconded():
+                self._on_unseconded(event)
             case Accepted():
                 self._on_accepted(event)
             case Ballot() if self._decides_between_rivals(event):
@@ -79,7 +84,9 @@ class Debate:
 
     def _on_moved(self, event: Moved) -> None:
         question = event.question
-        if (earlier := self._moved_before(event)) is not None:
+        earlier = self._moved_before(event)
+        self._last_named = earlier or question
+        if earlier is not None:
             earlier.proposer = earlier.proposer or question.proposer
             earlier.seconder, earlier.text = earlier.seconder or question.seconder, earlier.text or question.text
             earlier.formal = earlier.formal or question.formal
@@ -94,6 +101,11 @@ class Debate:
         question = next((one for one in reversed(self._pending) if one.proposer and one.seconder is None), None)
         if question is not None and not _is_same_person(question.proposer, event.seconder):
             question.seconder, question.formal, question.text = event.seconder, True, question.text or event.text
+            question.sources += event.sources
+
+    def _on_unseconded(self, event: Unseconded) -> None:
+        if self._pending and (question := self._pending[-1]).seconder is None:
+            question.unseconded = True
             question.sources += event.sources
 
     def _on_accepted(self, event: Accepted) -> None:
@@ -145,13 +157,16 @@ class Debate:
             moved.text = event.text
             moved.kind = "procedural" if moved.kind == "original" and is_procedural(event.text) else moved.kind
         question, self._last_resolved = self._question_resolved(event.text), None
+        named, outcome = outcome_in_decision(event.text) or (None, None)
+        if question is not None and outcome is not None and named == question.kind == "amendment":
+            self._decide(question, outcome)
         if question is None or question.kind == "amendment" or question.amended:
             return
         if question.kind != "procedural" and self._last_put is moved is not question and is_procedural(event.text):
             return  # the resolution of the procedural motion just carried
         self._end_debate_on(question)
-        if rejects_motion(event.text):
-            self._decide(question, "lost")
+        if named != "amendment" and outcome in ("lost", "withdrawn"):
+            self._decide(question, outcome)
         elif not _aims_differ(question.aim, aim_of(event.text)):
             self._decide(question, "carried")
             self._last_resolved = question
@@ -208,7 +223,7 @@ class Debate:
 
     def _question_resolved(self, text: str) -> Question | None:
         """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
-        stack = [one for one in reversed(self._pending) if not _is_closure(one)]
+        stack = [one for one in reversed(self._pending) if not (_is_closure(one) or one.unseconded)]
         if len(stack) > 1 and all(one.kind == "original" and one.text for one in stack):
             words = _vocabulary(text)
             return max(
@@ -249,8 +264,8 @@ class Debate:
     def _candidates(self, ballot: Ballot) -> Iterator[Question]:
         """Yield the questions that a ballot can be about, the most likely first."""
         reference, last = ballot.reference, self._last_put
-        if ballot.with_movers and self._questions:
-            yield self._questions[-1]
+        if ballot.with_movers and self._last_named is not None:
+            yield self._last_named
         yield from self._named(reference)
         if last is not None and last.inferred and not ballot.put and reference.kind in (None, last.kind):
             yield last  # the outcome that follows a tally
@@ -321,6 +336,8 @@ def _matches_reference(question: Question, reference: QuestionReference) -> bool
 
 def _is_consistent(question: Question, ballot: Ballot) -> bool:
     """Return whether a ballot is consistent with what is already known about a question."""
+    if question.unseconded and (ballot.put or ballot.tally or ballot.outcome == "carried"):
+        return False
     if ballot.decided is not None and not ballot.tally and _outcome_of_decision(question, ballot.decided) is None:
         return False
     return question.tally.is_completed_by(ballot.tally)

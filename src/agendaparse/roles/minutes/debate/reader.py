@@ -30,6 +30,7 @@ from agendaparse.roles.minutes.debate.events import (
     Question,
     Resolved,
     Seconded,
+    Unseconded,
 )
 from agendaparse.roles.minutes.debate.roll_calls import read_roll_call
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
@@ -252,8 +253,8 @@ class EventReader:
             self._events += divisions
             results = [one for one in results if "casting" in text[one.start : one.end] and not one.vote]
         for result in results:
-            if result.accepted:
-                self._events.append(Accepted(sources))
+            if result.accepted or result.unseconded:
+                self._events.append(Accepted(sources) if result.accepted else Unseconded(sources))
                 continue
             with_movers = move is not None and result.start < move.end
             self._events.append(
@@ -300,7 +301,7 @@ def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
 
 def _is_wording(result: VoteResult, moves: Sequence[Move], text: str) -> bool:
     """Return whether a result is only part of what is moved: "moved that the plan is adopted"."""
-    if result.vote is not None:
+    if result.vote is not None or result.unseconded:
         return False
     clause = text[result.start : result.end]
     rests = (clause.replace(move.text, " ") for move in moves if move.text and move.text in clause)
