@@ -86,6 +86,25 @@ LAYOUTS = {
         rows("Date ; Pre-decision scrutiny ; Monitoring", "15 July ; Damp ; Rents", "3 February ; None ; Repairs")
     ],
     "items between semicolons": [rows("Date ; Business", "15 July ; Damp; Rents", "3 February ; Repairs")],
+    "a time and a venue under the date": [
+        rows("Date ; Topic", "15 July ; Damp", "7.00 pm, Town Hall ; Rents", "3 February ; Repairs")
+    ],
+    "dates of entry and of the last report": [
+        rows("Date of entry ; Topic ; Last considered ; Next due", "2 May ; Damp ; 3 June ; 15 July",
+             "2 May ; Rents ; 4 June ; 15 July", "9 May ; Repairs ;  ; 3 February")
+    ],
+    "a column of dates for each body": [
+        rows("Topic ; Officer ; Date of Council ; Date of Scrutiny", "Damp ; Ann ; 30 July ; 15 July",
+             "Rents ; Bo ;  ; 15 July", "Repairs ; Bo ;  ; 3 February")
+    ],
+    "one header over numbers and titles": [
+        rows("Meeting ; Item ; < ; Expected outcomes", "15 July ; 1 ; Damp ; Drier homes", "^ ; 2 ; Rents ; Fair rents",
+             "3 February ; 1 ; Repairs ; Less waiting")
+    ],
+    "deadlines, times and venues under the dates": [
+        rows(" ; 15 July ; 3 February", " ; 7.00 pm ; 6.30pm", "Report deadline ; 1 July ; 20 January",
+             "Items ; Damp|Rents ; Repairs", "Venue ; Town Hall ; Library")
+    ],
     "ditto marks": [rows("Date ; Topic", "15 July ; Damp", '" ; Rents', "3 February ; Repairs")],
     "a grid of notes": [
         rows("Item ; 15 July ; 3 February", "Damp ; Report ; ", "Rents ; Update ; ", "Repairs ;  ; Briefing")
@@ -180,6 +199,23 @@ def test_items_without_a_meeting_are_in_the_register_only():
     (found,) = extract_work_plans([paper(heading(TITLE), plan, kind="work_plan")], Context())
     assert [entry.items for entry in found.entries] == [("Damp",)]
     assert [entry.title for entry in found.register] == ["Damp", "Garages"]
+
+
+def test_an_item_may_be_planned_for_several_meetings():
+    plan = rows("Topic ; Lead ; Meeting dates", "Damp ; Ann Roe ; 15 July|3 February")
+    assert entries(heading(TITLE), plan) == [("2031-07-15", ("Damp",)), ("2032-02-03", ("Damp",))]
+
+
+def test_a_month_may_head_a_list():
+    items = [heading("July"), paragraph("• Damp"), heading("February"), paragraph("• Repairs")]
+    assert entries(heading(TITLE), *items) == [("None", ("Damp",)), ("None", ("Repairs",))]
+
+
+def test_the_next_numbered_section_ends_the_list_of_a_numbered_meeting():
+    meeting, groups = heading("Meeting on 15 July"), heading("Task groups")
+    meeting.label, groups.label = "1.", "2."
+    items = [meeting, paragraph("• Damp"), groups, paragraph("• Garages")]
+    assert entries(heading(TITLE), *items) == [("2031-07-15", ("Damp",))]
 
 
 def test_lettered_points_belong_to_the_item_above_them():

@@ -12,11 +12,10 @@ from itertools import islice
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.workplans.forms import form_rows, labelled_rows
 from agendaparse.extractors.workplans.header import PlanHeader, find_header, names_decision_taker
 from agendaparse.extractors.workplans.layouts import (
     dated_lines,
-    form_rows,
-    labelled_rows,
     rows_under_columns,
     rows_under_headings,
     ticked_rows,
@@ -61,7 +60,7 @@ def find_plans(paper: Paper) -> list[FoundPlan]:
             finder.read_block(item)
         else:
             finder.read_table(item)
-    return finder.plans or finder.plan_without_tables()
+    return finder.plan_of_labelled_lines() or finder.plans or finder.plan_without_tables()
 
 
 class _PlanFinder:
@@ -145,15 +144,26 @@ class _PlanFinder:
             return False
         return not _TAKEN.search(" ".join([self._paper.title or "", heading, *(cell.text for cell in table.rows[0])]))
 
+    def plan_of_labelled_lines(self) -> list[FoundPlan]:
+        """A plan whose decisions have lines such as "Decision due: 3 May 2031", unless its tables date more items."""
+        if not (self._is_plan or self._title is not None):
+            return []
+        rows = labelled_rows(self._paper.items)
+        dated = sum(bool(row.date and row.text("title")) for plan in self.plans for row in plan.rows)
+        return self._plan_of(rows) if len(rows) >= dated else []
+
     def plan_without_tables(self) -> list[FoundPlan]:
-        """A plan printed as lists under the dates of meetings, or as labelled lines under each title."""
+        """A plan printed as lists under the dates of meetings, or as lines with a date and a title."""
         items = self._paper.items
         if self._is_plan:
-            rows = dated_lines(items) or rows_under_headings(items) or labelled_rows(items)
+            rows = dated_lines(items) or rows_under_headings(items)
         elif self._about_plan or self._title is not None:
             rows = rows_under_headings(items, in_report=True)
         else:
             return []
+        return self._plan_of(rows)
+
+    def _plan_of(self, rows: list[PlanRow]) -> list[FoundPlan]:
         blocks: list[Item] = [block for row in rows for cell in row.cells.values() for block in cell.blocks]
         return [FoundPlan(self._title, rows, blocks)] if rows else []
 

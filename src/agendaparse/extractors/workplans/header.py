@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import islice
 from typing import NamedTuple
 
@@ -13,6 +14,7 @@ from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.plan_columns import PlanRole, is_decision_taker_header, plan_role
 from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.tables.status import has_words
+from agendaparse.layout.labels import is_reference_number
 
 HEADER_ROWS = 4  # at the top of a table, among which its header is
 SAMPLE_ROWS = 12  # below the header, whose content shows what a column holds
@@ -76,11 +78,23 @@ def find_header(table: Table) -> PlanHeader | None:
             continue
         if sum(is_planned_date(cell.text) for cell in cells) > 1:
             return None  # a column for each meeting
-        roles = _roles(cells, table.rows[number + 1 :])
+        body = table.rows[number + 1 :]
+        names = {cell.column: cell.text for cell in cells}
+        cells = [_over_wordiest_column(cell, body) for cell in cells]
+        names |= {cell.column: cell.text for cell in cells}
+        roles = _roles(cells, body)
         if len(roles) < KNOWN_HEADERS * len(cells) or "title" not in roles.values() or len({*roles.values()}) < 2:
             return None
-        return _with_extra_columns(PlanHeader(number, table.width, roles, {cell.column: cell.text for cell in cells}))
+        return _with_extra_columns(PlanHeader(number, table.width, roles, names))
     return None
+
+
+def _over_wordiest_column(header: Cell, body: Sequence[Sequence[Cell]]) -> Cell:
+    """A header that spans several columns, such as an item's number and title, names the one with most words."""
+    if header.colspan == 1:
+        return header
+    columns = range(header.column, header.column + header.colspan)
+    return replace(header, column=max(columns, key=lambda column: sum(map(has_words, _texts(body, column)))))
 
 
 def names_decision_taker(table: Table) -> bool:
@@ -98,16 +112,21 @@ def is_dated_header(cells: Sequence[Cell]) -> bool:
 
 
 def _roles(headers: Sequence[Cell], body: Sequence[Sequence[Cell]]) -> dict[int, PlanRole]:
-    """The role of each column by its header. The cells decide which of several holds the dates or the titles."""
+    """The role of each column by its header. The cells decide which of several holds the titles or the dates.
+
+    If several bodies have a column of dates each, the plan is that of the body whose column is fullest.
+    """
     named = {cell.column: role for cell in headers if (role := plan_role(cell.text)) is not None}
     if is_dated_header(headers):
         named[headers[0].column] = "title"
     if not named:
         return {}
     texts = {cell.column: _texts(body, cell.column) for cell in headers}
-    dated = [column for column, found in texts.items() if 2 * sum(map(is_planned_time, found)) > len(found)]
+    counts = {column: sum(map(is_planned_time, found)) for column, found in texts.items()}
+    dated = sorted((column for column in texts if 2 * counts[column] > len(texts[column])), key=lambda n: -counts[n])
     named |= _roles_by_content(named, texts, dated)
-    ranked = sorted(named.items(), key=lambda pair: (pair[1] == "date" and pair[0] not in dated, pair[0]))
+    date = next((column for column in dated if named.get(column) == "date"), None)
+    ranked = sorted(named.items(), key=lambda pair: (pair[1] == "date" and pair[0] != date, pair[0]))
     second_titles: list[tuple[int, PlanRole]] = [(column, "summary") for column, role in ranked if role == "title"]
     roles: dict[int, PlanRole] = {}
     for column, role in [*ranked, *second_titles]:  # "Subject" beside "Decision to be taken"
@@ -129,7 +148,8 @@ def _roles_by_content(
         candidates = [column for column in dated if named.get(column) in (None, "decision_taker")]
         roles |= dict.fromkeys(candidates[:1], "date")
     if dated and "title" not in (named | roles).values():
-        free = [column for column in texts if column not in dated and _can_be_titles(texts[column])]
+        worded = (column for column in texts if named.get(column) == "summary" or _can_be_titles(texts[column]))
+        free = [column for column in worded if column not in dated]
         first = next((column for column in free if named.get(column) in (None, "summary", "other")), None)
         if first is not None and first < 2 and len({*texts[first]}) == len(texts[first]):
             roles[first] = "title"
@@ -137,10 +157,9 @@ def _roles_by_content(
 
 
 def _can_be_titles(texts: Sequence[str]) -> bool:
-    """Whether most of a column's texts are words that name neither a person nor a committee."""
-    return 2 * sum(has_words(text) and not is_person_name(text) and not is_committee(text) for text in texts) > len(
-        texts
-    )
+    """Whether most of a column's texts are words, and not references, people or committees."""
+    worded = (text for text in texts if has_words(text) and not is_reference_number(text.replace(" ", "")))
+    return 2 * sum(not is_person_name(text) and not is_committee(text) for text in worded) > len(texts)
 
 
 def _texts(rows: Sequence[Sequence[Cell]], column: int) -> list[str]:

@@ -1,8 +1,8 @@
-"""Plans in other layouts: a column or a heading for each meeting, a grid of ticks, or a form for each decision."""
+"""Plans in other layouts: a column or a heading for each meeting, a grid of ticks, or a line for each item."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import replace
 from itertools import zip_longest
 
@@ -10,10 +10,16 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.printed_tables import cells_by_column, visible_text
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts, item_titles, split_list
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.tables.columns import is_tick
-from agendaparse.grammar.tables.plan_columns import is_administrative, plan_role
-from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, names_arrangement, plan_role
+from agendaparse.grammar.tables.plan_dates import (
+    is_only_date,
+    is_only_time,
+    is_planned_date,
+    is_planned_time,
+    is_unscheduled,
+    printed_date,
+)
 from agendaparse.grammar.tables.status import has_words
 
 _DATED_LINES = (
@@ -22,9 +28,6 @@ _DATED_LINES = (
 )
 _KIND_OF_ITEM = regex.compile(r"report|update|briefing|review|draft|final|decision|presentation|verbal", regex.I)
 MIN_DATED_LINES = 2
-FORM_WIDTHS = (2, 3, 4)  # columns
-MIN_FORM_FIELDS = 3
-KNOWN_LABELS = 0.6  # share of the labels of a form that must have a role
 MIN_SHADED = 3  # cells of one colour that make a shaded column, such as that of a past meeting
 MAX_NOTE_WORDS = 2  # of a note in place of a tick: "Update", "Final report"
 MAX_ITEM_WORDS = 30  # of an item listed in a report; a longer paragraph ends the list
@@ -35,6 +38,8 @@ def rows_under_columns(table: Table) -> list[PlanRow]:
     rows: list[PlanRow] = []
     dates: dict[int, Cell] = {}
     for own in table.rows:
+        if dates and _is_about_arrangements(own, dates):
+            continue
         if headers := _date_headers(own, table.width):
             dates = {cell.column: cell for cell in headers}
             rows.extend(PlanRow({"date": cell}) for cell in headers)
@@ -43,6 +48,13 @@ def rows_under_columns(table: Table) -> list[PlanRow]:
                 date = dates[cell.column].text
                 rows.extend(PlanRow({"title": title}, group=date) for title in item_titles(cell_parts(cell)))
     return rows if any("title" in row.cells or is_planned_date(row.date) for row in rows) else []
+
+
+def _is_about_arrangements(row: Sequence[Cell], dates: Container[int]) -> bool:
+    """Whether a row under the dates gives the deadline, time or venue of each meeting."""
+    filled = [cell for cell in row if cell.text]
+    is_labelled = bool(filled) and filled[0].column not in dates and names_arrangement(filled[0].text)
+    return is_labelled or all(is_only_time(cell.text) for cell in filled)
 
 
 def _date_headers(row: Sequence[Cell], width: int) -> list[Cell]:
@@ -136,13 +148,18 @@ def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> li
 
 def _heads_meeting(block: Block, below: Block | None) -> bool:
     """Whether a block gives a meeting's date: in emphasis, above a list, or with nothing else on its line."""
+    if block.kind == "heading" or block.bold or block.underlined:
+        return is_planned_time(block.text) and not _names_plan_period(block.text)
     if not is_planned_date(block.text):
         return False
-    if block.kind == "heading" or block.bold or block.underlined:
-        return True
     if below is not None and below.kind == "list_item":
         return block.kind != "list_item" or below.level > block.level or below.label != block.label
-    return any(date.end - date.start == len(block.text) for date in find_dates(block.text, default_year=LEAP_YEAR))
+    return is_only_date(block.text)
+
+
+def _names_plan_period(text: str) -> bool:
+    """Whether a heading is the plan's title with the dates that it covers, and not the date of one meeting."""
+    return is_plan_title(text) and printed_date(text) is None
 
 
 def dated_lines(items: Sequence[Item]) -> list[PlanRow]:
@@ -167,6 +184,8 @@ def _ends_list(block: Block, date: Block, *, in_report: bool) -> bool:
     """Whether a block follows a meeting's list. A heading that is less prominent than the date is an item."""
     if block.emphasised and not block.label and (is_unscheduled(block.text) or is_administrative([block.text])):
         return True
+    if block.emphasised and date.emphasised and (date.numeral or "").isdecimal() and (block.numeral or "").isdecimal():
+        return True  # the next numbered section
     if block.kind == "heading" and not block.label:
         return in_report or not 0 < date.level < block.level
     return in_report and (block.word_count > MAX_ITEM_WORDS or "." in (block.numeral or ""))
@@ -188,61 +207,9 @@ def _meeting_rows(date: Block, listed: Sequence[Block]) -> list[PlanRow]:
     return rows
 
 
-def labelled_rows(items: Sequence[Item]) -> list[PlanRow]:
-    """Decisions printed as lines with labels, each under its title; none unless there are several."""
-    cards: list[tuple[Block, list[Cell]]] = []
-    for block in (item for item in items if isinstance(item, Block)):
-        label, _, value = block.text.partition(":")
-        if block.kind == "heading" or block.bold:
-            cards.append((block, []))
-        elif cards and value.strip() and plan_role(label) is not None:
-            cells = cards[-1][1]
-            cells += [Cell(len(cells) // 2, n, [block.excerpt(text.strip())]) for n, text in enumerate((label, value))]
-    rows = [row for title, cells in cards if cells for row in form_rows(Table(cells, "source"), title)]
-    return rows if len(rows) > 1 else []
-
-
 def _beside(left: Block, right: Block) -> bool:
     """Whether a block starts on the same line as another, to its right."""
     if not left.lines or not right.lines or left.lines[0].page != right.lines[0].page:
         return False
     one, other = left.lines[0].box, right.lines[0].box
     return other.x0 > one.x1 and abs(other.top - one.top) < one.height / 2
-
-
-def form_rows(table: Table, above: Block | None = None) -> list[PlanRow]:
-    """Decisions printed as forms: labels in the first column (and perhaps the third), values beside them.
-
-    Each must say when the decision is taken, or who takes it.
-
-    Args:
-        table: One form, or several one after another.
-        above: The heading over the table, which names the decision where the form itself does not.
-    """
-    rows: list[PlanRow] = []
-    known: list[bool] = []
-    for own in table.rows if table.width in FORM_WIDTHS else ():
-        filled = [cell for cell in own if cell.text]
-        if len(filled) == 1 and filled[0].colspan >= table.width:  # a title across the form
-            rows.append(PlanRow({"title": filled[0]}))
-        known += [_add_field(rows, label, value) for label, value in zip(filled[::2], filled[1::2], strict=False)]
-    if above is not None and len(rows) == 1:
-        rows[0].cells.setdefault("title", Cell(0, 0, [above]))
-    complete = [row for row in rows if row.text("title") and len(row.cells) >= MIN_FORM_FIELDS]
-    dated = any({"date", "decision_taker"} & row.cells.keys() for row in complete)
-    return complete if dated and sum(known) >= KNOWN_LABELS * len(known) else []
-
-
-def _add_field(rows: list[PlanRow], label: Cell, value: Cell) -> bool:
-    """Add a field to the last form, or start a new form at a second title. Return whether the label is known."""
-    role = plan_role(label.text)
-    if role is None:
-        return False
-    if role == "title" and rows and rows[-1].cells.keys() == {"title"}:
-        role = "summary"  # what is to be decided, below its title
-    if not rows or (role == "title" and "title" in rows[-1].cells):
-        rows.append(PlanRow(header=label.text))
-    if role != "other":
-        rows[-1].cells.setdefault(role, value)
-    rows[-1].named[label.text.rstrip(": ")] = value.text
-    return True

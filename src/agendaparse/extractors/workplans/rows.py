@@ -12,7 +12,13 @@ from agendaparse.extractors.workplans.header import MEETING_NUMBER, PlanHeader, 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.plan_columns import PlanRole
-from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.tables.plan_dates import (
+    is_only_date,
+    is_planned_date,
+    is_planned_time,
+    is_time_or_venue,
+    is_unscheduled,
+)
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.layout.breaks import next_word_fitted
@@ -96,18 +102,27 @@ class _RegisterReader:
             self._read_items(cells)
 
     def _read_heading(self, cell: Cell, row: Sequence[Cell]) -> bool:
-        """Read a row's only text as a date or a heading, and return whether it is one."""
+        """Read a row's only text as a date, a heading or a summary, and return whether it is one."""
         role = self.header.roles.get(cell.column) if cell.colspan == 1 else None
         if is_planned_time(cell.text):
             if role == "date":
                 self.rows.append(PlanRow({"date": cell}))
             self.group = cell.text
             return True
+        if self._is_summary(cell):
+            self.rows[-1].cells["summary"] = cell
+            return True
         if not is_heading_row(row) or (role == "title" and _titles_are_bold(self.rows)):
             return False
         if is_unscheduled(cell.text):  # any other heading, such as "Pre-decision scrutiny", is within a meeting
             self.group = None
         return True
+
+    def _is_summary(self, cell: Cell) -> bool:
+        """Whether a cell is a plain sentence across the table, under an item that has no summary."""
+        above = self.rows[-1].cells if self.rows else {}
+        is_sentence = not cell.bold and cell.text.endswith(".") and 2 * cell.colspan > self.header.width
+        return is_sentence and "title" in above and "summary" not in above
 
     def _read_items(self, cells: dict[int, Cell]) -> None:
         row = _row(cells, self.header, self.group)
@@ -123,7 +138,8 @@ class _RegisterReader:
         planned = [
             one for one in rows if one.text("title") and not _PLACEHOLDER.fullmatch(one.text("title").strip(".()"))
         ]
-        self.rows += [item for one in planned for item in _split_items(one, listed=len(rows) > 1)]
+        dated = (copy for one in planned for copy in _for_each_date(one, self.header))
+        self.rows += [item for one in dated for item in _split_items(one, listed=len(rows) > 1)]
         if not planned and row.text("title") and row.text("date"):
             self.rows.append(PlanRow({"date": row.cells["date"]}))
 
@@ -142,12 +158,23 @@ def _row(cells: dict[int, Cell], header: PlanHeader, group: str | None) -> PlanR
         group=group,
         header=next(header.names.get(column, "") for column, role in header.roles.items() if role == "title"),
     )
-    if row.text("date").lower() in _DITTO:
+    if row.text("date").lower() in _DITTO or (group and header.dates_lead and is_time_or_venue(row.text("date"))):
         del row.cells["date"]
     revised = cells.get(header.revised_date) if header.revised_date is not None else None
     if revised is not None and is_planned_time(revised.text):
         row.cells["date"] = revised
     return row
+
+
+def _for_each_date(row: PlanRow, header: PlanHeader) -> list[PlanRow]:
+    """A row for each meeting, if a column of "Meeting dates" lists several for one item."""
+    column = header.column("date")
+    if column is None or "date" not in row.cells or not header.names.get(column, "").lower().endswith(("dates", "(s)")):
+        return [row]
+    dates = cell_parts(row.cells["date"])
+    if len(dates) < 2 or not all(is_only_date(date.text) for date in dates):
+        return [row]
+    return [_with_cells(row, {"date": date}) for date in dates]
 
 
 def _titles_are_bold(rows: Sequence[PlanRow]) -> bool:

@@ -21,6 +21,8 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
     ("other", (
         r"\b(?:reasons?|grounds?|why)\b.*\b(?:key|urgen)",  # Reason for urgency
         r"\bpubli(?:sh|cation)|\bdeadline\b|\breports? due\b|\bdate added\b",  # Report deadline
+        r"\b(?:date|when) (?:of )?(?:entry|entered|raised|requested|included|notice|notified|last)\b",  # Date of entry
+        r"\b(?:first|last|previously) (?:included|entered|listed|considered|reviewed|reported|seen)\b",  # Last seen
         r"^lead (?:member|councillor)|\brequested by\b|\bother committees\b",  # Lead member
     )),
     ("title", (
@@ -47,7 +49,7 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
     ("date", (
         r"\b(?:date|month) (?:of|for|when|on which)\b|^date\b|\bdates?$|^dyddiad\b",  # Date of meeting
         r"\bwhen\b.*\bdecision\b|\bdecision (?:due|expected|period|to be taken on)\b",  # Decision due
-        r"^(?:meeting|month|cycle|when|timescale)s?$",  # Month
+        r"^(?:meeting|month|cycle|when|timescale)s?$|^(?:next )?due$",  # Month
         r"^(?:committee|scrutiny|panel|board|commission) meeting$",  # Panel meeting
     )),
     ("lead_officer", (
@@ -109,10 +111,15 @@ _ADMINISTRATIVE = regex.compile(
     )$""",
     regex.VERBOSE,
 )
+_ARRANGEMENT = regex.compile(
+    r"""  \b(?:deadlines?|publi(?:sh|cation)\w*|d[ei]spatch\w*|pre-?\ ?meet\w*|reports?\ due)\b    # Report deadline
+        | ^(?:venue|location|(?:start\ )?time)\b                                            # Venue""",
+    _FLAGS,
+)
 _MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
 _DATE = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
 _AS_AT = regex.compile(
-    rf"""\b(?:
+    rf"""\b(?<!\b(?:first|agenda|papers?|reports?)\ )(?:                                  # not "agenda published"
           (?:draft\ )?as\ (?:at|of|on) | correct\ (?:at|as\ at|as\ of)                  # as at 3 May 2031
         | (?:last\ |this\ )?(?:updated?|revised|reviewed|amended|published|issued|version|produced|prepared|dated)
           (?:\ on|\ at|\ as\ at)?                                                       # last updated on 3 May 2031
@@ -173,6 +180,11 @@ def is_administrative(labels: Iterable[str]) -> bool:
     heading, *headers = (_SPACES.sub(" ", fold(label)).strip() if len(label) <= 60 else "" for label in labels)
     headers = [text for n, text in enumerate(headers) if n == 0 or not text.startswith(("background", "appendices"))]
     return any(_ADMINISTRATIVE.match(text) for text in (heading, *headers))
+
+
+def names_arrangement(label: str) -> bool:
+    """Whether the label of a row introduces each meeting's deadline, time or venue, and not its business."""
+    return _ARRANGEMENT.search(label) is not None
 
 
 def names_plan(text: str) -> bool:

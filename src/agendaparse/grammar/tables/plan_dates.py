@@ -8,7 +8,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import LEAP_YEAR, WEEKDAYS, find_dates
+from agendaparse.grammar.dates import LEAP_YEAR, MONTHS, WEEKDAYS, find_dates
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, single_date
 from agendaparse.grammar.values import look_up, make_date, parse_int
@@ -23,6 +23,8 @@ _ASIDE = regex.compile(
 )
 _SHORT_DATE = regex.compile(r"(?P<day>\d{1,2})/(?P<month>\d\d)")
 _TIME = regex.compile(r"\b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\b|\b\d\d:\d\d\b", regex.IGNORECASE)
+_MONTH_NAME = regex.compile(rf"\b(?:{'|'.join(MONTHS)})\b", regex.IGNORECASE)
+_VENUE = regex.compile(r"\b(?:Hall|Chamber|Room|Centre|Offices|Suite|Virtual|Remote|Hybrid|Teams)\b")
 _MEETING_WORDS = regex.compile(
     r"\b(?:meetings?|dates?|committee|commission|panel|board|cabinet|scrutiny|overview|sub|select|special|joint"
     r"|additional|session|agenda|items?|for|of|the|on|at|and|provisional|one|two|three|four|five|six)\b",
@@ -65,6 +67,23 @@ def is_planned_date(text: str) -> bool:
 def is_planned_time(text: str) -> bool:
     """Whether a text is a meeting's date, or a month or quarter."""
     return is_planned_date(text) or (len(text) <= 20 and is_month(text))
+
+
+def is_only_date(text: str) -> bool:
+    """Whether a text is one date, with or without its year, and nothing else."""
+    return any(date.end - date.start == len(text) for date in find_dates(text, default_year=LEAP_YEAR))
+
+
+def is_only_time(text: str) -> bool:
+    """Whether a text is a time of day and nothing else."""
+    return _TIME.fullmatch(text.strip("(). ")) is not None
+
+
+def is_time_or_venue(text: str) -> bool:
+    """Whether a text is a meeting's time or place, which may be printed below its date: "10.00 am", "Town Hall"."""
+    if len(text) > MAX_LENGTH or not (_TIME.search(text) or _VENUE.search(text)):
+        return False
+    return not (_MONTH_NAME.search(text) or find_dates(text) or is_unscheduled(text))
 
 
 def is_unscheduled(heading: str) -> bool:
