@@ -12,6 +12,7 @@ from agendaparse.document import Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
 from agendaparse.grammar.tables.periods import is_period
+from agendaparse.grammar.tables.status import COLOUR_WORDS
 
 _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE
@@ -48,6 +49,13 @@ class TableText(NamedTuple):
     rows: tuple[tuple[str, ...], ...]
 
 
+class PeriodCells(NamedTuple):
+    """The name of a reporting period, and the cells of its row by column header."""
+
+    label: str
+    cells: dict[str, Cell]
+
+
 @dataclass
 class BodyRow:
     """A row of a table's body.
@@ -56,11 +64,13 @@ class BodyRow:
         cells: The cell in each column, including those that span down from above.
         own: The cells that start in it.
         group: The heading of its group, or None.
+        history: If it stands for a printed row for each period, those that have been reported, oldest first.
     """
 
     cells: dict[int, Cell]
     own: list[Cell]
     group: str | None
+    history: Sequence[PeriodCells] = ()
 
     def text(self, column: int | None) -> str:
         """The text in a column."""
@@ -177,9 +187,14 @@ def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
         if dated or any(_is_numeric(cell) and any(map(str.isdecimal, cell.text)) for cell in filled):
             return count if count and _has_many_numbers(rows[count:]) else 0
-        if not filled or (len(filled) == 1 and filled[0].colspan == 1):
+        if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(filled)):
             return 0
     return 0
+
+
+def _has_one_status(row: Sequence[Cell]) -> bool:
+    """Whether a row names one colour, as a row of a RAG table does. A header names several."""
+    return sum(cell.text.lower() in COLOUR_WORDS for cell in row) == 1
 
 
 def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:

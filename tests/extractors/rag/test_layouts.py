@@ -243,6 +243,24 @@ def test_a_form_for_each_action():
     assert fields(found, "ref title status") == [("A1", "Dig the pond", "green"), ("A2", "Mow less", "amber")]
 
 
+def test_a_form_for_each_risk():
+    lines = ["Risk owner ; Ann Roe ; Review date ; May", "Inherent score ; #R 20 ; Current score ; #A 12"]
+    found = read_one(rows("SR1 Flooding", *lines, "Existing controls ; Drains ; < ; <", header=False))
+    assert fields(found, "title status lead") == [("Flooding", "amber", "Ann Roe")]
+
+
+def test_the_controls_and_actions_under_a_risk_are_not_risks():
+    def risk(line):
+        actions = ["**Action** ; < ; **Owner** ; **Due date**", "Buy pumps ; < ; Bo Lee ; May"]
+        return rows("Ref ; Risk ; Owner ; Current score", line, "Existing controls", "Drains are cleared.", *actions)
+
+    found = read_one(risk("R1 ; Flooding ; Ann Roe ; #A 12"), risk("R2 ; Fire ; Ann Roe ; #R 20"))
+    assert fields(found, "title status group commentary") == [
+        ("Flooding", "amber", None, "Drains are cleared."),
+        ("Fire", "red", None, "Drains are cleared."),
+    ]
+
+
 NOT_RATINGS = {
     "department codes": ["Type ;  ; Amount", "Pay ; #A ADU ; 1", "Fuel ; #G ENV ; 2", "Rent ; #A ADU ; 3"],
     "a colour for each department": [

@@ -16,6 +16,14 @@ STATUSES = {
     "after the comment": ["Action ; Progress", "Lamps ; No bids came. RAG: Red", "Bins ; Work began. RAG: Green"],
     "a tick in a column": ["Action ; Red ; Amber ; Green", "Lamps ; X ;  ; ", "Bins ;  ;  ; ✓"],
     "an amount in a column": ["Saving ; £000 ; Red ; Amber ; Green", "Lamps ; 90 ; 90 ; 0 ; -", "Bins ; 5 ;  ;  ; 5"],
+    "amounts under an upper header": [
+        *("Saving ; £000 ; RAG status ; < ; <", "^ ; ^ ; **Red** ; **Amber** ; **Green**"),
+        *("Lamps ; 90 ; 90 ;  ; ", "Bins ; 5 ;  ;  ; 5"),
+    ],
+    "a total of likelihood and impact": [
+        *("Risk ; Original ; < ; Current ; <", "^ ; **L** ; **Total** ; **L** ; **Total**"),
+        *("Lamps ; 5 ; #R 25 ; 4 ; #R 20", "Bins ; 3 ; #A 12 ; 1 ; #G 4"),
+    ],
     "heading rows": ["Measure ; Result ; Target", "Red indicators", "Lamps ; 3 ; 4", "Green", "Bins ; 5 ; 4"],
     "a coloured reference": ["Ref ; Measure ; Result ; Target", "#R K1 ; Lamps ; 3 ; 4", "#G K2 ; Bins ; 5 ; 4"],
     "options with their risks": [
@@ -103,6 +111,26 @@ def test_a_table_resumes_after_a_note():
 def test_in_repeated_columns_the_last_result_and_status_are_current():
     found = read_one(rows("Measure ; Actual ; Status ; Actual ; Target ; Status", "Lamps ; 96 ; G ; 91 ; 95 ; R"))
     assert fields(found, "status actual") == [("red", "91")]
+
+
+def test_a_saving_that_is_divided_between_colours_has_no_status():
+    lines = ["Saving ; £000 ; Red ; Green", "Lamps ; 90 ; 90 ; ", "Bins ; 5 ; 2 ; 3", "Roof ; 7 ;  ; 7"]
+    assert fields(read_one(rows(*lines)), "status") == [("red",), (None,), ("green",)]
+
+
+def test_a_title_includes_its_subdivision():
+    found = read_one(rows("Measure ; < ; RAG", "Appeals won ; Major ; Red", "^ ; Minor ; Green", "Lamps ; < ; Red"))
+    assert fields(found, "title") == [("Appeals won Major",), ("Appeals won Minor",), ("Lamps",)]
+
+
+def test_a_different_header_inside_a_table_starts_another():
+    actions = ["Action ; Due ; Status ; Comment", "Dig ; May ; Green ; Done"]
+    measures = ["**Indicator** ; **Target** ; **Actual** ; **Status**", "Calls ; 90% ; 85% ; Amber"]
+    tables, _ = read_tables(rows(*actions, *measures))
+    assert [fields(one, "title status actual") for one in tables] == [
+        [("Dig", "green", None)],
+        [("Calls", "amber", "85%")],
+    ]
 
 
 def test_a_forecast_is_not_a_result():

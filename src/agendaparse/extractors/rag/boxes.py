@@ -52,7 +52,7 @@ def join_boxes(parts: Sequence[Unfolded]) -> Unfolded:
         columns = [*range(first), *(first + names.index(name) for name in header.columns[first:])]
         for row in unfolded:
             cells = {columns[n]: replace(cell, row=len(rows)) for n, cell in row.cells.items()}
-            rows.append(BodyRow(cells, row.own, None))
+            rows.append(BodyRow(cells, row.own, None, row.history))
     return TableHeader((), ("",) * first + tuple(names), 0), rows
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from agendaparse.document import Cell
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.printed_tables import BodyRow
+from agendaparse.extractors.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_status, icon_colour, text_colour_status
 from agendaparse.extractors.rag.fields import PeriodColumns
 from agendaparse.extractors.rag.refs import repair_refs, split_refs
@@ -46,6 +46,7 @@ def _row_values(structure: RagStructure) -> list[Values]:
     group: str | None = None
     for row in structure.rows:
         values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
+        values["title"] = _full_title(row, structure)
         group = values.get("group") or group
         rows.append(values | {"group": row.group or group})
     if "ref" not in structure.fields:
@@ -53,6 +54,14 @@ def _row_values(structure: RagStructure) -> list[Values]:
         for values, (ref, title) in zip(rows, numbered, strict=False):
             values |= {"ref": ref, "title": title or None}
     return rows
+
+
+def _full_title(row: BodyRow, structure: RagStructure) -> str | None:
+    """A row's title, with its subdivision if the header spans another column: "Appeals decided", then "Major"."""
+    column, names = structure.fields["title"], structure.header.columns
+    is_divided = bool(names[column]) and names[column + 1 : column + 2] == (names[column],)
+    subdivision = row.text(column + 1) if is_divided and column + 1 not in structure.fields.values() else ""
+    return " ".join(dict.fromkeys(filter(None, (row.text(column), subdivision)))) or None
 
 
 class _RowBuilder:
@@ -82,6 +91,8 @@ class _RowBuilder:
             self._ctx.add_diagnostic("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
         target, tolerance = self._target(row, self._fields.get("target"))
         previous = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
+        by_row = [self._period_of_row(period) for period in row.history]
+        before = by_row[-2] if len(by_row) > 1 else None
         return RagRow(
             ref=ref,
             ref_raw=printed_ref,
@@ -90,7 +101,7 @@ class _RowBuilder:
             status=status,
             status_raw=raw,
             status_source=reading.source if reading else "text" if raw else None,
-            previous_status=previous or (reading.previous if reading else None),
+            previous_status=previous or (reading.previous if reading else None) or (before.status if before else None),
             direction=self._direction(row, name),
             due=values.get("due"),
             lead=values.get("lead"),
@@ -98,8 +109,9 @@ class _RowBuilder:
             target=target,
             tolerance=values.get("tolerance") or tolerance,
             actual=_result_text(values.get("actual")),
-            previous=_result_text(values.get("previous")),
-            history=tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
+            previous=_result_text(values.get("previous")) or (before.actual if before else None),
+            history=tuple(by_row)
+            or tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
             commentary=values.get("commentary", reading.rest if reading else None) or None,
             cells={name: row.text(index) for index, name in self._names.items()},
             where=self._ctx.where(row.own),
@@ -177,6 +189,20 @@ class _RowBuilder:
         where = self._ctx.where(row.cells[column] for column in fields.values() if column in row.cells)
         target = self._target(row, fields.get("target"))[0]
         return RagPeriod(period=period.label, actual=actual, target=target, status=status, where=where)
+
+    def _period_of_row(self, period: PeriodCells) -> RagPeriod:
+        """The values of a period that is printed as a row. Without a status column, its result may be coloured."""
+        names = self._structure.header.columns
+        cells = {role: period.cells.get(names[n]) for role, n in self._fields.items() if names[n]}
+        actual, target = cells.get("actual"), cells.get("target")
+        reading = read_cell(cells.get("status", actual), self._key, header=names[self._fields["status"]])
+        return RagPeriod(
+            period=period.label,
+            actual=_result_text(actual.text) if actual else None,
+            target=split_tolerance(target.text)[0] or None if target else None,
+            status=reading.status if reading else None,
+            where=self._ctx.where(cell for cell in (actual, target, cells.get("status")) if cell is not None),
+        )
 
     def _direction(self, row: BodyRow, name: str) -> Direction | None:
         cell = row.cells.get(self._fields.get("direction", -1))

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import pairwise
 
 from agendaparse.document import Cell
 from agendaparse.extractors.rag.cells import GRADES
@@ -14,7 +13,7 @@ from agendaparse.extractors.rag.status import CellStatus, read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.indicator_values import split_status
-from agendaparse.grammar.tables.periods import Period
+from agendaparse.grammar.tables.periods import Period, counts_down
 from agendaparse.grammar.tables.status import has_words
 
 _EARLIER = regex.compile(r"\b(?:prev(?:ious)?|prior|last(?! value| update)|earlier|past|baseline)\b", regex.I)
@@ -145,5 +144,5 @@ def _by_date(columns: Sequence[tuple[Period, RagColumn]]) -> list[RagColumn]:
 
 def _by_month(columns: Sequence[tuple[Period, RagColumn]]) -> list[RagColumn]:
     """Periods without a year are in printed order, unless they count down: "Q3, Q2, Q1"."""
-    counts_down = all(0 < (a.month - b.month) % 12 < 6 for (a, _), (b, _) in pairwise(columns))
-    return [c for _, c in (columns[::-1] if counts_down else columns)]
+    is_reversed = counts_down([period for period, _ in columns])
+    return [c for _, c in (columns[::-1] if is_reversed else columns)]

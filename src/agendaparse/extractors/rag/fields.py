@@ -26,6 +26,7 @@ _NOT_A_RESULT = regex.compile(
       forecast | project | estimat | expect                   # "Projected outturn"
     | varian | shortfall | gap | remain | outstanding         # "Variance"
     | budget | cost | weight | risk | like                    # "Likelihood"
+    | \b(?:red|amber|green)\b                                 # the part of an amount that has one status
     | date | start | year$ | \bnote | \bpage | \bno\b | \bref # "Base year", "Page no" """
 )
 MAX_REF_CHARS = 16

@@ -7,7 +7,7 @@ or with its commentary in a row underneath.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
 from agendaparse.document import Cell, Table
@@ -35,6 +35,7 @@ _COMMENT_LABEL = regex.compile(
     r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
     regex.IGNORECASE,
 )
+MIN_YEAR_CHARS = 4
 MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
 MIN_GROUPED_COLUMNS = 4  # in a narrower table, a title alone may be a row that has no rating yet
@@ -80,9 +81,14 @@ def find_header(table: Table) -> TableHeader:
 def _continues_header(table: Table, header: TableHeader, spanned: int) -> bool:
     """Whether the row after the header is its lower level: "Actual | Target | RAG" under each period."""
     texts = [cell.text for cell in table.rows[header.rows] if cell.text]
-    if len(texts) < 2 or any(FIGURE.fullmatch(text) and column_role(text) is None for text in texts):
+    if len(texts) < 2 or any(map(_is_value, texts)):
         return False
     return header.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
+
+
+def _is_value(text: str) -> bool:
+    """Whether a text is a number, as opposed to a year such as "2031" or "31/32"."""
+    return FIGURE.fullmatch(text) is not None and (len(text) < MIN_YEAR_CHARS or column_role(text) is None)
 
 
 def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tuple[str, ...]:
@@ -95,23 +101,69 @@ def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tu
 
 def read_body(table: Table, header: TableHeader) -> tuple[TableHeader, list[BodyRow]]:
     """The rows under a header, and the header with a column added if commentary is printed under the rows."""
-    rows: list[BodyRow] = []
-    group: str | None = None
-    for own, cells in zip(table.rows[header.rows :], cells_by_column(table)[header.rows :], strict=True):
-        if not any(map(has_content, own)) or _repeats_header(cells, header):
-            continue
-        if rows and (comment := _comment(own, table.width)) is not None:
-            above = rows[-1].cells.get(table.width)
-            rows[-1].cells[table.width] = join_cells(above, comment) if above else comment
-            rows[-1].own = [*rows[-1].own, *own]
-        elif len(own) == len(cells) and _is_group_heading(own):
-            group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
-        else:
-            rows.append(BodyRow(dict(cells), own, group))
+    reader = _BodyReader(header, table.width)
+    body = table.rows[header.rows :]
+    for own, cells, below in zip(body, cells_by_column(table)[header.rows :], [*body[1:], []], strict=False):
+        reader.read(own, cells, below)
+    rows = reader.rows
     if any(table.width in row.cells for row in rows):
         header = header._replace(columns=(*header.columns, COMMENTARY))
     _remove_banding(rows)
     return _take_first_group(header, rows), rows
+
+
+@dataclass
+class _BodyReader:
+    """Sorts the printed rows into logical rows, group headings, commentary and the details under a single row."""
+
+    header: TableHeader
+    width: int
+    rows: list[BodyRow] = field(default_factory=list)
+    _group: str | None = None
+    _rows_since_header: int = 0
+    _row_length: int = 0  # the number of cells that start in the last logical row
+    _after_comment_label: bool = False
+    _in_details: bool = False
+
+    def read(self, own: list[Cell], cells: dict[int, Cell], below: Sequence[Cell]) -> None:
+        """Read one row, given the cells that start in it, the cell in each column, and the next row."""
+        if not any(map(has_content, own)):
+            return
+        is_header = repeats_header(cells, self.header)
+        if is_header or (self._in_details and len(own) == self._row_length):
+            self._rows_since_header, self._in_details = 0, False
+        if is_header:
+            return
+        is_labelled, self._after_comment_label = self._after_comment_label, _labels_comment(own, below, self.width)
+        self._in_details = self._in_details or self._starts_details(own)
+        if self.rows and (comment := own[0] if is_labelled else _comment(own, self.width)) is not None:
+            self._add_comment(comment, own)
+        elif self.rows and (self._in_details or self._after_comment_label):
+            self.rows[-1].own = [*self.rows[-1].own, *own]
+        elif len(own) == len(cells) and _is_group_heading(own):
+            self._group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
+        else:
+            self.rows.append(BodyRow(dict(cells), own, self._group))
+            self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
+
+    def _starts_details(self, row: Sequence[Cell]) -> bool:
+        """Whether a row heads a small table under the only row since the header, such as the actions on one risk."""
+        if self._rows_since_header != 1 or len(row) >= self._row_length:
+            return False
+        return all(cell.bold or cell.header for cell in row if cell.text) and names_columns(row)
+
+    def _add_comment(self, comment: Cell, own: Sequence[Cell]) -> None:
+        row = self.rows[-1]
+        above = row.cells.get(self.width)
+        row.cells[self.width] = join_cells(above, comment) if above else comment
+        row.own = [*row.own, *own]
+
+
+def _labels_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) -> bool:
+    """Whether a row across the table only announces the commentary in the next: "Existing controls"."""
+    if len(row) != 1 or len(below) != 1 or min(row[0].colspan, below[0].colspan) < width:
+        return False
+    return column_role(row[0].text) == "commentary" and is_known_header(row[0].text)
 
 
 def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHeader:
@@ -123,7 +175,7 @@ def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHead
     return header._replace(captions=header.captions[:-1])
 
 
-def _repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
+def repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
     """Whether a row is the header, or one level of it, printed again."""
     texts = {column: cell.text for column, cell in cells.items() if cell.text}
     repeated = sum(f" {text} " in f" {header.columns[column]} " for column, text in texts.items())

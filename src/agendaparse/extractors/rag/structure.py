@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from agendaparse.document import Cell, Table
+from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.printed_tables import BodyRow, TableHeader, has_content
 from agendaparse.extractors.rag.boxes import UNNAMED, unfold
 from agendaparse.extractors.rag.columns import RagColumn
@@ -15,6 +15,7 @@ from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
 from agendaparse.extractors.rag.reshape import group_status, reshaped, transposed
 from agendaparse.extractors.rag.rows import find_header, merge_spanned_rows, read_body, resolve_partial_rows
+from agendaparse.extractors.rag.series import unfold_series, with_latest_periods
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
@@ -45,19 +46,33 @@ class RagStructure:
     periods: list[PeriodColumns]
     boxed: bool = False
 
+    def is_named_by(self, heading: Block) -> bool:
+        """Whether a heading outside the table is the title of its only row."""
+        cell = self.rows[0].cells.get(self.fields["title"]) if self.boxed else None
+        return cell is not None and any(block is heading for block in cell.blocks)
+
     def column(self, role: ColumnRole) -> RagColumn | None:
         """The column that supplies a field, or None."""
         return self.columns[self.fields[role]] if role in self.fields else None
 
 
-def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
-    """The structure of a RAG table; None for any other table, such as a key or a table of totals."""
+def read_structure(table: Table, key: Key = NO_KEY, above: Block | None = None) -> RagStructure | None:
+    """The structure of a RAG table; None for any other table, such as a key or a table of totals.
+
+    Args:
+        table: The table.
+        key: The report's key.
+        above: The heading directly above the table, which may name its only measure.
+    """
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
         return None
     if (boxes := unfold(table)) is not None:
         return box_structure(*boxes, key)
     table = transposed(table) or join_cut_rows(table)
-    header, rows = reshaped(*read_body(table, find_header(table)))
+    header, rows = read_body(table, find_header(table))
+    if (series := unfold_series(header, rows, above)) is not None:
+        return box_structure(*series, key)
+    header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
     return _structure(header, rows, [column_role(name) for name in header.columns], key)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Item, Table
@@ -10,6 +10,7 @@ from agendaparse.extractors.rag.boxes import join_boxes
 from agendaparse.extractors.rag.continuation import TableParts
 from agendaparse.extractors.rag.legend import Key
 from agendaparse.extractors.rag.rows import CONTINUED, find_header, names_columns
+from agendaparse.extractors.rag.sections import split_at_new_headers
 from agendaparse.extractors.rag.structure import RagStructure, box_structure, read_structure
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.grammar import lazy_regex as regex
@@ -97,16 +98,20 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
     """Group the tables of a paper: consecutive boxes under one heading, and the parts of a continued table."""
     candidates: list[_TableGroup] = []
     headings: list[Block] = []  # nearest first
+    outer = headings  # the same without the nearest
     between: list[Block] = []  # the text since the last table
     last_boxes: _TableGroup | None = None
-    for item in items:
+    for item in _with_tables_split(items):
         if isinstance(item, Block):
             if not _is_stray(item, headings):
                 between.append(item)
-                headings = [item, *headings[:NEAREST_HEADINGS]] if _is_heading(item) else headings
+                if _is_heading(item):
+                    outer, headings = headings, [item, *headings[:NEAREST_HEADINGS]]
             continue
-        structure = read_structure(item, key)
+        above = next(filter(_is_heading, reversed(between)), None)
+        structure = read_structure(item, key, above)
         if structure is not None and structure.boxed:
+            headings = outer if above is not None and structure.is_named_by(above) else headings
             if last_boxes is None or last_boxes.headings is not headings:
                 candidates.append(last_boxes := _TableGroup(item, structure, headings))
             last_boxes.boxes.append((item, structure))
@@ -116,6 +121,11 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
                 candidates.append(_TableGroup(item, structure, headings))
         between = []
     return candidates
+
+
+def _with_tables_split(items: Sequence[Item]) -> Iterator[Item]:
+    for item in items:
+        yield from split_at_new_headers(item) if isinstance(item, Table) else (item,)
 
 
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:

@@ -88,7 +88,7 @@ HEADERS: dict[ColumnRole, tuple[str, ...]] = {
         "where we are now", "how far have we got", "current situation", "what has happened", "what has been done",
         "what have we achieved", "what we have achieved", "latest news", "reason and action", "reasons and actions",
         "explanation and action", "reason for variance and action", "corrective action", "remedial action",
-        "action being taken", "actions being taken",
+        "action being taken", "actions being taken", "next steps",
     ),
 }  # fmt: skip
 """Exact headers in lower case, by role; those that `_PATTERNS` match are left out."""
@@ -102,6 +102,7 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     ("other", (
         r"^(?:preferred|desired|good) direction|\bpolarity\b",  # Preferred direction
         r"\b(?:bigger|higher|high|smaller|lower) is\b",  # Bigger is better
+        r"^target (?:risk )?(?:[li]|likelihood|impact)$",  # Target likelihood
     )),
     ("direction", (
         r"\bdirection of|\btrend\b|\btrajectory\b|\bdot\b",  # Direction of travel
@@ -143,6 +144,7 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     )),
     ("status", (
         r"\bb?ragb?\b|\br/a/g\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b",  # Q2 RAG
+        r"^(?:residual|inherent|current|original|initial) (?:risk )?(?:total|[li] ?x ?[li])$",  # Residual L x I
         r"\bscore$|\brisk level\b|\b(?:residual|net|inherent|gross|current) (?:risk|level)$",  # Residual risk
     )),
     ("ref", (
@@ -205,7 +207,9 @@ _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) |
     quarterly rate rating rec recommendation recommendations ref reference required responsibility responsible
     result results risks said same scale senior short since so specific stakeholders statement statws strategic
     strategy sub success summary supported table targets task tasks team term the theme time timeframe timescale
-    timescales to top traffic trajectory trend unique whom would yearly""".split()
+    timescales to top traffic trajectory trend unique whom would yearly
+    cause causes consequence consequences control controls existing further gross impact inherent likelihood
+    mitigating mitigation mitigations net residual score""".split()
 )
 """Words that occur in headers, whatever the subject of the table."""
 _SPACES = regex.compile(r"[\s.:*?]+")

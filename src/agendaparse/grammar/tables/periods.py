@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import calendar
 import datetime as dt
+from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
@@ -141,6 +142,11 @@ def _label(text: str, tokens: list[regex.Match[str]]) -> str:
         between = text[before.end() : token.start()]
         label += (" " if _OTHER_WORDS.search(between) else between) + token.group()
     return label + ")" * (label.count("(") > label.count(")"))
+
+
+def counts_down(periods: Sequence[Period]) -> bool:
+    """Whether periods without a year are listed latest first: "Q3, Q2, Q1"."""
+    return all(0 < (later.month - earlier.month) % 12 < 6 for later, earlier in pairwise(periods))
 
 
 def is_period(text: str) -> bool:
