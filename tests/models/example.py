@@ -166,6 +166,7 @@ def report() -> m.Report:
         ),
         applications=(application(),),
         reason_for_recommendation="The law asks for it.",
+        decision="That the plan be adopted.",
         purpose="To set the budget.",
         wards="All",
         content=(

@@ -115,6 +115,11 @@ class Report(MarkdownMixin, Record):
         default=(), description="Planning and licensing applications it puts forward, with the recommended outcome."
     )
     reason_for_recommendation: str | None = Field(default=None, description="The printed reason, verbatim, or null.")
+    decision: str | None = Field(
+        default=None,
+        description="What was decided, verbatim, if the paper is the record of a member's or an officer's decision; "
+        "otherwise null.",
+    )
     purpose: str | None = Field(
         default=None, description="The 'Purpose of report' text, which is also in `content`, or null."
     )

@@ -78,3 +78,9 @@ def test_a_job_title_over_two_lines_may_end_in_digits() -> None:
     text = "Report Author: Ada Brook\nAssistant Director - For Disabled\nChildren and Young People 0-25\n01632 960123"
     (found,) = build.report(f"{HEAD}# Background\nText.\n# Contact details\n{text}").contact_officers
     assert found.role == "Assistant Director - For Disabled Children and Young People 0-25"
+
+
+def test_the_details_of_the_lead_member_are_not_the_authors() -> None:
+    lines = "Author: Ada Brook\nEmail: ada@example.gov.uk\nLead Member: Bo Elm\nEmail: bo@example.gov.uk"
+    found = build.report(f"{HEAD}{lines}\n# Introduction\nText.")
+    assert [(one.name, one.email) for one in found.contact_officers] == [("Ada Brook", "ada@example.gov.uk")]

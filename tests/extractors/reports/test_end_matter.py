@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
@@ -138,3 +140,12 @@ def test_implications_key_decision_member_and_papers_at_the_end() -> None:
     assert found.key_decision
     assert [one.name for one in found.portfolio_holders] == ["Ann Lee"]
     assert [paper.title for paper in found.background_papers] == ["Play Strategy 2030"]
+
+
+@pytest.mark.parametrize(
+    "after",
+    ["Ada Brook\nDirector of Place\nCounty Hall", "Ada Brook : Extension 6123", "Electoral Divisions Affected\nAll"],
+)
+def test_what_follows_the_background_papers_is_not_one_of_them(after: str) -> None:
+    found = build.report(f"{HEAD}# Background\nText.\n# Public Background Papers\nSurvey of 2030\n{after}\nRef: AB/12")
+    assert [paper.title for paper in found.background_papers] == ["Survey of 2030"]

@@ -222,3 +222,13 @@ def test_short_paragraphs_with_their_numbers_in_a_column_are_text() -> None:
     )
     assert found.tables == ()
     assert [one.text for one in found.recommendations] == ["Approves the plan."]
+
+
+def test_a_signature_after_the_recommendations_is_not_part_of_them() -> None:
+    text = "# 2. Recommendations\n2.1 That it be agreed.\nAda Brook\nHead of Streets\n# 3. Background\n3.1 It snows."
+    assert [one.text for one in build.report(HEAD + text).recommendations] == ["That it be agreed."]
+
+
+def test_a_label_for_the_decision_may_hold_the_recommendation() -> None:
+    text = "Purpose of Report: To buy salt for the winter.\nDescription of Decision: Cabinet is asked to buy salt."
+    assert [(one.to, one.text) for one in build.report(HEAD + text).recommendations] == [("Cabinet", "buy salt.")]

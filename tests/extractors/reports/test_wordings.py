@@ -69,6 +69,42 @@ def test_committee_and_date(lines, committee):
     assert (found.committee, found.date) == (committee, MAY_4)
 
 
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "# Planning and Regeneration\n# Audit Committee\n# 4 May 2031\n# Salt Bin Renewal",
+        "# Audit Committee\n# LEGAL AND REGULATORY SUPPORT\n# 4 May 2031\n# Salt Bin Renewal",
+        "# Housing, Health and Communities\nReport to: Audit Committee\n# 4 May 2031\n# Salt Bin Renewal",
+        "# Place Directorate\nAudit Committee\n4 May 2031\nSalt Bin Renewal",
+        "# Audit Committee Report\nDate: 4 May 2031\nTo: Chair and Members\n# Salt Bin Renewal",
+        "# Audit Committee\nCabinet Portfolio: Streets\nDate: 4 May 2031\n# Salt Bin Renewal\n" + "Ice forms. " * 8,
+        "# Audit Committee\n4 May 2031\nBy the Head of Streets\n# Decision Required\nNot Exempt\n# Salt Bin Renewal",
+        "# Item 7 Salt Bin Renewal\n# 1. Summary\n1.1 Ice.\n| Report to: | Audit Committee |\n| Date: | 4 May 2031 |",
+        "# Audit Committee\n# 4 May 2031\n# Salt Bin Renewal\n# 1. Summary\nIce forms.\nDate: 10 April 2031",
+    ],
+    ids=[
+        "department above the committee",
+        "department above the date",
+        "department above a label",
+        "department above a plain title",
+        "committee in the name of the form",
+        "title directly above the text",
+        "status like a heading",
+        "meeting at the end",
+        "date of writing after the summary",
+    ],
+)
+def test_other_lines_do_not_displace_the_title_committee_or_date(lines):
+    found = report(f"{lines}{BODY}")
+    assert (found.title, found.committee, found.date) == ("Salt Bin Renewal", "Audit Committee", MAY_4)
+
+
+@pytest.mark.parametrize("title", ["Economic Growth", "Audit Committee Report"])
+def test_the_only_subject_is_the_title_even_if_it_could_be_a_department_or_a_form(title):
+    found = report(f"# {title}\n# Cabinet\n# 4 May 2031{BODY}")
+    assert (found.title, found.committee) == (title, "Cabinet")
+
+
 def test_the_subject_may_follow_the_author():
     found = report(f"# Cabinet – 4 May 2031\n# Report by the Director of Place on new salt bins{BODY}")
     assert (found.title, found.author) == ("new salt bins", "Director of Place")
@@ -92,6 +128,10 @@ def test_the_date_of_a_decision_may_be_at_the_end():
         ("Report for Key/Non Key Decision: Non Key Decision", False),
         ("Key Decision Number: KD 5712", True),
         ("Key Decision Number: N/A", None),
+        ("Is this decision key? Yes", True),
+        ("| Is this a key decision and is it in the plan? | No, but it is in the plan |\n| Wards: | All |", False),
+        ("# Decision type\nNon-key", False),
+        ("Key Decision: X Non-Key Decision", None),
         ("| Decision type: | Key |\n| Wards: | All |", True),
         ("| Decision Type: | Non-Urgent | Executive | Non-Key |\n| Wards: | All |", False),
         ("| Is this a Key Decision? If Yes, give the reason:- | Yes ☐ | No ☒ |\n| Wards: | All |", False),
@@ -113,6 +153,7 @@ CLAUSES = "(a) approve the routes; and\n(b) let the contract."
         "# Matters for Consideration and Recommendations",
         "# What are the Recommendations?",
         "# Suggested Action",
+        "# R E C O M M E N D A T I O N S",
         "# The Decision Sought",
         "# Y Penderfyniad a Geisir",
         "# Recommendations\nThe Committee is asked to approve the following recommendation(s):-",
@@ -157,6 +198,7 @@ def test_numbered_clauses_may_be_rows_of_the_title_block():
         "# Officer contact\nName: Ada Brook Post: Head of Streets Email: ada@example.gov.uk",
         "# For any enquiries about this report please contact:\nAda Brook, Head of Streets",
         "# Report Author & Contributors\nAda Brook, Head of Streets",
+        "Report Author: Ada Brook\nEmail details: streets@example.gov.uk",
     ],
 )
 def test_contact_officers(lines):

@@ -53,6 +53,11 @@ def test_labels_inside_a_value() -> None:
     assert split_labels("Finance Committee Date: 7 May", ["Date:"]) == [(None, "Finance Committee"), ("Date", "7 May")]
 
 
+def test_a_bold_label_inside_a_value_needs_no_colon() -> None:
+    assert split_labels("AB/12 Date 7 May", ["Ref", "Date"]) == [(None, "AB/12"), ("Date", "7 May")]
+    assert split_labels("AB/12 Date 7 May") == [(None, "AB/12 Date 7 May")]
+
+
 def test_labels_release_statuses_and_generic_titles() -> None:
     assert label_field("Portfolio Holder:") == "portfolio_holder"
     assert label_field("Lighthouse") is None

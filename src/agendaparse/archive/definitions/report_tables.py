@@ -40,6 +40,7 @@ REPORT_TABLES: Final = (
             ("contact_officers", TEXTS, "Names (or job titles) of contact officers."),
             ("appendices", TEXTS, "Appendices attached, verbatim."),
             ("header", CELLS, "Printed labels of the title block and their text."),
+            ("decision", TEXT, "What was decided, verbatim, if it is the record of a decision."),
         ],
     ),
     define_record_table(

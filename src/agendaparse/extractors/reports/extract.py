@@ -67,6 +67,7 @@ def extract_report(
         recommendations=_recommendations(structure.recommendations, ctx),
         applications=extract_applications(structure.applications, ctx),
         reason_for_recommendation=structure.reason,
+        decision=structure.decision,
         content=tuple(_part(part, ctx) for part in structure.parts),
         implications=tuple(
             Implication(kind=kind, text=text, where=ctx.where(sources))
@@ -95,7 +96,8 @@ def _title(block: TitleBlock, paper: Paper) -> str | None:
     if block.title or (block.site and not paper.bookmarked):
         return block.title or block.site
     names_form = not paper.bookmarked and is_generic_title(paper.title or "")
-    return None if names_form or heading_kind(paper.title or "") else paper.title
+    names_committee = not paper.bookmarked and fold(paper.title or "") == fold(block.committee or "")
+    return None if names_form or names_committee or heading_kind(paper.title or "") else paper.title
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:

@@ -50,6 +50,8 @@ _KEY_TYPE = regex.compile(
     r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
 )
 _KEY_MARK = regex.compile(r"[(\[](?P<not>non[-\s]?|not\s+a\s+)?key\s+decision[)\]]\.?", regex.IGNORECASE)
+_NON_KEY = regex.compile(r"non[-–\s]*key(?:\s+decision)?", regex.IGNORECASE)
+_TICK_BETWEEN_OPTIONS = regex.compile(r"[xX✓✔√]\s+(?i:non)\b")  # "Key Decision X Non-Key Decision" may tick either
 _KEY_SENTENCE = regex.compile(
     r"""
     \b(?:this|it|(?:this|the)\s+(?:matter|report|item|decision|proposal))\s+
@@ -106,6 +108,8 @@ def read_key_decision(label: str, value: str) -> bool | None:
     field = label_field(label) or opening_field(label)
     if field == "key_decision" and _DECISION_NUMBER.fullmatch(value):
         return True
+    if field == "key_decision" and _TICK_BETWEEN_OPTIONS.match(value):
+        return None
     has_reason = _KEY_AND_REASON.fullmatch(label) is not None
     if (field == "key_decision" or has_reason) and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
         return answer
@@ -134,6 +138,11 @@ def _key_by_type(field: str | None, label: str, value: str) -> bool | None:
 def is_key_decision_mark(text: str) -> bool:
     """Whether a line is only "(Key Decision)" or "(Non-key decision)"."""
     return _KEY_MARK.fullmatch(text) is not None
+
+
+def is_non_key(text: str) -> bool:
+    """Whether a text is only "Non-key" or "Non-Key Decision"."""
+    return _NON_KEY.fullmatch(text) is not None
 
 
 def states_key_decision(text: str) -> bool | None:

@@ -35,7 +35,7 @@ KINDS: dict[str, str] = {
 _ANY = "|".join(KINDS.values())
 _PATTERN_OF_KIND = {kind: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for kind, pattern in KINDS.items()}
 LABEL = regex.compile(
-    rf"(?<![\p{{L}}\-@.])(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?"
+    rf"(?<![\p{{L}}\-@.])(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address|details))?"
     r"\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*",
     regex.IGNORECASE | regex.VERBOSE,
 )

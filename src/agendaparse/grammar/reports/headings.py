@@ -50,7 +50,7 @@ ADVICE = "impact advice comment commentary consideration assessment statement co
 COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("contents", "content index cynnwys", "table of page", ""),
     ("reason", "reason rationale justification", "summary conclusion evidence and for of behind the this officer"
-     " urgency", "recommendation recommended recommend decision proposal proposed"),
+     " urgency suggested", "recommendation recommended recommend decision proposal proposed"),
     ("reason", "reason|recommendation", "for the report", ""),
     ("reason", "why rheswm", "is are the this dros", "recommendation decision"),
     ("recommendations", "recommendation recommended recommend argymhelliad argymhellion", "officer proposed draft"
@@ -71,12 +71,12 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("summary", "brief short", "summary report in", "of"),
     ("purpose", "issue|decision", "for", ""),
     ("reason", "reason rheswm|need angen", "the for a decision y dros yr am benderfyniad", ""),
-    ("purpose", "purpose", "the of this report paper item", "and or"),
+    ("purpose", "purpose", "the of this report paper item", "and or ("),
     ("purpose", "aim reason why what about pwrpas", "the for of is this report paper yr adroddiad", "necessary"
      " needed being"),
     ("background_papers", "background|paper document documentation reading material", "the following list schedule"
-     " source of and accessible supporting information", "( - and used relied consulted to for in available under"
-     " have were are"),
+     " source of and accessible supporting information public published statutory", "( - and used relied"
+     " consulted to for in available under have were are"),
     ("background_papers", "papurau", "cefndir", ""),
     ("background_papers", "source reference relevant relied used referred", "document paper material", "on to in by"),
     ("background_papers", "source", "of further more information", ""),
@@ -223,6 +223,8 @@ def read_heading(text: str) -> HeadingText | None:
         text: The heading without its number; a colon or full stop at its end does not matter.
     """
     tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
+    if tidied[1:2] == " " and not tidied[1::2].strip():  # letter-spaced: "S U M M A R Y"
+        tidied = tidied[::2]
     if len(tidied.split()) > _MAX_HEADING_WORDS:
         return None
     tidied = _MISSPELT.sub("recommend", tidied)

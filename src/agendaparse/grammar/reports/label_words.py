@@ -33,8 +33,8 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("contact", "contact enquiries queries officer cyswllt", "report lead name person details information info"
      " further for point key of the to responsible presenting accountable case swyddog please number email e mail"
      " telephone", ""),
-    ("wards", "ward division locality parish area", "affected electoral local group county borough city which name"
-     " of no involved directly to report relate", ""),
+    ("wards", "ward division locality parish area", "affected electoral local group county borough city district"
+     " which name of the no involved directly to report relate", ""),
     ("wards", "ward division|affected", "electoral community member councillor specific", ""),
     ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name of area"
      " arweiniol portffolio", ""),
@@ -125,7 +125,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "local government act", "exempt paragraph", "open report", "sponsor",
         "senior responsible owner", "chief officer", "report authorised by", "authorised by", "contributors",
         "reporting to", "public report", "exemption reason", "responsible head of service", "case file",
-        "papers held at",
+        "papers held at", "portfolio holder consulted", "urgent decision",
         "reason for lateness", "open or part/fully exempt", "fax", "fax no",
     ),
 }  # fmt: skip

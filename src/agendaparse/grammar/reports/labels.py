@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
@@ -22,7 +22,7 @@ RELEASE_STATUSES = r"""
     | confidential(?:\s+(?:report|item))?
     | (?:part|section)\s+(?:1|2|i{1,2}|a|b|one|two)(?:\s*[-–—:(].{0,80})?             # Part I - Public
     | (?:part(?:ly|ially)?\s+exempt|exempt\s+in\s+part).{0,80}                        # Partly exempt: Appendix B
-    | this\s+(?:report|item)\s+is\s+(?:public|exempt|open|confidential).{0,60}        # This report is public
+    | this\s+(?:report|item)\s+(?:is|will\s+be\s+made)\s+(?:public|exempt|open|confidential).{0,60}
 """
 """A pattern for the words that say who may read a report, with or without a label."""
 
@@ -45,7 +45,7 @@ GENERIC_TITLES = rf"""
     | applications\s+for\s+(?:determination|decision)
     | agenda\s+(?:item|no)\b.{{0,12}} | page\s+\d+.{{0,10}}
     | (?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}                                  # Paper No. 4
-    | (?:record|notice)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{{L}}’'-]+\s+){{0,4}}?     # Record of an Officer Decision
+    | (?:record|notice|statement)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{{L}}’'-]+\s+){{0,4}}?  # Record of Officer Decision
       (?:executive|officer|delegated|individual|portfolio|cabinet|key)\s+
       (?:[\p{{L}}’'-]+\s+){{0,3}}?decisions?(?:\s+(?:taken\s+)?by\s+.{{3,80}})?
     | (?:proposed\s+)?(?:record|notice)\s+of\s+decisions?.{{0,60}}                        # Notice of Decision
@@ -68,8 +68,15 @@ _QUESTION_OPENING = regex.compile(
     r"|(?:is|will\s+(?:this|it)\s+be)\s+(?:an?\s+)?(?=key\b)",
     regex.IGNORECASE,
 )
-_KEY_QUESTION = regex.compile(  # "Is the recommendation a Key Decision", "Does this report involve a key decision?"
-    r"(?:is|are|does|do|will)\s+(?:\p{L}+\s+){1,6}key\s+decisions?\s*[?:]?", regex.IGNORECASE
+_KEY_QUESTION = regex.compile(
+    r"""
+    (?:is|are|does|do|will) \s+
+    (?: (?:\p{L}+\s+){1,5} a\s+key\s+decision (?:\s+and|\s*\() [^?]{3,120} \?   # Is it a key decision and in the plan?
+      | (?:\p{L}+\s+){1,6} key\s+decisions? \s*[?:]?                          # Does this report involve a key decision?
+      | (?:this|the)\s+decision\s+key \s*[?:]?                                # Is this decision key?
+    )
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
@@ -236,7 +243,7 @@ def read_unknown_label(text: str) -> LabelText | None:
     return LabelText(label, label_field(_CONDITION.sub("", label)) or "other", match["value"].strip(), known=False)
 
 
-def split_labels(value: str, bold_spans: Collection[str] = ()) -> list[tuple[str | None, str]]:
+def split_labels(value: str, bold_spans: Sequence[str] = ()) -> list[tuple[str | None, str]]:
     """Split a value at the known labels with colons inside it: "Jane Roe Job title: Clerk" is two.
 
     Args:
@@ -246,6 +253,7 @@ def split_labels(value: str, bold_spans: Collection[str] = ()) -> list[tuple[str
     Returns:
         (label, text) pairs; the first label is None.
     """
+    value = _with_colons(value, bold_spans)
     fields: list[tuple[str | None, str]] = []
     label: str | None = None
     start = 0
@@ -263,6 +271,14 @@ def split_labels(value: str, bold_spans: Collection[str] = ()) -> list[tuple[str
         label, start = before[label_start:], separator.end()
     fields.append((label, value[start:].strip()))
     return fields
+
+
+def _with_colons(value: str, bold_spans: Sequence[str]) -> str:
+    """Add the missing colon after each later bold label that has text on both sides: "AB/12 **Date** 4 May"."""
+    for span in bold_spans[1:]:
+        if span[-1:].isalpha() and label_field(span) is not None:
+            value = value.replace(f" {span} ", f" {span}: ", 1)
+    return value
 
 
 def _label_starts(text: str, minimum: int) -> list[int]:

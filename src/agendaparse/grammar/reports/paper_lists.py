@@ -90,7 +90,8 @@ def names_contact(text: str) -> bool:
     """Whether an entry gives someone's telephone number or e-mail address instead of a paper."""
     if not (find_emails(text) or find_telephones(text)):
         return False
-    return is_contact_line(text) or split_name_and_post(text)[0] is not None or "contact" in text.casefold()
+    starts_with_name = split_name_and_post(text.replace(":", ",", 1))[0] is not None  # "Ann Ash: Extension 6123"
+    return is_contact_line(text) or starts_with_name or "contact" in text.casefold()
 
 
 def names_the_law(text: str) -> bool:

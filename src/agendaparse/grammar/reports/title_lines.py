@@ -13,8 +13,9 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.numbers.pages import item_stamp
+from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
-from agendaparse.grammar.reports.labels import is_generic_title, is_release_status, read_label
+from agendaparse.grammar.reports.labels import is_generic_title, is_release_status, label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import (
     EDGE_PUNCTUATION,
     EMPTY_VALUES,
@@ -84,6 +85,18 @@ _DEPARTMENT = regex.compile(
     | (?:directorate|department|office)\s+(?:of|for)\s.{3,60}               # Department of Place
     """,
     _FLAGS,
+)
+_SERVICE_WORDS = frozenset(
+    words_of(
+        """and & , adult children s city civic commercial commissioning communities corporate culture customer
+        democratic development economy economic education enterprise environment environmental families finance
+        governance growth health highways housing infrastructure law learning legal leisure lifelong neighbourhoods
+        operations people place planning property protection public regeneration regulatory resources roads services
+        social care support sustainability transformation transport wellbeing"""
+    )
+)
+_SALUTATION = regex.compile(  # "To: Chair, Ladies and Gentlemen", "To: All Members"
+    r"(?:(?:all|the|and|chair\p{L}*|convener|ladies|gentlemen|members|councillors|colleagues)\b[\s,]*)+", regex.I
 )
 _POST = regex.compile(
     r"""
@@ -193,7 +206,7 @@ def _administrative_kind(text: str) -> LineKind | None:
 
 
 def _author_kind(text: str) -> LineKind | None:
-    if _POST.fullmatch(text) or names_portfolio_holder(text):
+    if _POST.fullmatch(text.removeprefix("By ")) or names_portfolio_holder(text):
         return "post"
     if _ADDRESS.search(text) or find_emails(text) or find_telephones(text):
         return "address"
@@ -203,6 +216,18 @@ def _author_kind(text: str) -> LineKind | None:
     if name is not None and (_POST.fullmatch(post or "") or starts_with_person(text) or text[1:2] == "."):
         return "author"
     return "person" if is_name(text) else None
+
+
+def is_department_name(text: str) -> bool:
+    """Whether a line could name a department: "Place Directorate", or only services: "Planning and Regeneration"."""
+    return line_kind(text) == "department" or _SERVICE_WORDS.issuperset(words_of(text))
+
+
+def body_in_form_name(text: str) -> str | None:
+    """The committee in a heading such as "Planning Committee Report", which may name the form or be a title."""
+    body, _, last = text.rpartition(" ")
+    is_specific = " " in body or fold(body) == "cabinet"  # "Executive Report" may go to any body
+    return body if last.casefold() == "report" and is_specific and _names_committee(body) else None
 
 
 @lru_cache(maxsize=1024)
@@ -248,7 +273,7 @@ def read_decision_maker(value: str) -> str | None:
     body = _body_name(body_and_date(value)[0])
     if fold(body) in EMPTY_VALUES or _names_person(body) or len(body.split()) > _MAX_DECISION_MAKER_WORDS:
         return None
-    if body.endswith(":") or _STATUS.fullmatch(body) or is_release_status(body):
+    if body.endswith(":") or _STATUS.fullmatch(body) or _SALUTATION.fullmatch(body) or is_release_status(body):
         return None
     short_name = (
         len(body.split()) <= _MAX_SHORT_NAME_WORDS
@@ -316,6 +341,8 @@ def split_merged_lines(text: str) -> list[str]:
     if item is not None and is_date_line(text[item.end() :]):
         return [item.group().strip(), text[item.end() :]]
     for match in _NEXT_LINE.finditer(text[:_MAX_LINE_CHARS]):
+        if label_field(text.partition(":")[0]) is not None:  # "Cabinet Portfolio:" is one label
+            break
         first, rest = text[: match.start()], text[match.end() :]
         kind = line_kind(first)
         if kind in ("council", "meeting") and _starts_line(rest, after_council=kind == "council"):

@@ -7,6 +7,7 @@
 3. `captions` and `signatures` take their blocks out of the flow.
 4. `outline` chooses the main headings, and `segmenter` assigns every block to a label or a section.
 5. `recommendations`, `implications`, `paper_lists`, `people` and `body` interpret the sections.
+6. `decision` finds what was decided, if the paper is the record of a decision.
 """
 
 from agendaparse.roles.report.report import label_report, label_tables

@@ -18,6 +18,7 @@ from agendaparse.grammar.reports.labels import label_field, read_label, read_unk
 from agendaparse.grammar.reports.recommendations import body_in_subheading, read_lead_in, reads_as_recommendation
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_stem
 from agendaparse.roles.report.sections import ReportSection
+from agendaparse.roles.report.signatures import starts_signature
 
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
 _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
@@ -65,6 +66,8 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
         return False
     if CONTACT_SENTENCE.match(block.text) or is_key_decision_mark(block.text):
         return True
+    if section.blocks[-1].text.endswith(".") and starts_signature(block, next(iter(following), None)):
+        return not _clauses_resume(section, following)
     is_after_clause = section.blocks[-1].numeral is not None and section.blocks[-1].text.endswith(".")
     ends_clauses = is_after_clause and (_BEFORE_REASONS.match(block.text) or _is_form_field(block.text))
     if ends_clauses or _AFTER_RECOMMENDATIONS.match(block.text):

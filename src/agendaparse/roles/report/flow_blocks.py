@@ -131,7 +131,7 @@ def is_heading(block: Block) -> bool:
     text = block.text
     if block.word_count > (_MAX_HEADING_WORDS if block.kind == "heading" else _MAX_PLAIN_HEADING_WORDS):
         return False
-    if block.position.grid == "form" or block.bullet or not _WORD.search(text):
+    if block.position.grid == "form" or block.bullet or not (_WORD.search(text) or known_heading(block)):
         return False
     if block.kind == "heading":
         return not _ADDRESS.search(text)

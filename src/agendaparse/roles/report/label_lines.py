@@ -69,6 +69,8 @@ def _starts_body(top: Flow, index: int) -> bool:
     kind = section_kind_of(block)
     if kind is None or any(one.position.row == block.position.row and one.position.row_index for one in below):
         return False
+    if below and is_release_status(below[0].text):  # "Decision Required" above "Not Exempt" is the report's status
+        return False
     labels_follow = any(label_field(one.text) in _TITLE_BLOCK_FIELDS for one in below[:_LABEL_LOOKAHEAD])
     may_be_label = kind == "contacts" or (kind == "purpose" and block.text.endswith(":"))
     return not (may_be_label and labels_follow and not block.lines)  # "Report author" over its value

@@ -23,6 +23,7 @@ from agendaparse.grammar.reports.labels import (
     split_labels,
 )
 from agendaparse.grammar.reports.recommendations import starts_with_lead_in
+from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, with_text
 from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, LabelledValue, ReportSection, Segmentation
 from agendaparse.roles.report.title_block.extent import find_extent
@@ -62,21 +63,23 @@ class LabelReader:
             return entry is not None
         if block.field_label is None:
             return False
-        if self._heads_proposal(index, block.field_label):
-            values = [with_text(block, block.field_label.value)] if block.field_label.value else []
-            self.open_section(ReportSection("recommendations", block, title=block.field_label.label), *values)
-            return True
         about_people = self.in_contacts or (self.section is not None and names_other_people(self.section.title or ""))
         if about_people and not self.in_title_block and block.field_label.field != "key_decision":
             return False
         return self._add_entry(block, block.field_label)
 
-    def _heads_proposal(self, index: int, label: LabelText) -> bool:
-        """Whether a label such as "Proposal" has recommendations as its value: "Cabinet is asked to: ..."."""
-        if label.field != "other" or not may_head_recommendations(label.label):
+    def read_proposal(self, index: int, block: Block) -> bool:
+        """Start the recommendations at a label such as "Proposal" whose value is "Cabinet is asked to: ..."."""
+        is_unmarked = self.in_title_block and block.value_of is None
+        label = block.field_label or (read_unknown_label(block.text) if is_unmarked else None)
+        if label is None or label.field != "other" or not may_head_recommendations(label.label):
             return False
-        values = self._blocks_after(index, lambda one: one.value_of is self.flow[index])
-        return starts_with_lead_in(label.value or (values[0].text if values else ""))
+        values = self._blocks_after(index, lambda one: one.value_of is block)
+        if not starts_with_lead_in(label.value or (values[0].text if values else "")):
+            return False
+        inline = [with_text(block, label.value)] if label.value else []
+        self.open_section(ReportSection("recommendations", block, title=label.label), *inline)
+        return True
 
     def read_release_status(self, index: int, block: Block) -> bool:
         """Read a line such as "Unrestricted" in the title block."""
@@ -166,7 +169,8 @@ class LabelReader:
             self.section.labelled = True
         for inner, value in split_labels(label.value, block.bold_spans):
             field = label.field if inner is None else label_field(inner) or "other"
-            entry = LabelledValue(inner or label.label, field, block, at_end=not self.in_title_block)
+            at_end = not self.in_title_block or self._is_date_of_writing(inner or label.label)
+            entry = LabelledValue(inner or label.label, field, block, at_end=at_end)
             if inner is None or label.field != "key_decision":  # the next cell answers the question, not its follow-up
                 self.entries[id(block)] = entry
             entry.add(block, value)
@@ -174,6 +178,10 @@ class LabelReader:
         for value_block in values:
             value_block.value_of = block
         return True
+
+    def _is_date_of_writing(self, label: str) -> bool:
+        """Whether a label is a plain "Date" after a numbered section, where it closes a summary sheet."""
+        return fold(label) == "date" and any(section.number for section in self.found.sections)
 
     def add_to_section(self, item: Block | Table) -> bool:
         """Add an item to the open section."""

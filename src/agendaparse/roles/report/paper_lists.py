@@ -9,6 +9,7 @@ from itertools import groupby
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.paper_lists import (
     AFTER_LIST,
     LEAD_IN,
@@ -25,6 +26,7 @@ from agendaparse.grammar.text import fold, join_lines
 from agendaparse.roles.report.flow_blocks import has_all_lines, rows_of, working_copy
 from agendaparse.roles.report.list_tables import names_columns
 from agendaparse.roles.report.sections import LabelledValue, ReportSection
+from agendaparse.roles.report.signatures import starts_signature
 from agendaparse.roles.report.structure import ListedPaper
 
 _URL = regex.compile(r"(?:https?://|www\.)\S+")
@@ -107,7 +109,7 @@ def _starts_with_appendix(block: Block) -> bool:
 def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
     """The entries of a list; blocks side by side are one entry. "None" ends the list, and what follows is `rest`."""
     rows = list(rows_of(section.blocks))
-    end = next((index for index, row in enumerate(rows) if AFTER_LIST.match(row[0].text)), len(rows))
+    end = next((index for index, row in enumerate(rows) if _ends_list(row, rows[index + 1 : index + 2])), len(rows))
     start = next((index for index, row in enumerate(rows) if not _introduces_list(row, section)), len(rows))
     if start < end and len(rows[start]) == 1 and NONE_LISTED.fullmatch(rows[start][0].text):
         end, (none,) = start, rows.pop(start)
@@ -117,6 +119,14 @@ def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]
     for row in rows[:end]:
         entries = [row] if len({block.position.row_index for block in row}) > 1 else [[block] for block in row]
         yield from (entry for entry in entries if not NONE_LISTED.fullmatch(" ".join(block.text for block in entry)))
+
+
+def _ends_list(row: Sequence[Block], following: Sequence[Sequence[Block]]) -> bool:
+    """Whether a row starts what follows a list: a closing phrase, a signature, or the label of another field."""
+    first, below = row[0], following[0][0] if following else None
+    if AFTER_LIST.match(first.text) or starts_signature(first, below):
+        return True
+    return first.label is None and first.word_count > 1 and label_field(first.text) in ("wards", "key_decision")
 
 
 def _introduces_list(row: Sequence[Block], section: ReportSection) -> bool:

@@ -51,13 +51,16 @@ def closing_lines(sections: Sequence[ReportSection]) -> list[TextLine]:
 
 def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
     """The values of the labels that name a contact, and of the job title, telephone and e-mail labels after them."""
-    in_contact = about_others = False
+    in_contact = about_others = has_details = False
     for entry, following in zip_longest(labels, labels[1:]):
         kind = _LINE_KINDS.get(entry.kind)
         if names_other_people(entry.label):
             in_contact, about_others = False, True
         elif kind == "name" and not (about_others and fold(entry.label) == "name"):
-            in_contact, about_others = _names_contact(entry, following), False
+            in_contact, about_others, has_details = _names_contact(entry, following), False, False
+        elif entry.kind == "portfolio_holder" and has_details:  # any further details are the member's
+            in_contact = False
+        has_details = has_details or kind in ("telephone", "email")
         if kind is None or not in_contact:
             continue
         for block, text in zip(entry.blocks, entry.texts, strict=True):

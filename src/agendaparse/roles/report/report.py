@@ -8,6 +8,7 @@ from agendaparse.document import Item, Table
 from agendaparse.roles.applications import label_report_applications
 from agendaparse.roles.report.body import body_parts
 from agendaparse.roles.report.captions import find_captions
+from agendaparse.roles.report.decision import find_decision
 from agendaparse.roles.report.flow import flow_of
 from agendaparse.roles.report.flow_blocks import Flow
 from agendaparse.roles.report.grids import is_data_table, lists_implications
@@ -60,6 +61,7 @@ def label_report(
         supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
         purpose=_first_text(sections, "purpose") or title_block.purpose,
         reason=_first_text(sections, "reason"),
+        decision=find_decision(flow),
         recommendations=recommendations,
         parts=body_parts(segments, unused_lines(segments, title_block), [*not_appendices, *not_papers], table_notes),
         implications=find_implications(sections),

@@ -13,7 +13,7 @@ from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
-from agendaparse.grammar.reports.title_lines import read_item_value
+from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.boundaries import closes_recommendations, last_clause, stays_in
 from agendaparse.roles.report.flow_blocks import (
@@ -260,6 +260,14 @@ class _Segmenter(LabelReader):
         labelled = any(entry.kind == "title" and not read_item_value(entry.value) for entry in self.found.labels)
         return labelled or any(map(is_likely_title, self.found.unlabelled))
 
+    def _is_only_title(self, line: Block) -> bool:
+        """Whether a heading can be the title, and no label or other line can give one."""
+        if is_opening_heading(line.text) or not is_likely_title(line):
+            return False
+        others = (other for other in self.found.unlabelled if other is not line)
+        has_subject = any(may_be_title(other) and line_kind(other.text) != "meeting" for other in others)
+        return not has_subject and not any(entry.kind == "title" for entry in self.found.labels)
+
     def _split_run_in(self, block: Block) -> tuple[str, str] | None:
         """Split a paragraph after a usual heading that its style or its position confirms."""
         if block.bullet or (":" not in block.text[:_MAX_RUN_IN_CHARS] and not block.lead):
@@ -326,10 +334,11 @@ class _Segmenter(LabelReader):
         """Start the body at its first paragraph, under the last unlabelled line if that is its heading."""
         lines = self.found.unlabelled
         is_headed = len(lines) > 1 and is_heading(lines[-1]) and lines[-1].position.row + 1 >= block.position.row
-        heading = lines.pop() if is_headed else None
-        self.open_section(
-            ReportSection("body", heading, *number_and_title(heading)) if heading else ReportSection("body"), block
-        )
+        if is_headed and not self._is_only_title(lines[-1]):
+            heading = lines.pop()
+            self.open_section(ReportSection("body", heading, *number_and_title(heading)), block)
+        else:
+            self.open_section(ReportSection("body"), block)
 
 
 def _is_emphasised_start(block: Block, heading: str) -> bool:
@@ -368,6 +377,7 @@ def _starts_next_row(section: ReportSection, block: Block) -> bool:
 
 
 _STEPS: tuple[tuple[Callable[[_Segmenter, int, Block], bool], str], ...] = (
+    (_Segmenter.read_proposal, "is a label whose value is worded as a recommendation"),
     (_Segmenter.read_marked_label, "is a label or value in the title block"),
     (_Segmenter.read_release_status, "says who may read the report"),
     (_Segmenter.read_unmarked_label, "starts with a label"),

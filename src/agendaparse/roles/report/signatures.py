@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Role
+from agendaparse.document.blocks import Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
@@ -12,6 +13,7 @@ from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, rows_of, section_kind_of
 from agendaparse.roles.report.structure import ReportSignature
 
@@ -36,6 +38,13 @@ def take_signatures(flow: Flow) -> list[ReportSignature]:
         block.set_role(Role("signature", "names a signatory or their job title"))
     flow[:] = [item for item in flow if not any(item is block for block in used)]
     return found
+
+
+def starts_signature(block: Block, below: Block | Table | None) -> bool:
+    """Whether a block is a name with a senior officer's job title on its next line or in the block below."""
+    lines = [line.text for line in block.lines] or [block.text]
+    name, *posts = [*lines, *([below.text] if isinstance(below, Block) else [])]
+    return block.label is None and bool(posts) and line_kind(posts[0]) == "post" and is_name(name)
 
 
 def _under_dotted_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[ReportSignature]:

@@ -151,6 +151,7 @@ class ReportStructure:
     supports: str | None
     purpose: str | None
     reason: str | None
+    decision: str | None
     recommendations: Sequence[RecommendationText]
     parts: Sequence[BodyPart]
     implications: Sequence[LabelledText]

@@ -14,7 +14,15 @@ from agendaparse.grammar.names.parse import find_people, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.reports.answers import parse_yes_no, read_key_decision, states_key_decision, ticked_option
+from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.reports.answers import (
+    is_non_key,
+    is_option,
+    parse_yes_no,
+    read_key_decision,
+    states_key_decision,
+    ticked_option,
+)
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.label_words import Field
@@ -33,6 +41,7 @@ from agendaparse.grammar.reports.meeting_lines import (
 )
 from agendaparse.grammar.reports.member_reports import read_member_heading
 from agendaparse.grammar.reports.title_lines import (
+    body_in_form_name,
     line_kind,
     meeting_in_title,
     names_portfolio_holder,
@@ -92,7 +101,7 @@ def read_identity(segments: Segmentation, listed_title: str | None) -> Identity:
         title, title_blocks = full_title(choice.title, lines)
     if choice.meeting is not None:
         committee, line_date = read_meeting_line(choice.meeting.text)
-        committee, date = committee or choice.meeting.text, date or line_date
+        committee, date = committee or body_in_form_name(choice.meeting.text) or choice.meeting.text, date or line_date
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
     identity = Identity(title, committee, date or _unlabelled_date(loose, committee), title_blocks, used)
     return _completed_from_other_labels(identity, labels)
@@ -126,7 +135,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
     labels = segments.head_labels
     for line in identity.title_blocks:
         line.set_role(Role("title", "follows its label" if line.value_of else "is set as the title"))
-    prefix, title = split_item_prefix(without_form_name(identity.title or ""))
+    prefix, title = split_item_prefix(without_form_name(_with_item_word(identity)))
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     status, release = _status(labels, identity.committee)
     block = TitleBlock(
@@ -147,6 +156,12 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
         portfolio_holders=list(_portfolio_holders(segments)),
     )
     return _as_member_report(block, segments)
+
+
+def _with_item_word(identity: Identity) -> str:
+    """The title as printed if its "label" is the word before the item's number: "Item 7 Skate park"."""
+    printed = identity.title_blocks[0].text if len(identity.title_blocks) == 1 else ""
+    return printed if split_item_prefix(printed)[0] else identity.title or ""
 
 
 def unused_lines(segments: Segmentation, block: TitleBlock) -> list[Block]:
@@ -224,9 +239,10 @@ def _writing_date(labels: Sequence[LabelledValue]) -> dt.date | None:
 
 def _with_fallbacks(identity: Identity, segments: Segmentation, running_heads: Sequence[str]) -> Identity:
     """Fill a missing committee or date from the end of the report, its title or its running heads."""
-    at_end = [entry for entry in segments.labels if entry.at_end and entry.kind == "date"]
-    date = identity.date or _labelled_meeting(at_end)[1] or _signing_date(segments.sections)
-    committee = identity.committee
+    at_end = [e for e in segments.labels if e.at_end and (e.kind == "date" or fold(e.label) == "report to")]
+    end_committee, end_date = _labelled_meeting(at_end)
+    date = identity.date or end_date or _signing_date(segments.sections)
+    committee = identity.committee or end_committee
     if committee is None and date is None:
         titles = (meeting_in_title(line.text) for line in segments.unlabelled if line.may_have_role("heading"))
         committee, date = next(filter(None, titles), (None, None))
@@ -345,6 +361,8 @@ def _key_decision(segments: Segmentation) -> bool | None:
     answer = next((answer for answer in answers if answer is not None), None)
     if answer is not None:
         return answer
+    if _is_only_marked_non_key(segments.head_labels):
+        return False
     items = [item for section in segments.sections for item in section.items]
     in_rows = [answer for item in items if isinstance(item, Table) for answer in _key_decision_rows(item)]
     if len(in_rows) == 1:  # several rows are about several decisions
@@ -356,6 +374,12 @@ def _key_decision(segments: Segmentation) -> bool | None:
 def _may_label_number(entry: LabelledValue) -> bool:
     """Whether "Key Decision No" may be the label of a number, and not an answer."""
     return fold(entry.label_block.text) == "key decision no"
+
+
+def _is_only_marked_non_key(labels: Sequence[LabelledValue]) -> bool:
+    """Whether "Non-Key Decision" is a statement, and not one of two options or a question with its answer."""
+    about_key = [entry for entry in labels if "key" in words_of(entry.label)]
+    return len(about_key) == 1 and is_non_key(about_key[0].label) and not is_option(about_key[0].value)
 
 
 def _key_decision_rows(table: Table) -> Iterator[bool]:

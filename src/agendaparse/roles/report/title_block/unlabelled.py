@@ -15,7 +15,14 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import title_case
-from agendaparse.grammar.reports.title_lines import LineKind, line_kind, names_deciding_member, read_meeting_line
+from agendaparse.grammar.reports.title_lines import (
+    LineKind,
+    body_in_form_name,
+    is_department_name,
+    line_kind,
+    names_deciding_member,
+    read_meeting_line,
+)
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.roles.report.flow_blocks import is_heading
 
@@ -32,14 +39,17 @@ _TITLE_SCORES: dict[LineKind, float] = {
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
-_MIN_PLAIN_SCORE = 0.1  # so that any candidate beats no title
+_MIN_SCORE = 0.1  # so that any candidate beats no title
 _IN_ROW_PENALTY = 0.3  # for a line beside the date or the committee
+_DEPARTMENT_PENALTY = 0.2  # for a line that could name a department
+_LETTERHEAD_PENALTY = 1.5  # for such a line above the date or the committee
 _PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
 _MAX_SIZE_BONUS = 1.2
 _LISTED_BONUS = 4.0  # for a line with the same words as the bookmark or the agenda item
 _MIN_LISTED_OVERLAP = 0.6
 _COMMITTEE_SCORE = 3.0
 _MEMBER_SCORE = 2.0
+_FORM_NAME_SCORE = 1.5  # "Planning Committee Report"
 _WITH_DATE_BONUS = 1.0
 _MAX_TITLE_WORDS = 40
 _SITE_SCORE = 2.8  # what a line must beat if the site of an application can name the report
@@ -68,7 +78,7 @@ def choose_lines(
     candidates = [line for line in lines if need_title and (line.field_label or may_be_title(line, committee))]
     smallest = min((line.size for line in candidates), default=0)
     titles: list[tuple[Block | None, float]] = [
-        (line, _title_score(line, smallest, listed_title) - _IN_ROW_PENALTY * _is_beside_meeting(line, lines))
+        (line, max(_title_score(line, smallest, listed_title) - _letterhead_penalty(line, lines), _MIN_SCORE))
         for line in candidates
     ]
     titles.append((None, _SITE_SCORE if has_site else 0.0))
@@ -83,10 +93,14 @@ def choose_lines(
     return max(pairs, key=lambda pair: pair[1])[0]  # of equal pairs, the one printed first
 
 
-def _is_beside_meeting(line: Block, lines: Sequence[Block]) -> bool:
-    """Whether a line is in the row of the date or the committee, as a department is in a letterhead."""
-    row = (other for other in lines if other is not line and other.position.row == line.position.row)
-    return any(line_kind(other.text) in ("date", "meeting") for other in row)
+def _letterhead_penalty(line: Block, lines: Sequence[Block]) -> float:
+    """The evidence that a line is the department in a letterhead: its words, and its position by the meeting's."""
+    meeting_rows = [one.position.row for one in lines if one is not line and line_kind(one.text) in ("date", "meeting")]
+    penalty = _IN_ROW_PENALTY * (line.position.row in meeting_rows)
+    if not is_department_name(line.text):
+        return penalty
+    is_above_meeting = any(row >= line.position.row for row in meeting_rows)
+    return penalty + (_LETTERHEAD_PENALTY if is_above_meeting else _DEPARTMENT_PENALTY)
 
 
 def may_be_title(line: Block, committee: str | None = None) -> bool:
@@ -103,8 +117,10 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
 
 
 def is_likely_title(line: Block) -> bool:
-    """Whether a line is set as a heading and reads as the subject of a report."""
-    return is_heading(line) and may_be_title(line) and line_kind(line.text) in ("subject", "person")
+    """Whether a line is set as a heading and reads as the subject of a report, not as its department or form."""
+    if not (is_heading(line) and may_be_title(line) and line_kind(line.text) in ("subject", "person")):
+        return False
+    return not is_department_name(line.text) and body_in_form_name(line.text) is None
 
 
 def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
@@ -120,7 +136,7 @@ def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
 def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> float:
     score = _LABELLED_SCORE if line.field_label is not None else _TITLE_SCORES[line_kind(line.text)]
     if not is_heading(line) or line.text.startswith("("):
-        score = max(score - _PLAIN_PENALTY, _MIN_PLAIN_SCORE)
+        score = max(score - _PLAIN_PENALTY, _MIN_SCORE)
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
@@ -135,6 +151,8 @@ def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
             yield line, _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
         elif below is not None and line_kind(below.text) == "date" and names_deciding_member(line.text):
             yield line, _MEMBER_SCORE
+        elif body_in_form_name(line.text) is not None:
+            yield line, _FORM_NAME_SCORE
 
 
 def _overlap(one: str, other: str) -> float:
