@@ -19,6 +19,7 @@ from tests.extractors.front_sheets import (
     fixture_cases,
     item_line,
     paper_of,
+    printed,
     read_agenda,
     read_sheet,
     sheet_names,
@@ -443,3 +444,28 @@ def test_points_that_a_councillor_moves_are_sub_items_only_if_they_are_titles(
 
 def test_a_lettered_number_keeps_its_inner_full_stop() -> None:
     assert [number for _, number in filter(None, map(read_number, ("E.1", "E1.")))] == ["E.1", "E1"]
+
+
+def test_a_number_may_have_an_asterisk_before_it() -> None:
+    found = items("1. Apologies\n2. Minutes\n*3. Budget\n*4. Fees")
+    assert [(item.number, item.title) for item in found][2:] == [("3", "Budget"), ("4", "Fees")]
+
+
+def test_a_title_that_wraps_in_a_table_without_lines_is_joined() -> None:
+    rows = [
+        ("**Item**", "**Subject**", "**Lead**", "**Page**"),
+        ("1", "Apologies for", "Chair", ""),
+        ("", "Absence", "", ""),
+        ("2", "Minutes", "Chair", "1 - 8"),
+        ("3", "Renewal of Play", "Ann Ash", "9 - 20"),
+        ("", "Areas", "", ""),
+        ("4", "Fees", "Bo Elm", "21 - 30"),
+    ]
+    tops = (100, 124, 137, 161, 185, 198, 222)
+    cells = (
+        (x, top, text)
+        for top, row in zip(tops, rows, strict=True)
+        for x, text in zip((70, 160, 300, 420), row, strict=True)
+    )
+    found = read_agenda([printed([f"{x} {top} {text}" for x, top, text in cells if text])], context())
+    assert [item.title for item in found] == ["Apologies for Absence", "Minutes", "Renewal of Play Areas", "Fees"]

@@ -115,6 +115,24 @@ def test_date_time_and_venue(line: str, date: str, time: str | None, venue: str 
 
 
 @pytest.mark.parametrize(
+    "text",
+    [
+        "The meeting was first planned for 28 May 2024.\nTuesday 4 June 2024 at 6 pm",
+        "Tuesday 4 June 2024\n6.00 pm\nA site visit will be held on 31 May 2024 at 10.00 am.",
+        "Date: 4 June 2024\nTime: 6.00 pm\nThe Green Group meeting is on 3 June 2024 at 7.00 pm.",
+        "A meeting held on 4 June 2024.\nTime: 6 pm\nThe minute of the meeting of 7 May 2024 was held as read.",
+    ],
+)
+def test_the_dates_of_other_meetings_are_not_chosen(text: str) -> None:
+    meeting = meeting_of(f"# Ashby Borough Council\n# Planning Committee\n{text}")
+    assert (str(meeting.date), str(meeting.time)) == ("2024-06-04", "18:00:00")
+
+
+def test_both_names_of_a_council_may_be_on_one_line() -> None:
+    assert meeting_of("Cyngor Sir Elmfan / Elmvale County Council\n4 June 2024").council == "Elmvale County Council"
+
+
+@pytest.mark.parametrize(
     ("words", "time"),
     [("at Ten o'clock forenoon", "10:00"), ("at half past seven", "19:30"), ("at a quarter to eight p.m.", "19:45")],
 )
@@ -246,6 +264,12 @@ def test_kind(line: str, kind: str | None) -> None:
         ("Minutes of Planning, Parks and Licensing Committee held", "Planning, Parks and Licensing Committee"),
         ("Cabinet Member for Culture, Leisure & Sport", "Cabinet Member for Culture, Leisure & Sport"),
         ("Finance Committee Meeting 4 June 2024", "Finance Committee"),
+        ("Meeting: Cabinet (Councillors Ash (Chair) and Elm)", "Cabinet"),
+        ("Meeting: Overview and Scrutiny", "Overview and Scrutiny"),
+        ("A meeting of the Shareholder Group will be held.", "Shareholder Group"),
+        ("# Ashby District Council\n# Development Management", "Development Management"),
+        ("# Ashby District Council\n# Head of Planning", None),
+        ("Decision Session - Executive Member for Roads", "Decision Session - Executive Member for Roads"),
     ],
 )
 def test_committee(heading: str, committee: str | None) -> None:

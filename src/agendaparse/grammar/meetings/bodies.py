@@ -306,6 +306,13 @@ def is_committee(text: str) -> bool:
     return _is_complete_form(name) or (not _OF_THE_COUNCIL.search(name) and _is_title_case(name))
 
 
+def has_name_form(text: str) -> bool:
+    """Whether a text is worded like the name of a body, whatever its last word: no sentence, title or job title."""
+    if not text[:1].isupper() or _NO_NAME.search(text) or _NO_START.match(text) or _OFFICER.search(text):
+        return False
+    return _is_title_case(text)
+
+
 def _is_complete_form(name: str) -> bool:
     """Whether a name is in Welsh, in sentence case or a district's, where the rules on word order do not apply."""
     return name.lower().startswith(WELSH_HEADS) or _SENTENCE_CASE.fullmatch(name) is not None or _is_district(name)

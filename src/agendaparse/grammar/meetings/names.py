@@ -6,13 +6,14 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.meetings.bodies import WELSH_HEADS, is_committee, is_council_name
+from agendaparse.grammar.meetings.bodies import WELSH_HEADS, has_name_form, is_committee, is_council_name
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.grammar.text import fold
 
 MAX_HEADING_CHARS = 160
 MAX_HEADING_PARTS = 3  # between dashes
+MAX_FUNCTION_WORDS = 9
 
 _LABEL_WORDS = (
     r"(?:(?:minutes|agenda|notes)\s+(?:of|for)|meeting(?:\s+(?:title|name|of))?|committee|body|title"
@@ -71,6 +72,7 @@ _MEETING_KIND = regex.compile(
     r"""(?x)
       ^ (?: annual | ordinary | extra-?ordinary | special | emergency | budget ) \s+ (?= .* \b council $ )
     | ^ \p{L}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                  # "Monthly Meeting of Council"
+    | \s* \( (?: councillors? | cllrs? ) \b .* $                      # "Cabinet (Councillors Ash (Chair) and Elm)"
     | \s* \( [^()]* \b (?: meeting | quorum ) \b [^()]* \) $         # "Council Assembly (Ordinary Meeting)"
     """,
     regex.IGNORECASE,
@@ -85,7 +87,17 @@ _PARTS = regex.compile(r"\s+[-–—]\s+|\s*[,|]\s*(?=\p{Lu}\p{L}*day\b)|\s*[–
 _LOCAL_KIND = regex.compile(
     r"\b(?:parish|town|township|community|village|cymuned|tref|neighbourhood)\b", regex.IGNORECASE
 )
-_DECIDING_MEMBER = regex.compile(r"(?:cabinet|executive)\s+member\s+for\s+\p{Lu}.{3,80}", regex.IGNORECASE)
+_DECIDING_MEMBER = regex.compile(
+    r"(?:decision\s+(?:session|day)\s*[-–:]\s*)?(?:cabinet|executive)\s+member\s+for\s+\p{Lu}.{3,80}", regex.IGNORECASE
+)
+_FUNCTION = regex.compile(  # of a body whose name has no noun such as "Committee"
+    r"""
+    \b(?: planning | development\s+(?:management|control) | scrutiny | licensing | audit | standards | pensions?
+        | decisions?\s+(?:session|day|meeting) | trustees | group
+    )\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _COUNCIL_OF_AREA = regex.compile(r"council\s+of\s+the\s+(?:\w+\s+)?(?:borough|city|county|district)\s+of\b", regex.I)
 _FULL_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
 _GENERIC_BODIES = frozenset(("committee", "sub-committee", "sub committee", "panel", "board"))
@@ -194,3 +206,8 @@ def is_generic_body(name: str) -> bool:
 def is_deciding_member(text: str) -> bool:
     """Whether a text names a cabinet member who takes decisions alone."""
     return _DECIDING_MEMBER.fullmatch(text) is not None
+
+
+def names_function(text: str) -> bool:
+    """Whether a text can name a body by its work alone: "Overview and Scrutiny", "Highways Decision Day"."""
+    return len(text.split()) <= MAX_FUNCTION_WORDS and _FUNCTION.search(text) is not None and has_name_form(text)

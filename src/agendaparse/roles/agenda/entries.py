@@ -17,6 +17,7 @@ from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.text import join_lines
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import LooseColumns, loose_columns, role_of_cell, roles_of_columns
 from agendaparse.roles.agenda.paragraphs import (
@@ -81,7 +82,8 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
             columns = _with_page_column(columns, item, roles, min(header_rows))
         elif last_header is not None and last_header[0] == item.width:
             roles = last_header[1]  # a table that continues under an earlier table's header
-        found.extend(_table_entries(item, roles, header_rows))
+        in_table = _table_entries(item, roles, header_rows)
+        found.extend(_with_wrapped_rows_joined(in_table) if item.method == "aligned" else in_table)
     _add_loose(found, loose, columns)
     found = [_without_leader(entry) for entry in found]
     parts = [part for entry, below in pairwise([*found, None]) if entry for part in _split_entry(entry, below)]
@@ -159,6 +161,19 @@ def _table_entries(table: Table, roles: dict[int, str], header_rows: set[int]) -
             continue
         wide = len(cells) == 1 and table.width > 1 and cells[0].colspan >= table.width
         yield from _row_entries(cells, roles, Position(table, index, wide=wide))
+
+
+def _with_wrapped_rows_joined(entries: Iterable[Block]) -> list[Block]:
+    """Join the lines of a title that became rows of their own, as they may in a table found by alignment alone."""
+    joined: list[Block] = []
+    for entry in entries:
+        above = joined[-1] if joined else None
+        if above is None or entry.label is not None or entry.side_blocks or not is_next_line(above, entry):
+            joined.append(entry)
+            continue
+        text, lines = join_lines([above.text, entry.text]), [*above.lines, *entry.lines]
+        joined[-1] = replace(above, text=text, lines=lines, sources=above.sources + entry.sources)
+    return joined
 
 
 def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Position) -> list[Block]:

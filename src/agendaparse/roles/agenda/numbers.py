@@ -55,6 +55,7 @@ _LINE_LABEL = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")
 _WITH_COMMITTEE = regex.compile(r"\d{1,4}/\d{1,4}/\p{L}{2,8}")  # "30/53/Plan"
 _LETTERED = regex.compile(r"([A-Z]{1,2})\.?(\d{1,2})[.:)]?")
 _FIRST_POINT = regex.compile(r"(\(?a[.)])\s+(?=\S)")
+_STARRED = regex.compile(r"(\*\d{1,3}[a-z]?[.)]?)\s+(?=\p{Lu})")  # "*4. Budget": a key decision, or not for debate
 
 
 def read_number(raw: str) -> tuple[Label, str] | None:
@@ -246,6 +247,13 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
             one.kind, one.label, one.text = "list_item", found["label"], text
 
 
+def _label_starred_numbers(entries: Sequence[Block]) -> None:
+    """Make a label of a number with an asterisk before it."""
+    for entry in entries:
+        if entry.label is None and entry.text[:1] == "*" and (match := _STARRED.match(entry.text)):
+            entry.label, entry.text = match[1], entry.text[match.end() :]
+
+
 def _counted_lines(entry: Block) -> list[Block]:
     """Split an entry whose lines count up, which is a list typed with line breaks."""
     lines = entry.lines if entry.position.table is None else []
@@ -284,6 +292,7 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     """Turn numbers that count up into labels, and join a lone number to the text beside it."""
     _letters_like_initials(entries)
+    _label_starred_numbers(entries)
     joined: list[Block] = []
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
         above = joined[-1] if joined else None

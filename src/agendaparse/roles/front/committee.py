@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, zip_longest
 from typing import NamedTuple
 
 from agendaparse.document import Block
@@ -21,9 +21,12 @@ from agendaparse.grammar.meetings.names import (
     is_generic_body,
     is_local_council,
     is_welsh,
+    names_function,
     without_meeting_kind,
     without_owner,
 )
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.council import NamedBody, bilingual_name_lines, is_link
 from agendaparse.roles.front.known_bodies import find_known_committee
@@ -80,7 +83,7 @@ def committee_of(front: FrontMatter, council: NamedBody | None, title: PackTitle
         return NamedBody(title.committee, "properties")
     if body is None and council is not None and fold(council.name).endswith(" authority"):
         return council
-    return body
+    return body or next(_named_by_function(front), None)
 
 
 def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:
@@ -107,6 +110,22 @@ def _best(candidates: Sequence[_CommitteeCandidate]) -> NamedBody | None:
 def _deciding_member(front: FrontMatter) -> NamedBody | None:
     names = ((line.text.strip(" .,:"), line) for line in front.before_items)
     return next((NamedBody(name, "printed", [line]) for name, line in names if is_deciding_member(name)), None)
+
+
+def _named_by_function(front: FrontMatter) -> Iterator[NamedBody]:
+    """Names without a noun such as "Committee": after a label, after "meeting of", or as the heading above the date."""
+    lines = front.before_items
+    for line in lines:
+        label = BODY_LABEL.match(line.text)
+        values = front.values_of(line, label.end()) if label is not None else ()
+        yield from (NamedBody(text, "printed", [value]) for text, value in values if names_function(text))
+    for statement in statements_of(front):
+        names = bodies_that_meet(statement.text[:MAX_STATEMENT_CHARS]) if statement.before_items else ()
+        yield from (NamedBody(name, "printed", statement.lines) for name in names if names_function(name))
+    for line, below in zip_longest(lines, lines[1:]):
+        is_set_off = line.emphasised and below is not None and is_date_line(below.text)
+        if is_set_off and names_function(line.text) and not is_job_title(line.text):
+            yield NamedBody(line.text, "printed", [line])
 
 
 def _name_key(name: str) -> str:

@@ -145,6 +145,8 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
             first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
             if first is not None:
                 yield NamedBody(f"{first.text} {text}", "printed", [first, line])
+        elif len(languages := text.split(" / ")) == 2 and all(map(is_council_name, languages)):
+            yield from (NamedBody(name, "printed", [line]) for name in languages)
         elif is_council_name(before_dash):
             yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
 

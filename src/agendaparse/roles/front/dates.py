@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from itertools import chain
+from itertools import chain, zip_longest
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -14,6 +14,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.roles.front.lines import FrontMatter, is_before_items
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
@@ -49,6 +50,7 @@ _OTHER_DATE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NEXT = regex.compile(r"\bdates?\s+of\s+(?:the\s+|our\s+)?next\b", regex.IGNORECASE)  # but "The next meeting is on"
+_PREDICATE = regex.compile(r",?\s+(?:was|were|had|having)\b")  # "The minutes of 8 May were taken as read"
 _TITLED = regex.compile(
     r"""
     \s* (?:(?:draft|public|open|unconfirmed|approved|the)\s+){0,2} (?:minutes?|notes|decisions|agenda) \s+
@@ -148,12 +150,14 @@ def _of_running_heads(front: FrontMatter) -> Iterator[MeetingDate]:
 
 def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list[MeetingDate]:
     found: list[MeetingDate] = []
-    for statement in statements_of(front):
+    statements = statements_of(front)
+    for statement, following in zip_longest(statements, statements[1:]):
         if (not statement.before_items and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
             continue
         for date in find_dates(statement.text, default_year=default_year):
             line = _line_with(statement.lines, date)
-            weight = _weight(date, statement.text, line)
+            is_heading = _is_date_and_time(date, statement.text, following.lines[0].text if following else "")
+            weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, statement.text, line)
             if weight > 0:
                 found.append(MeetingDate(date, line, statement.text, statement.lines, weight))
     return sorted(found, key=lambda mention: -mention.weight)
@@ -170,6 +174,23 @@ def _line_with(lines: list[Block], date: DateText) -> Block:
     )
 
 
+def _is_date_and_time(date: DateText, text: str, next_text: str) -> bool:
+    """Whether a line is only a date in words, with a time on it or on the next line.
+
+    The date of a letter has no time, so this is as good evidence as a sentence that calls the meeting.
+    """
+    if len(text) > MAX_HEADING_EXTRA_CHARS or not any(map(str.isalpha, date.raw)) or not is_date_line(text):
+        return False
+    return bool(find_meeting_times(text)) or _is_start_time(next_text)
+
+
+def _is_start_time(text: str) -> bool:
+    """Whether a line is a time and nothing else, apart from a label or a word such as "at"."""
+    times = find_meeting_times(text) if len(text) < NEAR_CHARS else []
+    rest = text.replace(times[0].raw, "").strip(" .,") if times else None
+    return rest is not None and bool(_ONLY_TIME.fullmatch(rest) or _TIME_LABEL.fullmatch(rest))
+
+
 def _weight(date: DateText, text: str, line: Block) -> float:
     """The evidence that a date in a statement is the meeting's; 0 or less if it is not."""
     before, after = text[: date.start], text[date.end :]
@@ -177,6 +198,8 @@ def _weight(date: DateText, text: str, line: Block) -> float:
     if PUBLISHED.search(before) or _NEXT.search(sentence):
         return 0.0
     titled, of_meeting = _TITLED.match(sentence) is not None, MEETING_WORDS.search(sentence) is not None
+    if titled and _PREDICATE.match(after):
+        return 0.0
     if not (of_meeting or titled) and _OTHER_DATE.search(sentence):
         return 0.0
     if titled or of_meeting or MEETING_WORDS.search(after[:NEAR_CHARS]):
