@@ -60,14 +60,25 @@ class Components:
     def __init__(self, ink: Pixels) -> None:
         """Label the components."""
         self.ink = ink
-        _, self._labels, stats, _ = cv2.connectedComponentsWithStats(self.ink, connectivity=8)
-        self.boxes: NDArray[Any] = stats[1:]
+        count, labels = cv2.connectedComponents(ink, connectivity=8)
+        self._labels = np.asarray(labels, np.int32)
+        self._inked = np.flatnonzero(ink.ravel() != 0)
+        self._component_of_pixel = self._labels.ravel()[self._inked] - 1
+        self.boxes = self._measure(count - 1)
+        self._centres = (self.boxes[:, :2] + self.boxes[:, 2:4] / 2).T
+
+    def _measure(self, count: int) -> NDArray[Any]:
+        """Compute the boxes from the inked pixels. OpenCV visits the blank ones too, and is three times slower."""
+        rows, columns = np.divmod(self._inked, self.ink.shape[1])
+        left, right = _ranges(columns, self._component_of_pixel, count)
+        top, bottom = _ranges(rows, self._component_of_pixel, count)
+        areas = np.bincount(self._component_of_pixel, minlength=count)
+        return np.column_stack([left, top, right - left, bottom - top, areas]).astype(np.int32)
 
     def within(self, area: Word | Rect) -> NDArray[Any]:
         """Return the indexes of the components whose centre is inside a word or cell."""
-        x, y, wide, high, _ = self.boxes.T
-        across, down = x + wide / 2, y + high / 2
-        return np.flatnonzero((across > area.x0) & (across < area.x1) & (down > area.top) & (down < area.bottom))
+        x, y = self._centres
+        return np.flatnonzero((x > area.x0) & (x < area.x1) & (y > area.top) & (y < area.bottom))
 
     def mask(self, component: int) -> Pixels:
         """Return one component as 1 in its box, with a border of 0."""
@@ -96,4 +107,14 @@ class Components:
 
     def select(self, chosen: NDArray[np.bool_]) -> Pixels:
         """Return a mask with 1 for the chosen components."""
-        return np.insert(chosen, 0, False)[np.asarray(self._labels, np.int32)].astype(np.uint8)
+        selected = np.zeros(self.ink.shape, np.uint8)
+        selected.ravel()[self._inked] = chosen[self._component_of_pixel]
+        return selected
+
+
+def _ranges(values: NDArray[Any], groups: NDArray[Any], count: int) -> tuple[NDArray[Any], NDArray[Any]]:
+    """Return the lowest value of each group, and its highest value plus one."""
+    lowest, highest = np.full(count, values.max(initial=0)), np.zeros(count, values.dtype)
+    np.minimum.at(lowest, groups, values)
+    np.maximum.at(highest, groups, values)
+    return lowest, highest + 1

@@ -42,7 +42,7 @@ def denoise(pixels: Pixels, dpi: int) -> Pixels:
     if not specks.any():
         return pixels
     pixels = pixels.copy()
-    rows, columns = np.nonzero(cv2.dilate(specks, np.ones((3, 3), np.uint8)))
+    rows, columns = np.nonzero(cv2.dilate(specks, np.ones((3, 3), np.uint8)) > 0)
     paper = cv2.medianBlur(np.ascontiguousarray(pixels[::STEP, ::STEP]), 5)
     pixels[rows, columns] = paper[rows // STEP, columns // STEP]
     return pixels

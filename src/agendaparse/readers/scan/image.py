@@ -12,6 +12,7 @@ import pypdfium2.raw as c
 from agendaparse.limits import MAX_OCR_PIXELS
 from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.pdf.rendering import scale_within
+from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 
 MIN_DPI, MAX_DPI = 200, 300
@@ -72,7 +73,7 @@ def _letters(grey: Pixels, dpi: int) -> np.ndarray[tuple[int, int], np.dtype[np.
     scale = min(1.0, 150 / dpi)
     small = cv2.resize(grey, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA) if scale < 1 else grey
     ink = cv2.adaptiveThreshold(small, 255, cv2.ADAPTIVE_THRESH_MEAN_C, cv2.THRESH_BINARY_INV, 31, 18)
-    stats = cv2.connectedComponentsWithStats(ink, connectivity=8)[2][1:]
+    stats = Components(np.asarray(ink, np.uint8)).boxes
     unit = dpi * scale / 72
     width, height = stats[:, 2], stats[:, 3]
     sized = (height > 3 * unit) & (height < 30 * unit) & (width > 1 * unit) & (width < 30 * unit)

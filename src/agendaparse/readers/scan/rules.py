@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from agendaparse.readers.scan.components import Rect, closed
+from agendaparse.readers.scan.components import Components, Rect, closed
 from agendaparse.readers.scan.engine import Pixels
 
 MIN_LENGTH = 0.3  # inches; a shorter stroke may be part of a letter
@@ -66,7 +66,7 @@ def find_rules(ink: Pixels, dpi: int) -> Rules:
         dpi: Dots per inch.
     """
     mask = np.zeros(ink.shape[:2], np.uint8)
-    transposed = np.ascontiguousarray(ink.T)
+    transposed = np.asarray(cv2.transpose(ink), np.uint8)
     horizontal = _strokes(ink, round(MIN_LENGTH * dpi), dpi, mask)
     vertical = [_transposed(rect) for rect in _strokes(transposed, round(MIN_LENGTH * dpi), dpi, mask.T)]
     if len(horizontal) >= 2:
@@ -81,9 +81,9 @@ def _strokes(ink: Pixels, length: int, dpi: int, mask: Pixels) -> list[Rect]:
     tall = ink.shape[0]
     thick = cv2.dilate(ink, np.ones((2, 1), np.uint8))
     kept = cv2.morphologyEx(thick, cv2.MORPH_OPEN, np.ones((1, length), np.uint8))
-    _, labels, stats, _ = cv2.connectedComponentsWithStats(kept, connectivity=8)
+    strokes = Components(np.asarray(kept, np.uint8))
     found: list[Rect] = []
-    for label, (x, y, width, height, area) in enumerate(stats[1:].tolist(), 1):
+    for index, (x, y, width, height, area) in enumerate(strokes.boxes.tolist()):
         # Subtract what the dilation added.
         thickness = max(area / width - 1, 1.0)
         if (
@@ -93,8 +93,7 @@ def _strokes(ink: Pixels, length: int, dpi: int, mask: Pixels) -> list[Rect]:
         ):
             top = min(y + 1, tall - 1)  # keep a rule at the edge inside the image
             found.append(Rect(x, top, x + width, min(max(y + height, top + 1), tall)))
-            part = slice(y, y + height), slice(x, x + width)
-            mask[part][labels[part] == label] = 255
+            mask[y : y + height, x : x + width] |= 255 * strokes.mask(index)[1:-1, 1:-1]
     return found
 
 
