@@ -33,29 +33,25 @@ NOT_FROM_PAGE_TEXT = frozenset({"alternative-text-used", "meeting-from-propertie
 
 
 class Pages:
-    """Text under boxes, re-read by PDFium."""
+    """The text of a PDF, read again by PDFium."""
 
     def __init__(self, path: Path) -> None:
         self._document = pypdfium2.PdfDocument(path)
+        self._text_pages = [page.get_textpage() for page in self._document]
 
     def close(self) -> None:
         self._document.close()
 
     def text(self) -> str:
-        return " ".join(page.get_textpage().get_text_range() for page in self._document)
+        return " ".join(text_page.get_text_range() for text_page in self._text_pages)
 
     def under(self, where: Where) -> str:
         assert where.page is not None
         assert where.bbox is not None
-        page = self._document[where.page - 1]
-        text_page = page.get_textpage()
-        try:
-            x0, top, x1, bottom = where.bbox
-            box = _user_space(page, x0 - MARGIN_PT, top - MARGIN_PT, x1 + MARGIN_PT, bottom + MARGIN_PT)
-            return str(text_page.get_text_bounded(*box))
-        finally:
-            text_page.close()
-            page.close()
+        text_page = self._text_pages[where.page - 1]
+        x0, top, x1, bottom = where.bbox
+        box = _user_space(text_page.page, x0 - MARGIN_PT, top - MARGIN_PT, x1 + MARGIN_PT, bottom + MARGIN_PT)
+        return str(text_page.get_text_bounded(*box))
 
 
 def _user_space(page: pypdfium2.PdfPage, x0: float, top: float, x1: float, bottom: float) -> tuple[float, ...]:
