@@ -223,3 +223,8 @@ def test_lettered_points_belong_to_the_item_above_them():
     for block, label in zip(plan.rows[1][1].blocks[1:], ("(a)", "(b)"), strict=False):
         block.label, block.kind = label, "list_item"
     assert entries(heading(TITLE), plan) == [("2031-07-15", ("Damp", "Rents", "Voids"))]
+
+
+def test_the_title_at_the_top_of_an_appendix_needs_no_emphasis():
+    items = [paragraph("Appendix 1"), paragraph(TITLE), *LAYOUTS["a table for each meeting"]]
+    assert entries(*items, kind="appendix") == EXPECTED

@@ -314,3 +314,75 @@ K3     Rents paid       97%       ▲         98%      99%      ●        Bo Le
 """)
     assert [name.split()[-1] for name in cells(table)[0][4:8]] == ["Actual", "Target", "Status", "Owner"]
     assert cells(table)[1][4:8] == ["164", "120", "▲", "Ann Roe"]
+
+
+def test_a_header_may_be_to_the_side_of_its_column() -> None:
+    (table,) = tables("""
+Ref    Indicator        Target    RAG       Commentary
+K1     Lamps lit        95%           A     More were fitted.
+K2     Bins emptied     90%           G     A new round began.
+""")
+    assert cells(table)[:2] == [
+        ["Ref", "Indicator", "Target", "RAG", "Commentary"],
+        ["K1", "Lamps lit", "95%", "A", "More were fitted."],
+    ]
+
+
+def test_two_headers_may_be_one_space_apart() -> None:
+    (table,) = tables("""
+Action        Lead     Status Comments
+Dig the pond        Ann Roe    Green     It filled in May.
+Mow the banks       Bo Lee     Red       The mower broke.
+""")
+    assert cells(table)[0] == ["Action", "Lead", "Status", "Comments"]
+
+
+def test_headers_may_be_centred_vertically() -> None:
+    (table,) = tables("""
+Lead                                          2031-32
+           Ref.    Description                           RAG rating
+Member                                        £000
+Ann Roe    101     Share the vans             40         Amber
+Bo Lee     102     Close the annexe           75         Green
+""")
+    assert cells(table)[0] == ["Lead Member", "Ref.", "Description", "2031-32 £000", "RAG rating"]
+
+
+def test_header_words_inside_a_row_do_not_start_another_table() -> None:
+    (table,) = tables("""
+Action              Lead       Status     Comments
+Dig the pond        Ann Roe    Green      It filled in May.
+Publish the         Bo Lee     In         We will write an
+progress report                progress   update on progress
+Mow the banks       Bo Lee     Red        The mower broke.
+""")
+    assert [row[0] for row in cells(table)[1:]] == ["Dig the pond", "Publish the progress report", "Mow the banks"]
+
+
+def test_a_long_line_in_the_last_column_does_not_end_the_table() -> None:
+    (table,) = tables("""
+Meeting        Agenda item     Comment
+3 May 2031     Moorings        Deferred
+                               from the meeting that was cancelled in the spring
+7 June 2031    Slipway         None
+""")
+    assert [row[1] for row in cells(table)[1:]] == ["Moorings", "Slipway"]
+
+
+def test_one_row_under_a_repeated_header_continues_the_table() -> None:
+    _, second = tables(f"{ROWS}\f{HEADER}{ROW.replace('1.1', '1.4')}")
+    assert cells(second)[-1][0] == "1.4"
+
+
+def test_a_numbered_heading_after_a_blank_line_ends_the_table() -> None:
+    text = """
+Name                     Ward             Party
+Ann Roe                  Quayside         Labour
+Bo Lee                   Weir             Independent
+
+88    Petitions
+
+      There were none.
+"""
+    (table,) = tables(text)
+    assert (len(table.rows), blocks(text)) == (3, ["Petitions", "There were none."])

@@ -216,3 +216,9 @@ def test_headers_in_one_run_are_split_at_the_headers_below():
     (table,) = (f.table for f in find_numeric_tables(lines_of(canvas.page.runs, 1)))
     headers = ["Forecast", "Forecast", "Q3 Forecast", "Outturn", "Current"]
     assert texts_of(table)[0] == ["", *(f"{header} £000's" for header in headers)]
+
+
+def test_a_label_may_wrap_below_its_numbers():
+    rows = [["Fees paid within", "12.5"], ["two weeks", ""], ["Grants", "4.0"], ["Rents", "7.5"]]
+    (table,) = tables_in(rows, [60, 300], step=12)
+    assert texts_of(table) == [["Fees paid within two weeks", "12.5"], ["Grants", "4.0"], ["Rents", "7.5"]]

@@ -74,6 +74,8 @@ class _PlanFinder:
         opening = list(islice(paper.blocks, TITLE_BLOCKS))
         self._about_plan = titled or any(block.kind != "heading" and _is_title_text(block) for block in opening)
         self._year_heading = next((block for block in opening[:YEAR_BLOCKS] if _names_committee_year(block)), None)
+        is_report = paper.kind == "report"  # whose first lines name the plan that it presents
+        self._opening_names = [block for block in opening[:YEAR_BLOCKS] if not is_report and _is_title_text(block)]
         self._title: Block | None = None  # the last heading that names a plan
         self._heading: Block | None = None  # the nearest heading
         self._heading_of_last_table: Block | None = None
@@ -81,7 +83,7 @@ class _PlanFinder:
 
     def read_block(self, block: Block) -> None:
         """Note a heading."""
-        if _is_plan_heading(block):
+        if _is_plan_heading(block) or any(block is name for name in self._opening_names):
             if self._title is None or fold(tidy_title(self._title.text)) != fold(tidy_title(block.text)):
                 self._title = block
             self._heading = self._title

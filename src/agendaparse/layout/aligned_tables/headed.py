@@ -14,16 +14,19 @@ from agendaparse.layout.aligned_tables.header_lines import (
     count_pdf_header_lines,
     count_text_header_lines,
     is_bold,
+    is_certain_header,
     is_date_or_label,
     is_field_label,
+    split_adjacent_headers,
 )
 from agendaparse.layout.aligned_tables.tolerances import (
     ALIGNED_CHARS,
     BLANK_LINE_LINES,
     MAX_HOLE_LINES,
     NARROW_COLUMN_CHARS,
+    PUSHED_CHARS,
 )
-from agendaparse.layout.labels import split_label
+from agendaparse.layout.labels import is_label, split_label
 from agendaparse.layout.tables.cells import FoundTable
 
 MIN_BODY_LINES = 2  # with more than one chunk
@@ -63,28 +66,46 @@ def _find_tables(
     while index < len(rows):
         header = rows[index : index + count_header(rows, index)]
         may_continue = continued_width and not found and index < TOP_LINES
-        table = _body_and_columns(rows[index + len(header) :], header, count_header) if header or may_continue else None
+        repeats_header = bool(may_continue and header) and len(header[-1].chunks) == continued_width
+        below = rows[index + len(header) :] if header or may_continue else ()
+        table = _body_and_columns(below, header, count_header, 1 if repeats_header else MIN_BODY_LINES)
         if table is None or (not header and table[1].count != continued_width):
             index += 1
             continue
         body, columns = table
-        found.append(build_table(header, body, columns))
+        named, columns = _match_header_in_order(header, body) or (header, columns)
+        found.append(build_table(named, body, columns))
         index += len(header) + len(body)
         width_at_foot = columns.count if index >= len(rows) - 1 else 0
     return found, width_at_foot
 
 
 def _body_and_columns(
-    below: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter
+    below: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter, min_lines: int
 ) -> tuple[list[ChunkRow], TableColumns] | None:
     """The body and columns of a table, given all lines below its header; None if they make no table."""
     body = _candidate_body(below, header, count_header)
     full = [row for row in body if len(row.chunks) > 1]
-    if len(full) < (1 if header and is_date_or_label(header[0].chunks[-1].text) else MIN_BODY_LINES):
+    if len(full) < (1 if header and is_date_or_label(header[0].chunks[-1].text) else min_lines):
         return None
     columns = find_columns(full, header)
     body = _trimmed_body(body, columns)
     return (body, columns) if body and columns.count >= MIN_COLUMNS else None
+
+
+def _match_header_in_order(
+    header: Sequence[ChunkRow], body: Sequence[ChunkRow]
+) -> tuple[Sequence[ChunkRow], TableColumns] | None:
+    """A header line of plain text and the body's own columns, if there is one header for each column; else None.
+
+    Converters space each line separately, so a header may be well to the side of its column, or touch the next.
+    """
+    if len(header) != 1 or not header[0].is_plain_text:
+        return None
+    columns = find_columns([row for row in body if len(row.chunks) > 1])
+    row = header[0] if len(header[0].chunks) >= columns.count else split_adjacent_headers(header[0])
+    spans_body = columns.at(row.start) == 0 and columns.at(row.end + PUSHED_CHARS) == columns.count - 1
+    return ([row], columns) if len(row.chunks) == columns.count and spans_body else None
 
 
 def _candidate_body(
@@ -95,7 +116,9 @@ def _candidate_body(
     for index, row in enumerate(rows):
         if table and row.y - table[-1].y > MAX_HOLE_LINES:
             break
-        if len(row.chunks) >= MIN_COLUMNS and count_header(rows, index):
+        if len(row.chunks) >= MIN_COLUMNS and _is_set_off(row, table) and count_header(rows, index):
+            break
+        if header and _is_numbered_heading(row, table):
             break
         if (len(row.chunks) == 2 and is_field_label(row.chunks[0].text)) or (index and _starts_section(row, rows[0])):
             break
@@ -103,6 +126,23 @@ def _candidate_body(
             break
         table.append(row)
     return table[len(header) :]
+
+
+def _is_set_off(row: ChunkRow, table: Sequence[ChunkRow]) -> bool:
+    """Whether a line may be another header. In the middle of a row, cells such as "Progress on" only resemble one."""
+    if not table or row.y - table[-1].y > BLANK_LINE_LINES:
+        return True
+    if len(table[-1].chunks) == 1 and not table[-1].line.text[0].islower():  # the title of the next table
+        return True
+    return (is_bold(row) and not row.is_plain_text) or is_certain_header(row)
+
+
+def _is_numbered_heading(row: ChunkRow, table: Sequence[ChunkRow]) -> bool:
+    """Whether a line after a blank one is a number and a title, both left of the second column of the table."""
+    if len(row.chunks) != 2 or row.y - table[-1].y <= BLANK_LINE_LINES or not is_label(row.chunks[0].text):
+        return False
+    seconds = (other.chunks[1].start for other in table if len(other.chunks) > 1)
+    return row.chunks[0].text[0].isdecimal() and row.chunks[1].end < min(seconds, default=0)
 
 
 def _starts_section(row: ChunkRow, first: ChunkRow) -> bool:
@@ -117,13 +157,20 @@ def _starts_section(row: ChunkRow, first: ChunkRow) -> bool:
 
 def _is_prose(row: ChunkRow, table: Sequence[ChunkRow], below: Sequence[ChunkRow], header: Sequence[ChunkRow]) -> bool:
     """Whether a single chunk extends beyond the table, or runs across it without heading a group of rows."""
-    if header and _fits_an_inner_column(row, header[-1]):
+    if (header and _fits_an_inner_column(row, header[-1])) or _continues_last_column(row, table):
         return False
     full = [other for other in (*table, *below[:LOOK_AHEAD]) if len(other.chunks) > 1] or table
     left, right = min(other.start for other in full), max(other.end for other in full)
     if (header and row.start < left - ALIGNED_CHARS) or row.end > right + ALIGNED_CHARS:
         return True
     return row.end - row.start > PROSE_WIDTH * (right - left) and not could_head_group(row, below)
+
+
+def _continues_last_column(row: ChunkRow, table: Sequence[ChunkRow]) -> bool:
+    """Whether a line is directly under the last cell of a full line, however much longer than that it is."""
+    full = next((other for other in reversed(table) if len(other.chunks) >= MIN_COLUMNS), None)
+    is_next_line = row.y - table[-1].y <= BLANK_LINE_LINES
+    return full is not None and is_next_line and abs(row.start - full.chunks[-1].start) <= ALIGNED_CHARS
 
 
 def _fits_an_inner_column(row: ChunkRow, header: ChunkRow) -> bool:

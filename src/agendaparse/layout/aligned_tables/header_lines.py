@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.columns import column_role, is_known_header, names_unit
 from agendaparse.grammar.tables.periods import is_period, year_of
 from agendaparse.grammar.tables.plan_columns import plan_role
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
@@ -43,7 +43,7 @@ _COMMON_HEADER = regex.compile(
 """Headers of tables that are neither RAG tables nor work plans."""
 _NOT_A_HEADER = regex.compile(
     r"""  ^[\d£(•]              # a figure, a note or a list item
-        | (?<!\bNo)[.;:]$       # the end of a sentence
+        | (?<!\bNo)(?<!\bRef)[.;:]$    # the end of a sentence
         | @ | \d{4}$            # an email address or a date
         | :\s                   # a label with its value""",
     regex.VERBOSE,
@@ -77,8 +77,38 @@ def count_text_header_lines(rows: Sequence[ChunkRow], index: int) -> int:
     widest = _widest(header)
     if all(_AGENDA_HEADER.fullmatch(chunk.text) for chunk in widest.chunks):
         return 0
-    starts_with_title = header[0] is not widest and header[0].start <= widest.chunks[0].end
-    return 0 if starts_with_title else len(header)
+    return 0 if _is_title(header[0], widest) else len(header)
+
+
+def _is_title(row: ChunkRow, widest: ChunkRow) -> bool:
+    """Whether the first of some header lines is a title. A line between the columns of the next is a wrapped header."""
+    if row is widest or row.start > widest.chunks[0].end:
+        return False
+    return len(row.chunks) == 1 or not _is_between(row, widest)
+
+
+def _is_between(row: ChunkRow, other: ChunkRow) -> bool:
+    """Whether most of a line is beside the chunks of another, as happens when headers are centred vertically."""
+    return 2 * sum(any(map(chunk.overlaps, other.chunks)) for chunk in row.chunks) < len(row.chunks)
+
+
+def is_certain_header(row: ChunkRow) -> bool:
+    """Whether a line has only usual headers, which the cells of a body line seldom are."""
+    return all(_is_usual_header(chunk.text) and not chunk.text[0].islower() for chunk in row.chunks)
+
+
+def _is_usual_header(text: str) -> bool:
+    return is_known_header(text) or _COMMON_HEADER.fullmatch(text) is not None
+
+
+def split_adjacent_headers(row: ChunkRow) -> ChunkRow:
+    """The line with each pair of usual headers that only a space separates ("Status Comments") split in two."""
+    chunks: list[Chunk] = []
+    for chunk in row.chunks:
+        splits = (chunk.split_at_position(start) for start in chunk.word_starts)
+        pairs = (pair for pair in splits if all(_is_usual_header(one.text) and one.text[0].isupper() for one in pair))
+        chunks += next(pairs, (chunk,))
+    return ChunkRow(row.y, chunks, row.line)
 
 
 def _widest(header: Sequence[ChunkRow]) -> ChunkRow:
@@ -92,16 +122,17 @@ def _extends_header(row: ChunkRow, header: Sequence[ChunkRow]) -> bool:
     known = sum(_is_recognised(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
     mostly_known = 5 * known >= 3 * len(row.chunks)
     if not header:
-        return mostly_known
+        return mostly_known and 2 * sum(chunk.text[0].islower() for chunk in row.chunks) <= len(row.chunks)
     above = header[-1]
-    if not mostly_known and not any(len(spanned_headers(one, [row])) == len(row.chunks) for one in above.chunks):
+    is_spanned = any(len(spanned_headers(one, [row])) == len(row.chunks) for one in above.chunks)
+    if not (mostly_known or is_spanned or (known and len(row.chunks) > 1 and _is_between(row, above))):
         return False
     return row.y - above.y <= BLANK_LINE_LINES and not _is_body_line(row, _widest(header))
 
 
 def _is_body_line(row: ChunkRow, header: ChunkRow) -> bool:
     """Whether a line below a complete header line is in the body, as opposed to wrapped headers."""
-    if len(header.chunks) < MIN_COLUMNS or not any(one.overlaps(top) for one in row.chunks for top in header.chunks):
+    if len(header.chunks) < MIN_COLUMNS or _is_between(row, header):
         return False
     if row.start <= header.chunks[0].end:
         return True
@@ -112,6 +143,8 @@ def _could_be_header(chunk: Chunk) -> bool:
     """Whether a chunk is a period or a few words, and not a value."""
     text = chunk.text
     if is_period(text) and (year_of(text) is not None or any(map(str.isalpha, text))):
+        return True
+    if names_unit(text) or (text.startswith("(") and is_known_header(text.strip("()"))):  # "£000", "(RAG)"
         return True
     if len(text.split()) > MAX_HEADER_WORDS or _NOT_A_HEADER.search(text):
         return False

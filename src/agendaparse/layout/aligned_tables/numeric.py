@@ -222,8 +222,14 @@ def _shortened(row: ChunkRow, numbers: Sequence[Interval]) -> Iterator[Chunk]:
 
 def _line_ranges(body: Sequence[ChunkRow]) -> list[LineRange]:
     """The lines of each row. Most rows are one line, but a label may wrap and a note may follow."""
-    starts = [n for n, (above, row) in enumerate(pairwise(body), 1) if not (_is_note(row) or _continues(above, row))]
+    starts = [n for n, (above, row) in enumerate(pairwise(body), 1) if not _is_same_row(above, row)]
     return list(pairwise([0, *starts, len(body)]))
+
+
+def _is_same_row(above: ChunkRow, row: ChunkRow) -> bool:
+    """Whether a line is a note on the row above, or the rest of a label that wraps before or after its numbers."""
+    wraps_below = len(row.chunks) == 1 and not row.numbers and row.y - above.y <= WRAPPED_LINES
+    return _is_note(row) or _continues(above, row) or (wraps_below and row.chunks[0].text[:1].islower())
 
 
 def _continues(above: ChunkRow, row: ChunkRow) -> bool:
