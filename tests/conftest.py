@@ -43,9 +43,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_collection_finish() -> None:
-    """Keep the cycle collector from scanning the imported modules and the cached papers again and again."""
+    """Keep the cycle collector from scanning the imported modules and the collected tests again."""
     gc.freeze()
-    gc.set_threshold(GC_THRESHOLD)
 
 
 def _needs_real_papers(item: pytest.Item) -> bool:
@@ -55,6 +54,7 @@ def _needs_real_papers(item: pytest.Item) -> bool:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    gc.set_threshold(GC_THRESHOLD)
     if run_cache.folder() is None:  # the first process of the run; workers and subprocesses inherit its environment
         folder = tempfile.TemporaryDirectory(prefix="agendaparse-tests-")
         patch = pytest.MonkeyPatch()

@@ -9,7 +9,6 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from functools import cache
 from pathlib import Path
 
 from fixtures.render.manifest import load, names
@@ -76,14 +75,14 @@ def opened_rounds() -> list[int]:
     return sorted(int(number) for number in json.loads(FIRST_SCORES.read_text("utf8")))
 
 
-@cache
 def unpacked(number: int) -> Path:
     """The folder of an opened round, unpacked once for all processes."""
     tool = SHARED.parent / "unseen" / "next"
     to = Path(tempfile.gettempdir()) / "unseen"
-    command = [sys.executable, str(tool), "--unpack", str(number), "--to", str(to)]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
-    return Path(done.stdout.strip())
+    if not (to / str(number)).is_dir():  # the tool creates the folder atomically
+        command = [sys.executable, str(tool), "--unpack", str(number), "--to", str(to)]
+        subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
+    return to / str(number)
 
 
 def _cases(folder: Path, suite: str) -> Iterator[Paper]:
