@@ -71,7 +71,7 @@ def person(value) -> tuple[str, set[str]]:
 
 
 def same_person(gold, pred) -> bool:
-    """Same name; "Mr Cole" and "Mrs Cole" are two people, but an honorific may be missing."""
+    """Same name; "Mr Sloe" and "Mrs Sloe" are two people, but an honorific may be missing."""
     (a, titles), (b, others) = person(gold), person(pred)
     return a == b and bool(a) and not (titles and others and titles.isdisjoint(others))
 

@@ -19,7 +19,7 @@ class AgendaItem(MarkdownMixin, Record):
     )
     title: str = Field(description="Title, verbatim.")
     reference: str | None = Field(
-        default=None, description="Decision or application number in the title ('24/00109'), or null."
+        default=None, description="Decision or application number in the title ('31/00042'), or null."
     )
     description: str | None = Field(default=None, description="Text under the title, or null.")
     pages: PageRange | None = Field(default=None, description="Printed page numbers of its papers, or null.")

@@ -77,7 +77,7 @@ class RagTable(MarkdownMixin, Record):
     report: str | None = Field(default=None, description="Title of the report it is in, or null.")
     period: str | None = Field(
         default=None,
-        description="Period reported on, as printed ('Quarter 2, 1st July 2019 - 30th Sept 2019').",
+        description="Period reported on, as printed ('Quarter 2, 1st July 2031 - 30th Sept 2031').",
     )
     columns: tuple[str, ...] = Field(
         default=(), description="Header texts in order; a two-level heading is joined ('RAG rating Latest')."

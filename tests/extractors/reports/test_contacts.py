@@ -75,9 +75,9 @@ def test_contacts_in_bullets_with_their_posts_in_brackets() -> None:
 
 
 def test_a_job_title_over_two_lines_may_end_in_digits() -> None:
-    text = "Report Author: Ada Brook\nAssistant Director - For Disabled\nChildren and Young People 0-25\n01632 960123"
+    text = "Report Author: Ada Brook\nAssistant Director - For Sporting\nClubs and Young People 5-19\n01632 960123"
     (found,) = build.report(f"{HEAD}# Background\nText.\n# Contact details\n{text}").contact_officers
-    assert found.role == "Assistant Director - For Disabled Children and Young People 0-25"
+    assert found.role == "Assistant Director - For Sporting Clubs and Young People 5-19"
 
 
 def test_the_details_of_the_lead_member_are_not_the_authors() -> None:

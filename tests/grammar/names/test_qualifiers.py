@@ -12,8 +12,8 @@ def test_post_nominals_and_party_after_a_comma() -> None:
 
 
 def test_a_list_keeps_everybody_after_a_party_or_a_second_office() -> None:
-    text = "Conservative (10): Mr A Booth (Chairman), Mrs C Dole and Mr E Frame"
-    assert [p.name for p in parse_people(text)] == ["Mr A Booth", "Mrs C Dole", "Mr E Frame"]
+    text = "Conservative (10): Mr A Brome (Chairman), Mrs C Dole and Mr E Frame"
+    assert [p.name for p in parse_people(text)] == ["Mr A Brome", "Mrs C Dole", "Mr E Frame"]
     text = "Councillor Ann Ash (Chair) and Councillors Birch, Cedar and Elm"
     assert [p.name for p in parse_people(text)] == ["Ann Ash", "Birch", "Cedar", "Elm"]
     text = "Councillor L Bolitho Councillor Ms M Curnow Councillor N Dunstan"

@@ -26,7 +26,7 @@ from agendaparse.grammar.reports.labels import (
         ("Item No. 7", "agenda_item", "7", False),
         ("Is the decision eligible for call-in? Yes", "other", "Yes", True),
         ("Key Decision?", "key_decision", "", True),
-        ("Decision no: 24/00109", "reference", "24/00109", True),
+        ("Decision no: 31/00042", "reference", "31/00042", True),
         ("Adroddiad gan: Pennaeth Cyllid", "author", "Pennaeth Cyllid", True),
         ("County Divisions affected: All", "wards", "All", True),
         ("Officer name and contact details: Jo Reed", "contact", "Jo Reed", True),

@@ -207,7 +207,7 @@ def find_as_at(text: str) -> datetime.date | None:
 
 
 def strip_as_at(title: str) -> str:
-    """A title without its as-at note: "Work Plan 2019/20 (as at 28.11.2019)" is "Work Plan 2019/20"."""
+    """A title without its as-at note: "Work Plan 2031/32 (as at 21.11.2031)" is "Work Plan 2031/32"."""
     note = _AS_AT.search(title)
     return (title[: note.start()] if note is not None and note["end"] is not None else title).strip(" -–—:,;([")
 

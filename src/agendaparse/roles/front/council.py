@@ -223,7 +223,7 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> Named
 
 
 def _fits(name: str, domains: set[str]) -> bool:
-    """Whether an e-mail domain holds the place in a council's name, or is its initials ("lbhf.gov.uk")."""
+    """Whether an e-mail domain holds the place in a council's name, or is its initials ("lbea.gov.uk")."""
     words = [word for word in name.split() if word not in ("of", "and", "the", "&")]
     place = next((word for word in words if word not in ("london", "royal", "borough", "city", "county")), "")
     initials = "".join(word[0] for word in words)

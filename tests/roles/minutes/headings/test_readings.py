@@ -61,7 +61,7 @@ def test_roman_numbers_without_a_stop_and_lettered_parts():
     [
         ("To confirm that the items marked Part 1 will be considered in public", None),
         ("To approve the minutes of the last meeting held on 17 February 2031.", None),
-        ("Notification of any items of business which the chair deems urgent", None),
+        ("Announcement of any late reports of officers which the chair accepts", None),
         ("Public Question Time (15 Minutes)", None),
         ("Matters Arising (if any)", None),
         ("Recommendation from the Leisure Committee re: Free Parking", None),
