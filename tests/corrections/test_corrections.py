@@ -153,6 +153,12 @@ def test_the_paper_is_identified_by_its_hash(tmp_path: Path) -> None:
         agendaparse.parse(PAPER, corrections=tmp_path)
 
 
+def test_a_file_saved_again_on_windows_is_loaded(tmp_path: Path) -> None:
+    saved = Corrections(sha256="0" * 64, changes=(JUNE,))
+    (tmp_path / "SAVED.JSON").write_text(saved.model_dump_json(), encoding="utf-8-sig")
+    assert load_corrections(tmp_path)["0" * 64].changes == (JUNE,)
+
+
 def test_a_person_is_matched_by_the_saved_fields() -> None:
     values = {
         "read": {"name": "Ann Hall"},

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import hashlib
 import os
 from collections.abc import Iterator
@@ -93,14 +94,14 @@ def _merged(several: list[Corrections]) -> Corrections:
 
 def _files(place: Path) -> Iterator[Path]:
     if place.is_dir():
-        yield from sorted(place.rglob("*.json"))
+        yield from sorted(place.rglob("*.[jJ][sS][oO][nN]"))
     else:
         yield place
 
 
 def _read(path: Path) -> Corrections:
     try:
-        return Corrections.model_validate_json(path.read_bytes())
+        return Corrections.model_validate_json(path.read_bytes().removeprefix(codecs.BOM_UTF8))  # Notepad adds one
     except OSError as error:
         raise SourceError.for_path(path, error) from error
     except ValidationError as error:

@@ -32,6 +32,12 @@ Clerk to the Council
 """
 
 
+def test_no_break_spaces_and_separate_accents_are_set_like_ordinary_text() -> None:
+    line = "4.    Café lease      Town Clerk"
+    pasted = line.replace(" ", "\xa0").replace("é", "e\u0301")
+    assert read_text(pasted).pages[0].runs == read_text(line).pages[0].runs
+
+
 def test_pages_by_form_feed() -> None:
     document = read_text("One\fTwo\n\fThree\f")
     assert (document.paged, document.measured, document.page_count) == (True, False, 3)

@@ -6,6 +6,7 @@ import json
 import os
 from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
+from functools import cache
 from hashlib import sha256
 from html import escape
 from importlib.resources import files
@@ -28,6 +29,8 @@ from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_sourc
 from agendaparse.schema import json_schema
 
 SCRIPTS = ("facts.js", "pages.js", "corrections.js", "quote.js", "find.js", "review.js")
+
+_cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 
 
 def review(
@@ -120,7 +123,7 @@ def _render_html(
         "pages": pages,
         "first": first,
         "quality": describe_quality(pack.quality),
-        "schema": json_schema(),
+        "schema": _cached_schema(),
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
         **_saved_changes(pack, corrections),
     }

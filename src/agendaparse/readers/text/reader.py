@@ -5,6 +5,7 @@ Form feeds separate pages, as in the output of `pdftotext`. Positions on the gri
 
 from __future__ import annotations
 
+import unicodedata
 from collections.abc import Sequence
 
 from agendaparse.document import Box, Document, Page, Run, Style
@@ -67,6 +68,8 @@ def _rejoined(page_text: str) -> str:
 
 def _lines(page_text: str) -> list[str]:
     """The lines of a page, with a column gap before any page range that follows a title."""
+    # On the grid, an accent takes no cell of its own, and no-break spaces (from a web page) separate columns too.
+    page_text = unicodedata.normalize("NFC", page_text).replace("\xa0", " ")
     lines = (line.expandtabs(TAB).rstrip() for line in page_text.rstrip().lstrip("\n").split("\n"))
     return [_BEFORE_PAGE_RANGE.sub(" " * COLUMN_GAP_CHARS, line) for line in lines]
 
