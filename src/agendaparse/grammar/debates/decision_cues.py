@@ -40,10 +40,12 @@ _MAJORITY = rf"""
           | further(?=\s*(?::|that\b|to\s+(?!the\b)))
           | with\s[^:;.]{{3,90}}?\s(?:abstaining|dissenting|voting\s+against)(?=,?\s+(?:that|to)\b|\s*:)
           | by\s+(?:a\s+)?(?:\w+\s+)?(?:majority|unanimous)(?:\s+(?:vote|decision))? | by\s+all(?:\s+present)?\b
-          | by\s+(?:assent|affirmation|consensus)
+          | by\s+(?:general\s+)?(?:assent|affirmation|consensus)
+          | (?:on|by)\s+the\s+(?:\w+['’]s\s+)?casting\s+vote(?:\s+of\s+the\s+\w+)?
           | by\s+{_COUNT}\s+(?:votes?\s+)?to\s+{_COUNT}(?:,?\s+(?:and|with)\s+{_COUNT}\s+abst\w+)?  # by 9 votes to 1
           # with 9 for, 1 against
-          | (?:by|with)\s+{_COUNT}\s+{_SIDE}(?:,?\s+(?:(?:and|with|to)\s+)?{_COUNT}\s+{_SIDE}){{0,2}}
+          | (?:(?:by|with)\s+|(?={_COUNT}\s+votes\s+for\b)){_COUNT}\s+{_SIDE}
+            (?:,?\s+(?:(?:and|with|to)\s+)?{_COUNT}\s+{_SIDE}){{0,2}}
         ) \s* )"""
 _BRACKET = r"""
     (?: [(\[] (?![1aiA][)\]]\s+\p{L})                                   # not the label of the first clause
@@ -52,8 +54,8 @@ _BRACKET = r"""
         [)\]] \s* )"""
 _AFTER = rf"""
     (?P<after> (?:\s+(?:of|by)\s+(?:the\s+)?{BODY}(?=\s*:|\s+that\b))?  # Decision of the Committee:
-        \s* (?:[:–—-]\s*(?=\((?i:unanim|by\s|nem|with\s|\d+\s)))?       # RESOLVED: (unanimously)
-        {_BRACKET}? ,?\s* (?:(?i:{_MAJORITY}),?\s*)?
+        \s* (?:[:–—-]\s*(?=\((?i:unanim|by\s|nem|with\s|\d+\s|(?:for|yes)\W+\d)))?  # RESOLVED: (For: 8, Against: 2)
+        {_BRACKET}{{0,2}} ,?\s* (?:(?i:{_MAJORITY}),?\s*)?
         (?i:(?:(?:the\s+recommendations?,?\s+)?as\s+follows|the\s+following(?:\s+recommendations?)?)\s*(?=[:;–—-]|$))?
         (?: [:;/]\s*[-–—]* | [-–—]+(?::|\s|$) | \.(?=\s*$|\s+That\b) )? \s* )"""
 INTRODUCTION: str = r"""  # "Accordingly", "After a long discussion", "On being put to the vote,"
@@ -115,7 +117,7 @@ INSIDE: regex.Pattern[str] = regex.compile(
         (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
       | # after the seconder: "seconded by Cllr Elm and agreed that"
         (?<=(?i:second)\w{{2,5}}\b[^.]{{0,90}}(?:{_TITLE_STOP}[^.]{{0,60}}){{0,3}}(?:\band\s|,\s)\(?)
-        (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|AGREED)\b(?=,?\s+(?:that|to)\b)
+        (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|decided|AGREED)\b(?=,?\s+(?:that|to)\b)
       | # "... and the Council resolved to", "... was lost. The Committee therefore resolved:"
         (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|(?:[.;]|\sThe)\s{_MEETING}\s{_ADVERB})
         {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:[Tt]hat|[Tt]o|unanimously|by)\b|\s*[:(])

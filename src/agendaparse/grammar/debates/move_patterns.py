@@ -74,7 +74,7 @@ _PATTERNS: dict[MoveSyntax, str] = {
           (?P<subject>{_QUESTION})\s+in\s+the\s+names\s+of\s+{_MOVER}\s*(?:and|&)\s*{_SECONDER}
           \s+was\s+{_ADVERBS}{_MOVED_AND_SECONDED}
         | # Cllrs A and B moved and seconded the motion
-          {_MOVER}\s*(?:and|&)\s*{_SECONDER}\s+{_ADVERBS}{_MOVED_AND_SECONDED}(?:\s+respectively)?""",
+          {_MOVER}\s*(?:and|&)\s*{_SECONDER}\s+{_ADVERBS}{_MOVED_AND_SECONDED}(?!\s+by\b)(?:\s+respectively)?""",
     # Welsh: A proposed and B seconded
     "welsh_active": rf"""
         \bcynigiodd\s+(?:y\s+)?{_MOVER}\s*,?\s+ac\s+eiliodd\s+(?:y\s+)?{_SECONDER}""",

@@ -53,7 +53,7 @@ _TWO_NAMES = rf"{_TITLED_OR_NOT}(?P<mover>{_ANY_NAME}) (?:\sand\s|\s?[/&]\s?) {_
 _NAMED_TOGETHER = regex.compile(  # the second name shares the title of the first, or neither has one
     rf"""
       \b(?i:(?:moved|proposed)\sand\sseconded) (?:\sby\s|\s?\() {_TWO_NAMES}    # moved and seconded (Cllrs Ash and Elm)
-    | (?<![\p{{L}}'’-]) {_TWO_NAMES} \s(?i:(?:moved|proposed)\sand\sseconded)\b  # Cllrs Ash and Elm moved and seconded
+    | \b(?=(?:{ANY_TITLE})\b) {_TWO_NAMES} \s(?i:(?:moved|proposed)\sand\sseconded)\b  # Cllrs Ash and Elm moved and ...
     """,
     regex.VERBOSE,
 )

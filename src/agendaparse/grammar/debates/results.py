@@ -32,7 +32,8 @@ _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all",
-    "successful", " won", "seconde", "finding", "referred", "show of hands", "division", "incorporat",
+    "successful", " won", "seconder", "not seconded", "resolved (",
+    "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
@@ -47,11 +48,13 @@ _NOT_ASSERTED = regex.compile(
     """,
     _FLAGS,
 )
+_ANNOUNCING_VERBS = ("declared", "announced", "confirmed", "advised", "informed")
 _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
     rf"""
-    \b(?:declared|announced|confirmed|advised)\s+(?:that\s+)?
+    \b(?:{"|".join(_ANNOUNCING_VERBS)})\s+(?:(?:the\s+)?\w+\s+(?=that))?(?:that\s+)?
     (?: the\s+(?:\w+\s+)?(?:motion|amendment)\s+(?:was|had\s+been|to\s+have\s+been)\s+(?:\w+ly\s+|therefore\s+)?
-        (?:carried|lost|defeated)\W*$                                   # declared that the motion had been lost
+        (?:carried|lost|defeated)                                       # declared that the motion had been lost
+        (?:\s+by\s+{NUMBER}\s+votes\s+to\s+{NUMBER})? \W*$
       | {NUMBER}\s+(?:members|councillors)\s+had\s+voted                # advised that 5 Members had voted for
     )""",
     _FLAGS,
@@ -253,7 +256,7 @@ def approved_before(text: str, start: int) -> bool:
 
 def _asserted(sentence: str) -> str:
     """Blank out quotations, the wording of motions and reported speech, keeping the offsets of the rest."""
-    if _ANNOUNCED.search(sentence):
+    if contains_any(sentence, _ANNOUNCING_VERBS) and _ANNOUNCED.search(sentence):
         return sentence
     return _NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence)
 

@@ -85,6 +85,7 @@ _SCORE = regex.compile(
     | \b(?:carried|lost|agreed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
+    | \b(?:carried|lost|resolved)\s*\((?P<first>\d{{1,3}}):(?P<second>\d{{1,3}})\)      # carried (5:2)
     | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -94,7 +95,8 @@ _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
     rf"\d\s*(?:[-–:]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE
 )
 _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining; a date has a longer last part
-    r"\bvot(?:e|es|ed|ing)\s*[:–-]?\s*\(?(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b", regex.IGNORECASE
+    r"\b(?:vot(?:e|es|ed|ing)\s*[:–-]?\s*\(?|resolved\s*\((?=\d+:))(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b",
+    regex.IGNORECASE,
 )
 _INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"
 _UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "unfrydol", "awb")

@@ -147,6 +147,10 @@ def test_the_group_heading_resolved_items_is_not_a_cue():
     [
         "R E S O L V E D -",
         "RESOLVED FURTHER",
+        "RESOLVED: (For: 8, Against: 2, Abstain: 1) |",
+        "Resolved (5:2) (One abstention) -",
+        "RESOLVED, 5 votes for and 2 against,",
+        "RESOLVED on the Chair's casting vote:",
         "RESOLVED [5 for, 2 against]",
         "The Harbour Partnership RESOLVED",
         "The Local Review Body agreed:",
@@ -208,6 +212,10 @@ def test_advice_to_the_meeting_is_not_a_resolution(advice):
         ("RECOMMENDED that it be sold. | RESOLVED that it be valued.", ["that it be sold.", "that it be valued."]),
         ("RECOMMENDED that it be sold. | RECOMMENDED that it be sold.", ["that it be sold."] * 2),
         ("RESOLVED to value it. | RECOMMENDATION TO COUNCIL | That it be sold.", ["to value it.", "That it be sold."]),
+        (
+            "Cllr Ash moved a sale. | RECOMMENDED to sell. | Cllr Elm moved that it be let. | RESOLVED to let.",
+            ["to sell.", "to let."],
+        ),
         ("RESOLVED and RECOMMENDED that it be sold.", ["that it be sold."]),
     ],
 )

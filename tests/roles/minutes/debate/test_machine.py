@@ -95,6 +95,9 @@ DEBATES = [
     (MOTION + AMENDMENT + "The Committee voted against the amendment.\nMembers voted in favour of the motion.", "original Ash carried; amendment Fir lost"),
     (MOTION + "On being put to the vote, the motion was supported.", "original Ash carried"),
     (MOTION + "Motion status: Rejected", "original Ash lost"),
+    (MOTION + "The Chair informed Members that the motion was carried by 4 votes to 1.", "original Ash carried 4-1"),
+    (MOTION + "Resolved (4:1) (One abstention) - That the pier be let.", "original Ash carried 4-1-1"),
+    ("Moved by Councillor Ash, seconded by Councillor Elm and decided that the pier be let.", "original Ash carried"),
     # Questions without a seconder
     ("Councillor Ash moved that the pier be let. There was no seconder.\nRESOLVED that the pier be sold.", "original Ash"),
     (MOTION + "Councillor Fir moved an amendment, which was not seconded.\nOn being put to the vote it was carried.", "original Ash carried; amendment Fir"),

@@ -278,6 +278,7 @@ def test_movers_seconders_and_counts_are_read(text, motions):
         "It was MOVED AND SECONDED (Ash/Elm): | That it be let.",
         "It was moved and seconded by Councillors Ash and Elm respectively that it be let.",
         "Councillors Ash and Elm moved and seconded that it be let.",
+        "Fees and Charges proposed and seconded by Councillors Ash and Elm.",
         "Councillor Ash, on behalf of Councillor Fir, moved that it be let, seconded by Councillor Elm.",
         "Councillor Ash made a proposal to let it, which was seconded by Councillor Elm.",
         "Councillor Ash said that she was happy to move the recommendation. Councillor Elm seconded.",

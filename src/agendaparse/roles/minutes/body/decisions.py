@@ -342,8 +342,15 @@ def _is_advice(recommendation: Decision, following: Decision, body: Sequence[Blo
         return is_plain_recommended(cue) and recommends_formally(next_cue)
     if repeats_advice(following.text, recommendation.text) or advises_outcome(recommendation.text):
         return True
-    below = body[recommendation.end : following.start + 1][:1]
-    return is_plain_recommended(cue) and any(move.text for block in below for move in find_moves(block.text))
+    return is_plain_recommended(cue) and _is_moved_only_after(recommendation, following, body)
+
+
+def _is_moved_only_after(recommendation: Decision, following: Decision, body: Sequence[Block]) -> bool:
+    """Return whether a motion with its own wording directly follows a recommendation that nobody had moved."""
+    above = body[max(0, recommendation.start - 1) : recommendation.start + 1]
+    if recommendation.end > following.start or any(has_move(block.text) for block in above):
+        return False
+    return any(move.text for move in find_moves(body[recommendation.end].text))
 
 
 def _is_prominent(decision: Decision) -> bool:

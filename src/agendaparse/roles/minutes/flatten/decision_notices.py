@@ -150,9 +150,8 @@ def _row_blocks(row: Sequence[Cell]) -> _Row:
     """The label of a row, without a letter before it, and the blocks beside or below it."""
     blocks = [block for cell in row for block in cell.blocks if block.text.strip() or block.label]
     while blocks[1:] and _ROW_LETTER.fullmatch((blocks[0].text or blocks[0].label or "").strip()):
-        if (
-            blocks[0].full_text[0].isdecimal() and len(_split_status(blocks)[0]) <= 2
-        ):  # the number of an item, beside its title
+        is_item_number = blocks[0].full_text[0].isdecimal() and len(_split_status(blocks)[0]) <= 2  # beside its title
+        if is_item_number:
             break
         blocks = blocks[1:]
     return [*_split_decision_label(blocks[0]), *blocks[1:]] if blocks else []
@@ -267,9 +266,8 @@ class NoticeColumns:
         blocks: list[Block] = []
         in_heading = [0, self.subject] if self.numbered else [self.subject]
         if self.subject in cells:  # otherwise the row continues the one above
-            blocks += _heading_and_status(
-                [one for column in in_heading if column in cells for one in cells[column].blocks]
-            )
+            heading = [block for column in in_heading if column in cells for block in cells[column].blocks]
+            blocks += _heading_and_status(heading)
         for column, cell in cells.items():
             if column not in in_heading or self.subject not in cells:
                 blocks += _value_blocks(cell.blocks, self.captions[column])
