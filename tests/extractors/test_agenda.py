@@ -469,3 +469,8 @@ def test_a_title_that_wraps_in_a_table_without_lines_is_joined() -> None:
     )
     found = read_agenda([printed([f"{x} {top} {text}" for x, top, text in cells if text])], context())
     assert [item.title for item in found] == ["Apologies for Absence", "Minutes", "Renewal of Play Areas", "Fees"]
+
+
+def test_the_end_of_a_title_before_its_page_range_is_joined() -> None:
+    found = items("1. Minutes\nof the last meeting\n2. Budget\nand Council Tax\n(Pages 5 - 9)\n3. Close")
+    assert [item.title for item in found] == ["Minutes", "Budget and Council Tax", "Close"]

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse.document import Block, Box, Image, Line, Segment
+from agendaparse.document.blocks import Furniture
 from agendaparse.models import Meeting
 from agendaparse.roles.front.lines import BEFORE_ITEMS, FrontMatter, by_columns
 from agendaparse.roles.front.venue import venue_of
@@ -265,6 +266,7 @@ def test_kind(line: str, kind: str | None) -> None:
         ("Cabinet Member for Culture, Leisure & Sport", "Cabinet Member for Culture, Leisure & Sport"),
         ("Finance Committee Meeting 4 June 2024", "Finance Committee"),
         ("Meeting: Cabinet (Councillors Ash (Chair) and Elm)", "Cabinet"),
+        ("Public Document Pack Agenda for Licensing Panel", "Licensing Panel"),
         ("Meeting: Overview and Scrutiny", "Overview and Scrutiny"),
         ("A meeting of the Shareholder Group will be held.", "Shareholder Group"),
         ("# Ashby District Council\n# Development Management", "Development Management"),
@@ -363,3 +365,11 @@ def test_a_covering_letter() -> None:
 
 def test_standalone_minutes_have_no_meeting() -> None:
     assert read_meeting([paper_of("Minutes of the meeting held on 4 June 2024", "minutes")], context()) is None
+
+
+def test_a_heading_that_became_a_running_head_beats_the_date_of_the_summons() -> None:
+    paper = paper_of(f"Ann Ash, Chief Executive\nDate: 27 May 2024\n{ITEMS}")
+    for text in ("Cabinet", "Tuesday 4 June 2024", "6.30 pm"):
+        paper.pages[0].furniture.append(Furniture("running_head", text, 1, Box(0, 0, 9, 9)))
+    meeting = read_meeting([paper], context())
+    assert (str(meeting.date), str(meeting.time), str(meeting.published)) == ("2024-06-04", "18:30:00", "2024-05-27")

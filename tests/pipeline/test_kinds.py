@@ -22,3 +22,9 @@ def test_a_poster_with_a_date_and_time_is_not_an_agenda(text: str, kind: str) ->
     assert resolved.kind == kind
     assert paper.kind == "front_sheet"
     assert all(block.role is None for block in paper.blocks)
+
+
+def test_a_paper_titled_with_its_meeting_is_a_report_inside_a_pack() -> None:
+    paper = paper_of("# Play Committee grant applications, 4 May 2031\nThree clubs applied.", "other")
+    paper.pages[0].number = 5
+    assert resolve_kinds([paper_of("# Agenda"), paper], context())[1].kind == "report"

@@ -21,7 +21,7 @@ from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.papers.first_pages import is_distribution_list, is_interests_guidance, is_slide_deck
+from agendaparse.roles.papers.first_pages import is_briefing, is_distribution_list, is_interests_guidance, is_slide_deck
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:
@@ -175,7 +175,9 @@ def _is_unrecognised_report(paper: Paper, evidence: KindEvidence) -> bool:
         or is_interests_guidance(paper.pages[0])
     ):
         return False
-    return not any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0])) and evidence.is_report
+    if any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0])):
+        return False
+    return evidence.is_report or is_briefing(paper.pages)
 
 
 def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: bool) -> SectionKind:

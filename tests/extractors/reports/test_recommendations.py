@@ -232,3 +232,17 @@ def test_a_signature_after_the_recommendations_is_not_part_of_them() -> None:
 def test_a_label_for_the_decision_may_hold_the_recommendation() -> None:
     text = "Purpose of Report: To buy salt for the winter.\nDescription of Decision: Cabinet is asked to buy salt."
     assert [(one.to, one.text) for one in build.report(HEAD + text).recommendations] == [("Cabinet", "buy salt.")]
+
+
+@pytest.mark.parametrize(
+    ("heading", "after"),
+    [
+        ("1.2 Recommendations:", "1.3 Forward Plan:\nNotice was given."),
+        ("1 - Recommendations", "2 - Link to the Plan\nIt is in the plan."),
+        ("Recommendations:", "Strategy alignment:\n1. Salt keeps the roads open."),
+    ],
+)
+def test_a_plain_heading_ends_the_recommendations(heading: str, after: str) -> None:
+    clauses = "1. Buy salt.\n2. Spread it."
+    (found,) = build.report(f"{HEAD}# {heading}\n{clauses}\n{after}").recommendations
+    assert found.text == clauses.replace("\n", " ")

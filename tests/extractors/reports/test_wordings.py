@@ -26,6 +26,9 @@ MAY_4 = dt.date(2031, 5, 4)
         "London Borough of Ambry & Fenham",
         "AMBRY COUNTY COUNCIL – RECORD OF DECISION",
         "DATA LABEL: PUBLIC",
+        "Decision Report - Executive Decision",
+        "This paper relates to item 4",
+        "Exemption applied: None",
     ],
 )
 def test_the_title_is_the_subject(line):
@@ -58,6 +61,7 @@ def test_a_title_may_mention_a_body_a_date_or_implications(title):
         ("| Meeting / Date | Audit Committee / 4 May 2031 |\n| Wards | All |", "Audit Committee"),
         ("| Council/Committee | Audit Committee |\n| Date of Meeting | 4 May 2031 |", "Audit Committee"),
         ("| REPORT: | CABINET |\n| DATE OF DECISION | 4 May 2031 |", "CABINET"),
+        ("Report to: Audit Committee Date: 4 May 2031", "Audit Committee"),
         ("# Cabinet Member for Roads\n# 4 May 2031", "Cabinet Member for Roads"),
         ("# Cabinet\n# 4 May 2031\nFinal Decision-Maker: Council", "Cabinet"),
         ("# Committee\n# 4 May 2031", None),
@@ -153,6 +157,8 @@ CLAUSES = "(a) approve the routes; and\n(b) let the contract."
         "# Matters for Consideration and Recommendations",
         "# What are the Recommendations?",
         "# Suggested Action",
+        "B. RECOMMENDATION",
+        "# Recommendations\nThe Committee is\nRECOMMENDED",
         "# R E C O M M E N D A T I O N S",
         "# The Decision Sought",
         "# Y Penderfyniad a Geisir",
@@ -198,6 +204,9 @@ def test_numbered_clauses_may_be_rows_of_the_title_block():
         "# Officer contact\nName: Ada Brook Post: Head of Streets Email: ada@example.gov.uk",
         "# For any enquiries about this report please contact:\nAda Brook, Head of Streets",
         "# Report Author & Contributors\nAda Brook, Head of Streets",
+        "# Contact officer\nAda Brook, Head of Streets\nSign Off:-",
+        "# Contact officer\nAda Brook, Head of Streets\nVersion Final",
+        "For a copy of the papers or more information about them, please telephone: Ada Brook, 01632 960011",
         "Report Author: Ada Brook\nEmail details: streets@example.gov.uk",
     ],
 )
@@ -205,7 +214,9 @@ def test_contact_officers(lines):
     assert [one.name for one in report(f"{HEAD}{BODY}\n{lines}").contact_officers] == ["Ada Brook"]
 
 
-@pytest.mark.parametrize("none", ["None", "4.1 None.", "NIL.", "None other than those referred to in this report"])
+@pytest.mark.parametrize(
+    "none", ["None", "4.1 None.", "NIL.", "None within the Act.", "None other than those referred to in this report"]
+)
 def test_none_ends_the_background_papers(none):
     assert report(f"{HEAD}{BODY}\n# Background papers\n{none}\nTV/AB 21 April 2031").background_papers == ()
 

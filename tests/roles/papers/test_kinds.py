@@ -267,3 +267,8 @@ def test_decisions_of_a_body_are_minutes_and_those_of_one_person_a_report(head: 
     assert list(likely_kinds([page(1, "Alder Borough Council", "Decision Notice", *head, *decided)], first=True)) == [
         kind
     ]
+
+
+def test_the_column_headers_of_an_agenda_are_not_a_title_block() -> None:
+    texts = ("Item No.", "Title", "Page No.", "6. Budget", "7. Work Programme", "Date: 4 May 2031")
+    assert not starts_paper(page(2, *texts), page(1, *AGENDA))

@@ -108,7 +108,7 @@ _PAGE_TITLE = regex.compile(
 )
 _NO_NAME = regex.compile(
     rf"""
-      [:;!?@£] | \.\s | \d{{3,}}
+      [:;!?@£] | \.\s | \d{{3,}} | \bagenda\s+for\b
     | \b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b
     """,
     regex.IGNORECASE | regex.VERBOSE,

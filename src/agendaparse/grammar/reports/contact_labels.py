@@ -55,7 +55,7 @@ _OTHER_PEOPLE = regex.compile(
     | comments\s+(?:for|of|from|on\s+behalf)\s                                    # Comments for ... prepared by
     | other\s+(?:colleagues|officers)\s | member\s+contacts?\s*:                    # Other colleagues who ...
     | (?:(?:cabinet|executive|lead|local|ward)\s+members?|portfolio\s+holders?)(?:\(s\))?\s*:$     # Cabinet Member:
-    | (?:consultees?|reporting\s+to|contributors?|approved(?:\s+by)?|cleared\s+by)\s*(?::|$)
+    | (?:consultees?|reporting\s+to|contributors?|approved(?:\s+by)?|cleared\s+by|sign(?:ed)?[\s-]*off)\s*(?::|$)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -74,8 +74,8 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("purpose", "purpose", "the of this report paper item", "and or ("),
     ("purpose", "aim reason why what about pwrpas", "the for of is this report paper yr adroddiad", "necessary"
      " needed being"),
-    ("background_papers", "background|paper document documentation reading material", "the following list schedule"
-     " source of and accessible supporting information public published statutory", "( - and used relied"
+    ("background_papers", "background|paper document documentation reading material reference", "the following list"
+     " schedule source of and accessible supporting information public published statutory", "( - and used relied"
      " consulted to for in available under have were are"),
     ("background_papers", "papurau", "cefndir", ""),
     ("background_papers", "source reference relevant relied used referred", "document paper material", "on to in by"),
@@ -87,7 +87,8 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("appendices", "document documentation paper", "information supporting attached and reference the following are"
      " to be published", "with"),
     ("contacts", "contact author cyswllt", "report officer key lead s further detail point person information name"
-     " and for of the document query this background job title post position to manylion contributor", ""),
+     " and for of the document query this background job title post position to manylion contributor"
+     " access paper", ""),
     ("contacts", "officer director", "lead responsible relevant", ""),
     ("contacts", "contact further", "if you have would like any query enquiry question about this report need more for"
      " information please or wish to inspect of the background paper on regarding", ""),
@@ -168,7 +169,7 @@ _LAW = regex.compile(  # that requires the list of background papers
     regex.IGNORECASE,
 )
 _PREFIX = regex.compile(
-    r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)|(?P<number>[A-H])\s[-–]\s"
+    r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)|(?P<number>[A-H]|\d)\s[-–]\s(?!\d)"
 )
 _MISSPELT = re.compile(r"rec+om+end", re.IGNORECASE)
 _REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # advice to whoever fills in the form
@@ -194,11 +195,17 @@ _MAX_CASE_PART_CHARS = 70
 _PROPOSAL = regex.compile(
     r"""
       (?:the\s+|description\s+of\s+(?:the\s+)?)?(?:proposal|decision|conclusion|action|request)s?    # The Proposal
+    | (?:the\s+)?(?:cabinet|executive|committee)\s+resolves
     | recommendations?\s+(?:of|from)\s+(?:councillor|cllr|the\s+(?:leader|portfolio|cabinet\s+member))\b.*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_NAMED_PART = regex.compile(r"(?:section|part)\s+(?P<number>\d|[A-H])\s*[-–—:]\s+", regex.IGNORECASE)
+_NAMED_PART = regex.compile(  # "Section 1 - ", "B. "; only before a usual heading, because "B." may be an initial
+    r"(?:section|part)\s+(?P<number>\d|[A-H])\s*[-–—:]\s+|(?P<number>(?-i:[A-L]))\.\s+", regex.IGNORECASE
+)
+_ASK_FOR_MORE = regex.compile(  # "For a copy of the papers or more information, please telephone"
+    r"for\s.{0,100}\b(?:information|papers|enquiries)\b.{0,60}\bplease\s+(?:contact|telephone|call|e-?mail)", regex.I
+)
 _CASE_PART = regex.compile("|".join(CASE_PARTS), regex.IGNORECASE)
 
 
@@ -225,6 +232,8 @@ def read_heading(text: str) -> HeadingText | None:
     tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
     if tidied[1:2] == " " and not tidied[1::2].strip():  # letter-spaced: "S U M M A R Y"
         tidied = tidied[::2]
+    if _ASK_FOR_MORE.fullmatch(tidied):
+        return HeadingText("contacts")
     if len(tidied.split()) > _MAX_HEADING_WORDS:
         return None
     tidied = _MISSPELT.sub("recommend", tidied)

@@ -42,7 +42,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("date", "date dyddiad", "meeting committee cabinet council decision board panel executive authority hearing"
      " report of the time y cyfarfod to be considered", ""),
     ("title", "title subject teitl heading", "report paper item decision agenda name matter of the yr adroddiad", ""),
-    ("classification", "classification", "report security information", ""),
+    ("classification", "classification", "report document security information", ""),
     ("also_considered_by", "pathway considered consideration", "past future of report paper by also to be has been"
      " previous previously", ""),
     ("appendices", "appendix appendices annexe attachment enclosure", "attached list of number to report", ""),
@@ -133,7 +133,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
 
 RUN_ON_LABELS: frozenset[str] = frozenset(
     """report of|report by|open report on behalf of|report on behalf of
-    |report from|report to|joint report of|joint report by|agenda item
+    |report from|report to|report title|joint report of|joint report by|agenda item
     |agenda item no|agenda item number|item no|wards affected|ward affected|meeting of|also considered by""".replace(
         "\n", ""
     ).split("|")

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
@@ -42,7 +43,7 @@ GENERIC_TITLES = rf"""
     | report\s+(?:of|by|from)\s+.{{3,200}} | adroddiad.{{0,20}}                           # Report of the Treasurer
     | reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval).{{0,20}}
     | for\s+(?:decision|information|noting|discussion) | decision\s+details
-    | applications\s+for\s+(?:determination|decision)
+    | applications\s+for\s+(?:determination|decision) | this\s+(?:report|paper)\s+relates\s+to\s+item\b.{{0,30}}
     | agenda\s+(?:item|no)\b.{{0,12}} | page\s+\d+.{{0,10}}
     | (?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}                                  # Paper No. 4
     | (?:record|notice|statement)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{{L}}’'-]+\s+){{0,4}}?  # Record of Officer Decision
@@ -97,6 +98,7 @@ _RELEASE = regex.compile(RELEASE_STATUSES, regex.IGNORECASE | regex.VERBOSE)
 _REMARK = regex.compile(r"(?<=\w)\s*[\[(][^\])]*[\])]\s*$")  # advice to whoever fills in the form
 _MARKING = regex.compile(PROTECTIVE_MARKINGS, regex.IGNORECASE | regex.VERBOSE)
 _GENERIC = regex.compile(GENERIC_TITLES, regex.IGNORECASE | regex.VERBOSE)
+_SPACED_DASH = regex.compile(r" [-–—] ")
 _UNKNOWN = regex.compile(r"(?P<label>\p{Lu}[^:;.!?\n]{1,70}?)\s*:\s*(?P<value>.*)", regex.DOTALL)
 _CONDITION = regex.compile(
     r"""
@@ -273,6 +275,21 @@ def split_labels(value: str, bold_spans: Sequence[str] = ()) -> list[tuple[str |
     return fields
 
 
+def with_full_committee_name(fields: Sequence[tuple[str | None, str]]) -> list[tuple[str | None, str]]:
+    """Give a committee back its last word if the next label took it: "Leisure" and "Committee Date".
+
+    Args:
+        fields: The result of `split_labels` for the value of a label such as "Report to".
+    """
+    if len(fields) < 2:
+        return list(fields)
+    (_, name), (label, value), *rest = fields
+    noun, _, shorter = (label or "").partition(" ")
+    if is_committee(name) or not is_committee(f"{name} {noun}") or label_field(shorter) is None:
+        return list(fields)
+    return [(None, f"{name} {noun}"), (shorter, value), *rest]
+
+
 def _with_colons(value: str, bold_spans: Sequence[str]) -> str:
     """Add the missing colon after each later bold label that has text on both sides: "AB/12 **Date** 4 May"."""
     for span in bold_spans[1:]:
@@ -299,7 +316,8 @@ def is_protective_marking(text: str) -> bool:
 
 def is_generic_title(text: str) -> bool:
     """Whether a heading names the form ("Committee Report") and not the report."""
-    return _GENERIC.fullmatch(text.strip(" .:-–—")) is not None
+    text = text.strip(" .:-–—")
+    return _GENERIC.fullmatch(text) is not None or all(map(_GENERIC.fullmatch, _SPACED_DASH.split(text)))
 
 
 def is_meeting_date_label(label: str) -> bool:

@@ -20,6 +20,7 @@ NONE_LISTED = regex.compile(
              |of|as|defined|by|than|those|referred|mentioned|identified|listed|required|that|require|listing)
       | [^.:]{{0,80}}act\s*1972
     )* \W*
+    | none \s+ (?-i:\p{{Ll}}) [^:]{{0,80}}                                                    # None within the Act
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -52,6 +53,7 @@ AFTER_LIST = regex.compile(
     | i\s+(?:approve|agree|confirm)\b | the\s+recommendations?(?:\(s\))?\s+set\s+out\s+above
     | reasons?\s+for\s+(?:inclusion|exemption|being)\s+in\s+part\b                    # ... in Part II
     | (?:please\s+contact|if\s+you\s+(?:need|require|would\s+like|have))\b            # If you need large print
+    | any(?:one|\s+person)\s+wishing\b                                              # Anyone wishing to see them
     | this\s+(?:report|document)\s+(?:is|can\s+be)\b                                  # This report is available
     """,
     regex.IGNORECASE | regex.VERBOSE,

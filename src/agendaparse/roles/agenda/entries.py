@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, zip_longest
 
 from agendaparse.document import Block, Box, Cell, Item, Position, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import LooseColumns, loose_columns, role_of_cell, roles_of_columns
@@ -87,7 +87,7 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
     _add_loose(found, loose, columns)
     found = [_without_leader(entry) for entry in found]
     parts = [part for entry, below in pairwise([*found, None]) if entry for part in _split_entry(entry, below)]
-    return _attach_loose_pages(parts)
+    return _attach_loose_pages(_with_title_ends_joined(parts))
 
 
 def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int, str], row: int) -> LooseColumns | None:
@@ -106,6 +106,33 @@ def _without_leader(entry: Block) -> Block:
     if leader["pages"]:
         title.attach(PAGES, entry.excerpt(leader["pages"]))
     return title
+
+
+def _with_title_ends_joined(entries: Sequence[Block]) -> list[Block]:
+    """Join a title to its last line, if that starts in lower case and the item's page range comes straight after it."""
+    joined: list[Block] = []
+    for entry, below in zip_longest(entries, entries[1:]):
+        above = joined[-1] if joined else None
+        is_cut = above is not None and above.numeral is not None and entry.label is None and entry.text[:1].islower()
+        ends_with_range = is_cut and (
+            has_page_range(entry) or (below is not None and bool(below.text) and not without_page_range(below.text))
+        )
+        if above is not None and ends_with_range and not has_page_range(above):
+            joined[-1] = _join(above, entry)
+        else:
+            joined.append(entry)
+    return joined
+
+
+def _join(above: Block, entry: Block) -> Block:
+    """An entry with the text that continues it."""
+    return replace(
+        above,
+        text=join_lines([above.text, entry.text]),
+        lines=[*above.lines, *entry.lines],
+        sources=above.sources + entry.sources,
+        side_blocks=above.side_blocks + entry.side_blocks,
+    )
 
 
 def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
@@ -170,9 +197,8 @@ def _with_wrapped_rows_joined(entries: Iterable[Block]) -> list[Block]:
         above = joined[-1] if joined else None
         if above is None or entry.label is not None or entry.side_blocks or not is_next_line(above, entry):
             joined.append(entry)
-            continue
-        text, lines = join_lines([above.text, entry.text]), [*above.lines, *entry.lines]
-        joined[-1] = replace(above, text=text, lines=lines, sources=above.sources + entry.sources)
+        else:
+            joined[-1] = _join(above, entry)
     return joined
 
 

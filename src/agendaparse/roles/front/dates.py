@@ -123,6 +123,8 @@ def find_meeting_dates(front: FrontMatter, properties: Mapping[str, str]) -> lis
     found = _weighted_dates(front)
     if found and found[0].weight >= OF_MEETING:
         return found
+    if timed := [one for one in _of_running_heads(front) if _is_followed_by_time(one)]:
+        return [replace(timed[0], weight=OF_MEETING)]  # the heading is repeated above the list of items
     known: list[dt.date] = []
     for mention in _weighted_dates(front, default_year=LEAP_YEAR):
         if mention.date.year_from != "default" or (found and mention.weight < OF_MEETING):
@@ -146,6 +148,11 @@ def _of_running_heads(front: FrontMatter) -> Iterator[MeetingDate]:
     for line in front.head_lines:
         for date in find_dates(line.text):
             yield MeetingDate(date, line, line.text, [line], IN_RUNNING_HEAD)
+
+
+def _is_followed_by_time(mention: MeetingDate) -> bool:
+    """Whether a date in words has a time after it. A browser's print stamp has both, but in digits."""
+    return any(map(str.isalpha, mention.date.raw)) and any(_times_after(mention))
 
 
 def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list[MeetingDate]:

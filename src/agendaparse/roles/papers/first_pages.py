@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice, zip_longest
+from itertools import islice, takewhile, zip_longest
 
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.meetings.agenda_words import is_interests_title
+from agendaparse.grammar.meetings.agenda_words import is_column_heading, is_interests_title
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
@@ -251,7 +251,13 @@ def _is_display_title(block: Block) -> bool:
 @cached_on_page
 def _title_labels(page: PageLayout) -> int:
     """Count the labels at the top of a page, except those that are as common at the end of a report."""
-    return label_count(_texts_for_labels(page)[:LABEL_BLOCKS], besides=END_LABELS)
+    return label_count(_without_agenda_header(_texts_for_labels(page)[:LABEL_BLOCKS]), besides=END_LABELS)
+
+
+def _without_agenda_header(texts: list[str]) -> list[str]:
+    """Drop "Item No. | Title | Page No." from the top of an agenda's page, where it reads like a report's labels."""
+    columns = list(takewhile(bool, map(is_column_heading, texts)))
+    return texts[len(columns) :] if "pages" in columns else texts
 
 
 def _texts_for_labels(page: PageLayout) -> list[str]:

@@ -53,9 +53,13 @@ def stays_in(section: ReportSection, block: Block, sections: Sequence[ReportSect
 
 
 def closes_recommendations(section: ReportSection, block: Block, following: Flow) -> bool:
-    """Whether an unnumbered block after the clauses is not one of them: a signature, a contact, a note, commentary."""
-    if section.kind != "recommendations" or not section.blocks or block.label is not None:
+    """Whether a block after the clauses is not one of them: a plain heading, a signature, a contact or commentary."""
+    if section.kind != "recommendations" or not section.blocks:
         return False
+    if block.label is not None:
+        return _is_next_numbered_heading(section, block)
+    if _heads_new_list(section, block, following):
+        return True
     if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
         return True
     if is_next_label(f"{section.number}.", f"{split_number(block.text)[0]}."):  # "B - Other options" after "A - ..."
@@ -79,6 +83,35 @@ def _is_form_field(text: str) -> bool:
     """Whether a line is a field of the title block's form: "Wards affected:", or a question with a yes or no."""
     label = read_label(text)
     return label is not None and label.marked and (label.field == "wards" or label.label.endswith("?"))
+
+
+def _is_plain_title(block: Block) -> bool:
+    """Whether a block is a few words that neither ask for anything nor introduce what does."""
+    if (
+        block.word_count > _MAX_PLAIN_HEADING_WORDS
+        or block.text.endswith((".", ";", ","))
+        or not block.text[:1].isupper()
+    ):
+        return False
+    return not reads_as_recommendation(block.text) and read_lead_in(block.text) is None
+
+
+def _is_next_numbered_heading(section: ReportSection, block: Block) -> bool:
+    """Whether a short line has the number after that of the section's heading, and not after its last clause."""
+    clause = last_clause(section)
+    if section.heading is None or (clause is not None and is_next_label(clause.label, block.label)):
+        return False
+    return _is_plain_title(block) and is_next_label(section.heading.label, block.label)
+
+
+def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a short line with a colon follows the last clause, and statements numbered from the start follow it."""
+    below, last = next(iter(following), None), section.blocks[-1]
+    if not (block.text.endswith(":") and last.numeral and last.text.endswith(".") and isinstance(below, Block)):
+        return False
+    first_clause = next(one for one in section.blocks if one.numeral is not None)
+    restarts = last is not first_clause and below.label == first_clause.label
+    return restarts and _is_plain_title(block) and not reads_as_recommendation(below.text)
 
 
 def _is_next_field(section: ReportSection, block: Block) -> bool:

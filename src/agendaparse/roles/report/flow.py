@@ -72,6 +72,9 @@ class _FlowBuilder:
             if (beside or self._is_detached_number(last)) and _is_number_of(last, block):
                 self.flow[-1] = _with_number(last, block)
                 return
+            if block.text.startswith("RECOMMENDED") and last.text.endswith((" is", " are")):  # a lead-in on two lines
+                self.flow[-1] = replace(last, text=f"{last.text} {block.text}", sources=last.sources + block.sources)
+                return
             if beside:
                 block.position = Position(row=last.position.row, row_index=last.position.row_index + 1)
                 self.flow.append(block)

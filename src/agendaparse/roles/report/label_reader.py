@@ -21,6 +21,7 @@ from agendaparse.grammar.reports.labels import (
     read_label,
     read_unknown_label,
     split_labels,
+    with_full_committee_name,
 )
 from agendaparse.grammar.reports.recommendations import starts_with_lead_in
 from agendaparse.grammar.text import fold
@@ -167,7 +168,8 @@ class LabelReader:
             self.section = None
         elif self.section is not None and not self.section.items:
             self.section.labelled = True
-        for inner, value in split_labels(label.value, block.bold_spans):
+        fields = split_labels(label.value, block.bold_spans)
+        for inner, value in with_full_committee_name(fields) if label.field == "committee" else fields:
             field = label.field if inner is None else label_field(inner) or "other"
             at_end = not self.in_title_block or self._is_date_of_writing(inner or label.label)
             entry = LabelledValue(inner or label.label, field, block, at_end=at_end)

@@ -158,7 +158,9 @@ def _without_label(row: Sequence[Block]) -> Sequence[Block]:
     """The values in a row of contact details; none if its label is about other people, such as those consulted."""
     if len(row) < 2:
         label = read_label(row[0].text)
-        return () if label and label.marked and label.value and label.field not in _CONTACT_FIELDS else row
+        is_other_field = label is not None and bool(label.value) and label.field not in _CONTACT_FIELDS
+        looks_like_name = is_other_field and is_name(row[0].text)  # "Version Final"
+        return () if label and is_other_field and (label.marked or looks_like_name) else row
     if not (row[0].text.endswith(":") or label_field(row[0].text)):
         return row
     heads_column = (

@@ -14,7 +14,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.reports.meeting_lines import title_case
+from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES, title_case
 from agendaparse.grammar.reports.title_lines import (
     LineKind,
     body_in_form_name,
@@ -107,6 +107,8 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
     """Whether a line could be the title. A body's name could, as in a report about the Youth Forum."""
     kind = line_kind(line.text)
     if kind not in _TITLE_SCORES or line.word_count > _MAX_TITLE_WORDS or label_field(line.text) in _MAIN_LABELS:
+        return False
+    if ": " in line.text and fold(line.text.rpartition(": ")[2]) in (*EMPTY_VALUES, "yes"):  # an unknown label
         return False
     body, date = read_meeting_line(line.text)
     if committee is not None and fold(body or line.text) == fold(committee):
