@@ -178,8 +178,8 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
         text: A paragraph.
         names: The people known to attend, so that names without a title are recognised.
     """
-    people = people_in(text, names) if mentions_move(text) else []
-    if not people or _NOTICE.match(text):
+    people = _possible_movers(text, names)
+    if not people:
         return []
     masked = _MaskedText(text, people)
     moves = (_move(text, syntax, match, masked) for syntax, match in _matches(masked.text, people))
@@ -189,7 +189,12 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
 @cached(maxsize=1024)  # quotations, decisions and the wording of motions all end at a move
 def has_move(text: str) -> bool:
     """Return whether a paragraph names a mover or a seconder."""
-    return bool(find_moves(text))
+    people = _possible_movers(text, ())
+    return bool(people and _matches(_MaskedText(text, people).text, people))
+
+
+def _possible_movers(text: str, names: Sequence[PersonText]) -> list[PersonText]:
+    return people_in(text, names) if mentions_move(text) and not _NOTICE.match(text) else []
 
 
 def _matches(masked: str, people: Sequence[PersonText]) -> list[tuple[MoveSyntax, regex.Match[str]]]:

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
+from agendaparse.grammar.debates.voters import OFFICE, OFFICE_STEMS, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.text import contains_any, folded_words
 
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
@@ -73,7 +73,8 @@ def people_in(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     plain = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
     titled = [_without_full_stop(person) for person in find_people(plain)]
     people = [_with_office(text, person) for person in find_known(text, attending, titled)]
-    by_office = [holder_of(match, attending) for match in _BY_OFFICE.finditer(text)]
+    offices = _BY_OFFICE.finditer(text) if contains_any(text.lower(), OFFICE_STEMS) else ()
+    by_office = [holder_of(match, attending) for match in offices]
     for person in [*by_office, *_untitled_movers(plain, attending)]:
         if not any(other.start < person.end and person.start < other.end for other in people):
             people.append(person)
@@ -99,6 +100,8 @@ def _is_only_name(text: str, attending: Sequence[PersonText]) -> bool:
 
 def _with_office(text: str, person: PersonText) -> PersonText:
     """Widen the span of a person over the office before the name: "the Mayor (Councillor Ash)"."""
+    if not text[: person.start].rstrip().endswith(("(", ",")):
+        return person
     office = _OFFICE_BEFORE_NAME.search(text, max(0, person.start - OFFICE_WINDOW), person.start)
     if office is None:
         return person
@@ -112,13 +115,14 @@ def _untitled_movers(text: str, attending: Sequence[PersonText]) -> list[PersonT
     """Find movers without a title: "Ann Ash proposed" where "Ms A Ash" attends, and any pair of movers."""
     known = [
         match.span("name")
-        for match in _UNTITLED_MOVER.finditer(text)
+        for match in (_UNTITLED_MOVER.finditer(text) if attending else ())
         if any(same_person(match["name"], person) is not None for person in attending)
     ]
-    together = _NAMED_TOGETHER.finditer(text) if "and seconded" in text.lower() else ()
+    together = _NAMED_TOGETHER.finditer(text) if "ed and seconded" in text.lower() else ()
     pairs = (*_UNTITLED_PAIR.finditer(text), *together)
     paired = [match.span(group) for match in pairs for group in ("mover", "seconder")]
-    if (second := _SECONDER_IN_CAPTION.match(text) or _SECOND_OF_TWO_NAMES.search(text)) is not None:
+    in_two_names = _SECOND_OF_TWO_NAMES.search(text) if "names of" in text else None
+    if (second := _SECONDER_IN_CAPTION.match(text) or in_two_names) is not None:
         paired.append(second.span("name"))
     return [
         PersonText(name=text[start:end], raw=text[start:end], start=start, end=end) for start, end in [*known, *paired]

@@ -10,7 +10,7 @@ from agendaparse.grammar.debates.votes import SIDES
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLES
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import parse_int
 
 MAX_NAME_WORDS = 4
@@ -21,6 +21,9 @@ OFFICE: str = (
     r"(?:[Cc]onven[eo]r|[Cc]hair(?:man|woman|person)?|(?:Lord\s+)?(?:[Mm]ayor|Provost)|(?P<leader>Leader)))\b"
 )
 """An office used as the name of its holder ("the Vice-Chair"), as a pattern."""
+
+OFFICE_STEMS: tuple[str, ...] = ("conven", "chair", "mayor", "provost", "leader")
+"""One of these is in every office, in lower case: a cheap test before the pattern."""
 
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
@@ -50,7 +53,8 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
     text, trailing = split_count(text)
     if not is_name_list(text):
         return []
-    officers = [holder_of(match, attending) for match in _OFFICE_IN_LIST.finditer(text.rstrip(" ."))]
+    offices = _OFFICE_IN_LIST.finditer(text.rstrip(" .")) if contains_any(text.lower(), OFFICE_STEMS) else ()
+    officers = [holder_of(match, attending) for match in offices]
     if officers:
         text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
     expected = trailing if count is None else count
