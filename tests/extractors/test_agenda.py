@@ -201,7 +201,7 @@ def test_text_under_a_lettered_point_is_not_an_item() -> None:
 
 
 def test_a_group_that_is_not_open_makes_its_items_exempt() -> None:
-    note = "(During these items the meeting is likely NOT to be open to the public)"
+    note = "(For these items the meeting is expected NOT to be open to the public)"
     found = items(f"# UNRESTRICTED ITEMS\n1. Apologies\n# EXEMPT ITEMS\n{note}\n2. Land")
     assert [(item.group, item.exempt) for item in found] == [("UNRESTRICTED ITEMS", False), ("EXEMPT ITEMS", True)]
 

@@ -153,7 +153,7 @@ def parse_number(text: str) -> int | None:
 
 
 def parse_vote(text: str) -> VoteText | None:
-    """Read the counts in a sentence such as "CARRIED (6 voting in favour, none against with 3 abstentions)".
+    """Read the counts in a sentence such as "CARRIED (9 votes in favour, none against and 2 abstentions)".
 
     Returns:
         The counts, or None if there is none and the vote is not called unanimous.

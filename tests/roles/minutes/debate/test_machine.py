@@ -165,10 +165,10 @@ def test_each_recommendation_is_a_motion_of_its_own():
 def test_an_amended_motion_gives_an_original_an_amendment_and_a_substantive_motion():
     (first, _) = items_of(
         "**1. Boat**\n1) Mr Ash proposed, and Mr Elm seconded the motion that\n“Council is asked to:\n(1) buy a boat”\n"
-        "2) Mr Oak proposed and Ms Yew seconded the following amendment to the motion set out in paragraph 1:\n“Council is asked to:\n"
-        "(1) buy an electric boat”\n3) The Chairman put the amendment set out in paragraph 2 to the vote and the voting was as "
+        "2) Mr Oak proposed and Ms Yew seconded the following amendment to the motion printed in paragraph 1:\n“Council is asked to:\n"
+        "(1) buy an electric boat”\n3) The Chairman put the amendment printed in paragraph 2 to the vote and Members voted as "
         "follows:\nFor (2)\nMr Oak, Ms Yew\nAgainst (1)\nMr Ash\nAbstain (0)\nAmendment carried.\n"
-        "4) The Chairman put the substantive motion set out in paragraph 2 to the vote and it was agreed unanimously.\n"
+        "4) The Chairman put the substantive motion printed in paragraph 2 to the vote and it was agreed unanimously.\n"
         "5) RESOLVED that the Council buy an electric boat.\n**2. Trees**\nNone.\n"
     )
     original, amendment, substantive = first.motions
