@@ -125,6 +125,18 @@ class DecisionCues(_WordTable):
     noted: Words = ()
 
 
+class VoteWords(_WordTable):
+    """Words for the outcome of a motion and for the sides of a vote."""
+
+    carried: Words = ()
+    lost: Words = ()
+    withdrawn: Words = ()
+    deferred: Words = ()
+    in_favour: Words = ()
+    against: Words = ()
+    abstained: Words = ()
+
+
 class ReportLabels(_WordTable):
     """Labels in the title block of a report, by what follows them."""
 
@@ -158,6 +170,31 @@ class RagStatuses(_WordTable):
     missing: Words = ()
 
 
+class RagDirections(_WordTable):
+    """Words in the trend column of a RAG table, by the direction of travel that they mean."""
+
+    improving: Words = ()
+    stable: Words = ()
+    worsening: Words = ()
+
+
+class RagColumns(_WordTable):
+    """Headers of a RAG table, by what their column holds."""
+
+    ref: Words = ()
+    group: Words = ()
+    title: Words = ()
+    status: Words = ()
+    previous_status: Words = ()
+    direction: Words = ()
+    due: Words = ()
+    lead: Words = ()
+    target: Words = ()
+    actual: Words = ()
+    previous: Words = ()
+    commentary: Words = ()
+
+
 class Profile(_TomlTable):
     """The names and wording of one council. Every field is optional, and words are added to the built-in ones."""
 
@@ -174,8 +211,11 @@ class Profile(_TomlTable):
     )
     attendance: AttendanceLabels = Field(default=AttendanceLabels(), description="More attendance labels.")
     decisions: DecisionCues = Field(default=DecisionCues(), description="More decision cues.")
+    votes: VoteWords = Field(default=VoteWords(), description="More words for outcomes and for the sides of a vote.")
     report_labels: ReportLabels = Field(default=ReportLabels(), description="More labels of report title blocks.")
     statuses: RagStatuses = Field(default=RagStatuses(), description="More RAG status words.")
+    directions: RagDirections = Field(default=RagDirections(), description="More words for directions of travel.")
+    rag_columns: RagColumns = Field(default=RagColumns(), description="More column headers of RAG tables.")
 
     @classmethod
     def load(cls, path: str | os.PathLike[str]) -> Profile:
@@ -235,6 +275,9 @@ def vocabulary_of(profile: Profile) -> Vocabulary:
         {
             "attendance": profile.attendance.meanings(),
             "decisions": profile.decisions.meanings(),
+            "votes": profile.votes.meanings(),
+            "directions": profile.directions.meanings(),
+            "rag_columns": profile.rag_columns.meanings(),
             "report_labels": profile.report_labels.meanings(),
             "statuses": profile.statuses.meanings(),
             "committees": profile.committee_names(),

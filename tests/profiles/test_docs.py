@@ -42,5 +42,5 @@ def test_the_guide_shows_the_profile_of_the_fixture():
 def test_the_reference_has_a_valid_example_and_names_every_key():
     [example] = blocks("toml", REFERENCE)
     assert Profile(**tomllib.loads(example)).council == "Quarley Borough Council"
-    tables = (Profile, profiles.AttendanceLabels, profiles.DecisionCues, profiles.ReportLabels, profiles.RagStatuses)
+    tables = (Profile, *profiles._WordTable.__subclasses__())
     assert {key for table in tables for key in table.model_fields} <= set(re.findall(r"`\[?(\w+)\]?`", REFERENCE))

@@ -103,6 +103,83 @@ def test_a_decision_cue_in_ordinary_use_is_not_a_decision():
     assert parse(text, {"decisions": {"resolved": ["ordained"]}}).minutes[0].items[0].resolutions == ()
 
 
+VOTES = {
+    "carried": ["upheld"], "lost": ["thrown out"], "withdrawn": ["taken back"], "deferred": ["held over"],
+    "in_favour": ["Content"], "against": ["Not content"], "abstained": ["Stood aside"],
+}  # fmt: skip
+MOVED = "Councillor Elm moved, seconded by Councillor Fir, that the rents be frozen."
+
+
+def outcome_and_sides(pack):
+    [motion] = pack.minutes[0].items[0].motions
+    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions) if motion.vote else ()
+    return motion.outcome, [[one.name for one in side.people] or side.count for side in sides]
+
+
+@pytest.mark.parametrize(
+    ("printed", "outcome", "sides"),
+    [
+        ("The motion was upheld.", "carried", []),
+        ("UPHELD", "carried", []),
+        ("The motion was not upheld.", "lost", []),
+        ("The motion was taken back.", "withdrawn", []),
+        ("The motion was held over.", "deferred", []),
+        ("The motion was thrown out by 2 votes to 1.", "lost", [1, 2, None]),
+        ("The motion was carried, with 5 content, 2 not content and 1 stood aside.", "carried", [5, 2, 1]),
+        ("Content: 2\n\nNot content: 1\n\nThe motion was upheld.", "carried", [2, 1, None]),
+        (
+            "Content: Councillors Elm and Fir. Not content: Councillor Ash. The motion was upheld.",
+            "carried",
+            [["Elm", "Fir"], ["Ash"], None],
+        ),
+        (
+            "| Content | Not content |\n|---|---|\n| Cllr Elm | Cllr Ash |\n| Cllr Fir | |\n\nThe motion was upheld.",
+            "carried",
+            [["Elm", "Fir"], ["Ash"], None],
+        ),
+    ],
+)
+def test_vote_words(printed, outcome, sides):
+    text = TITLE + PRESENT + ITEMS.format(f"{MOVED}\n\n{printed}")
+    check(text, {"votes": VOTES}, outcome_and_sides, (outcome, sides))
+
+
+def test_a_vote_word_directly_after_the_seconder():
+    text = TITLE + PRESENT + ITEMS.format("Proposed by Councillor Elm, seconded by Councillor Fir and upheld.")
+    check(text, {"votes": VOTES}, outcome_and_sides, ("carried", []))
+
+
+def test_vote_words_do_not_change_the_text_or_make_a_motion():
+    text = TITLE + PRESENT + ITEMS.format("Members were content with the content of the plan.")
+    assert parse(text, {"votes": VOTES}) == parse(text)
+
+
+def test_directions_and_column_headers():
+    table = """**Subject:** Performance
+
+| Gauge | Hope | Harvest | Weather | Wind |
+| --- | --- | --- | --- | --- |
+| Homes built | 90 | 95 | Green | Fair wind |
+| Repairs on time | 80% | 78% | Amber | Becalmed |
+| Voids relet | 30 | 12 | Red | Head wind |
+"""
+    columns = {"title": "Gauge", "target": "Hope", "actual": "Harvest", "status": "Weather", "direction": "Wind"}
+    profile = {
+        "rag_columns": {role: [header] for role, header in columns.items()},
+        "directions": {"improving": ["Fair wind"], "stable": ["Becalmed"], "worsening": ["Head wind"]},
+    }
+
+    def rows(pack):
+        return [(row.title, row.target, row.actual, row.direction) for table in pack.rag_tables for row in table.rows]
+
+    expected = [
+        ("Homes built", "90", "95", "improving"),
+        ("Repairs on time", "80%", "78%", "stable"),
+        ("Voids relet", "30", "12", "worsening"),
+    ]
+    check(REPORT.format(table), profile, rows, expected)
+
+
 def test_report_labels():
     text = REPORT.format("**Business in hand:** Allotment rents\n\n**Patches touched:** Alder Holt")
     profile = {"report_labels": {"title": ["Business in hand"], "wards": ["Patches touched"]}}

@@ -12,7 +12,8 @@ from agendaparse import Profile, SourceError, UsageError, profiles
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.debates.decision_cues import Verb
 from agendaparse.grammar.reports.label_words import Field
-from agendaparse.grammar.tables.status import Status
+from agendaparse.grammar.tables.columns import ColumnRole
+from agendaparse.grammar.tables.status import Direction, Status
 
 TOML = """
 council = "Hazelmoor District Council"
@@ -96,6 +97,8 @@ def test_parse_checks_the_profile_before_it_reads_the_paper(tmp_path):
         (profiles.DecisionCues, Verb),
         (profiles.ReportLabels, Field),
         (profiles.RagStatuses, Status),
+        (profiles.RagDirections, Direction),
+        (profiles.RagColumns, ColumnRole),
     ],
 )
 def test_every_key_is_a_meaning_that_the_grammar_knows(table, meanings):

@@ -29,7 +29,17 @@ from agendaparse.grammar.text import fold
 T = TypeVar("T")
 P = ParamSpec("P")
 
-ListName = Literal["attendance", "decisions", "report_labels", "statuses", "committees", "members"]
+ListName = Literal[
+    "attendance",
+    "decisions",
+    "votes",
+    "report_labels",
+    "statuses",
+    "directions",
+    "rag_columns",
+    "committees",
+    "members",
+]
 PaperKind = Literal["front_sheet", "minutes", "report", "work_plan"]
 
 

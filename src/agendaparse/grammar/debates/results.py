@@ -20,6 +20,7 @@ from agendaparse.grammar.debates.questions import (
     question_named,
     reference_in,
 )
+from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
 from agendaparse.grammar.debates.votes import NUMBER, Outcome, VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
@@ -216,9 +217,17 @@ class VoteResult:
     unseconded: bool = False
 
 
-@lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
 def find_results(text: str) -> tuple[VoteResult, ...]:
     """Return the clauses of a paragraph that put a question, count its votes or declare its outcome."""
+    if not VOTE_WORDS.added:
+        return _results_in(text)
+    rewritten = reworded(text)
+    printed = rewritten.printed_offset
+    return tuple(replace(one, start=printed(one.start), end=printed(one.end)) for one in _results_in(rewritten.text))
+
+
+@lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
+def _results_in(text: str) -> tuple[VoteResult, ...]:
     if not contains_any(text.lower(), _STEMS):
         return ()
     results = (
@@ -232,7 +241,7 @@ def find_results(text: str) -> tuple[VoteResult, ...]:
 
 def outcome_after(text: str, end: int) -> Outcome | None:
     """Return the outcome stated directly after the movers, who end at `end`: "seconded Cllr Elm, carried"."""
-    match = _OUTCOME_NEXT.match(text, end)
+    match = _OUTCOME_NEXT.match(reworded(text[end:]).text)
     return outcome_of(match["outcome"]) if match is not None else None
 
 

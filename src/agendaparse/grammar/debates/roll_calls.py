@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import QuestionReference, reference_in
+from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
 from agendaparse.grammar.debates.voters import is_name_list, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.vocabulary import cached
 
 MAX_ROLL_CHARS = 3000  # characters of a paragraph that lists voters
 
@@ -126,9 +127,17 @@ class RollText:
     end: int
 
 
-@lru_cache(maxsize=1024)
 def find_roll(text: str) -> RollText | None:
     """Find the headings of sides in a paragraph, each followed by nothing or by names."""
+    if not VOTE_WORDS.added:
+        return _roll_in(text)
+    rewritten = reworded(text)
+    roll = _roll_in(rewritten.text)
+    return roll and RollText(roll.sides, rewritten.printed_offset(roll.start), rewritten.printed_offset(roll.end))
+
+
+@cached(maxsize=1024)
+def _roll_in(text: str) -> RollText | None:
     if len(text) > MAX_ROLL_CHARS or not (_starts_like_heading(text) or _MARKED_SIDE.search(text)):
         return None
     headings = [match for match in _HEADING.finditer(text) if _is_heading(match)]
@@ -164,7 +173,7 @@ def _names_after(heading: regex.Match[str], limit: int) -> tuple[str, int]:
 
 def parse_side(text: str) -> SideText | None:
     """Read a text that is one side of a recorded vote and nothing else."""
-    roll = find_roll(text.strip()) if _starts_like_heading(text) else None
+    roll = find_roll(text.strip()) if _starts_like_heading(text) or VOTE_WORDS.added else None
     fills_text = roll is not None and roll.start == 0 and roll.end >= len(text.strip())
     return roll.sides[0] if roll is not None and fills_text and len(roll.sides) == 1 else None
 

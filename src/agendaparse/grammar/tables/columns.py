@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.periods import is_only_period, is_period
 from agendaparse.grammar.text import fold, words_in
+from agendaparse.grammar.vocabulary import WordList, cached
 
 ColumnRole = Literal[
     "ref", "group", "title", "status", "previous_status", "direction", "due", "lead", "partners", "target", "actual",
@@ -15,6 +15,9 @@ ColumnRole = Literal[
 ]  # fmt: skip
 """What a column is for. A "period" column is headed only by a quarter, month or year; an "other" column is a known
 one that has no field, such as a benchmark or the unit."""
+
+ADDED_HEADERS: WordList[ColumnRole] = WordList("rag_columns")
+"""The headers that a profile adds."""
 
 FIGURE = regex.compile(
     r"[-+–−(£$€<>~]*\s*£?\s*\d[\d,.\s]*(?:%|[kmb]n?|p|pp|FTE)?\)?\*?|[-–—]|n/?a|nil|tbc", regex.IGNORECASE
@@ -215,7 +218,7 @@ _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) |
 _SPACES = regex.compile(r"[\s.:*?]+")
 
 
-@lru_cache(maxsize=2048)
+@cached(maxsize=2048)
 def column_role(header: str) -> ColumnRole | None:
     """The role of a column according to its header, or None.
 
@@ -225,6 +228,8 @@ def column_role(header: str) -> ColumnRole | None:
     words = _SPACES.sub(" ", fold(header)).strip(" -–/|").replace("qtr", "quarter")
     if not words:
         return None
+    if (added := ADDED_HEADERS.get(header.strip(" :.?"))) is not None:
+        return added
     if words in _SYNONYMS:
         return _SYNONYMS[words]
     if _RAG_ASIDE.search(words):
@@ -260,4 +265,4 @@ def names_unit(text: str) -> bool:
 def names_subject(header: str) -> bool:
     """Whether the header of the first column names what the table is about ("Public Health KPIs"), or only its kind."""
     words = regex.findall(r"\p{L}+", fold(_BRACKETS.sub(" ", header)))
-    return not _COMMON.issuperset(words)
+    return not _COMMON.issuperset(words) and not ADDED_HEADERS.is_added(header.strip(" :.?"))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Iterable
-from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -12,6 +11,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.periods import quarter_of
 from agendaparse.grammar.text import contains_any, fold
+from agendaparse.grammar.vocabulary import cached
 
 PlanRole = Literal["title", "date", "decision_taker", "lead_officer", "kind", "key", "exempt", "summary", "other"]
 """The role of a column of a register; "other" is a usual one that the model has no field for."""
@@ -150,7 +150,7 @@ _ACCESS_FLAG = regex.compile(
 )
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def plan_role(header: str) -> PlanRole | None:
     """The role of a column or label of a register, or None."""
     if not header or len(header) > 90:

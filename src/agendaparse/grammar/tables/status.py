@@ -92,6 +92,9 @@ DIRECTION_WORDS: dict[Direction, str] = {
 }
 """Directions of travel in words."""
 
+ADDED_DIRECTIONS: WordList[Direction] = WordList("directions")
+"""The directions of travel that a profile adds."""
+
 ARROWS: dict[str, Arrow] = {
     **dict.fromkeys("↑⬆⇑⇧▲△▴▵🔼⏫🡅🡑🠉🠕↗⬈⇗➚⤴🡕🡽\uf0e9\uf0e1\uf0f1\uf0ec\uf0e4", "up"),
     **dict.fromkeys("↓⬇⇓⇩▼▽▾▿🔽⏬🡇🡓🠋🠗↘⬊⇘➘⤵🡖🡾\uf0ea\uf0e2\uf0f2\uf0ee\uf0e6", "down"),
@@ -314,6 +317,8 @@ def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
     """
     if not has_words(text):
         return None
+    if ADDED_DIRECTIONS.added and (added := ADDED_DIRECTIONS.get(text.strip(_TRIM + _ARROW_CHARACTERS))) is not None:
+        return added
     if of_risk and (change := _RISK_CHANGE.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS)))) is not None:
         return "worsening" if change["more"] else "improving"
     found = _DIRECTION.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS))) if 0 < len(text) <= _MAX_LENGTH else None
