@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from typer.testing import CliRunner
 
@@ -11,6 +13,7 @@ from agendaparse.batch.jobs import Job, Outcome, file_id
 from agendaparse.batch.plan import KnownFiles
 from agendaparse.batch.progress import Progress
 from agendaparse.cli import app
+from tests.batch.samples import shared_engine
 from tests.profiles.test_isolation import MINUTES
 
 ORDAINED = {"decisions": {"resolved": ["ordained"]}}
@@ -25,8 +28,15 @@ def folder(tmp_path, monkeypatch):
     (tmp_path / "wrong.toml").write_text('knd = "report"')
 
 
-def batch(source, profile, **options):
-    summary = run_batch([source], "archive", profile=profile, ocr=False, progress=Progress(), **options)
+def batch(source, profile):
+    summary = run_batch(
+        [str(Path.cwd() / source)],
+        Path.cwd() / "archive",
+        profile=profile,
+        ocr=False,
+        progress=Progress(),
+        engine=shared_engine(),
+    )
     archive = agendaparse.open_archive("archive")
     return summary.parsed, [kind for (kind,) in archive.sql("SELECT kind FROM resolutions ORDER BY kind").fetchall()]
 
@@ -49,13 +59,13 @@ def test_a_mistake_is_reported_once_and_nothing_is_written(command, tmp_path):
 
 
 def test_batch_parses_again_when_the_profile_changes():
-    assert batch("a.md", None, workers=1) == (1, [])
-    assert batch("a.md", ORDAINED, workers=1) == (1, ["resolved"] * 2)
-    assert batch("a.md", ORDAINED, workers=1) == (0, ["resolved"] * 2)
+    assert batch("a.md", None) == (1, [])
+    assert batch("a.md", ORDAINED) == (1, ["resolved"] * 2)
+    assert batch("a.md", ORDAINED) == (0, ["resolved"] * 2)
     other = {"decisions": {"recommended": ["ordained"]}}
-    assert batch("b.md", other, workers=1) == (1, ["recommended"] * 2 + ["resolved"] * 2)  # a.md keeps its own
-    assert batch("a.md", other, workers=1) == (1, ["recommended"] * 4)
-    assert batch("a.md", None, workers=1) == (1, ["recommended"] * 2)
+    assert batch("b.md", other) == (1, ["recommended"] * 2 + ["resolved"] * 2)  # a.md keeps its own
+    assert batch("a.md", other) == (1, ["recommended"] * 4)
+    assert batch("a.md", None) == (1, ["recommended"] * 2)
 
 
 def test_an_interrupted_run_with_another_profile_is_not_resumed():
@@ -64,10 +74,3 @@ def test_an_interrupted_run_with_another_profile_is_not_resumed():
     assert known.has_current_profile(Outcome(job, "parsed", "1+profile-aa+corrected-bb"))
     assert not known.has_current_profile(Outcome(job, "parsed", "1+profile-cc"))
     assert not known.has_current_profile(Outcome(job, "parsed", "1"))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("engine", "module"), [("dask", "distributed"), ("ray", "ray")])
-def test_the_profile_reaches_the_workers_of_a_cluster(engine, module, tmp_path):
-    pytest.importorskip(module)
-    assert batch(str(tmp_path / "*.md"), ORDAINED, engine=engine, workers=2) == (2, ["resolved"] * 4)

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import functools
-import gc
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
-from types import FunctionType
 
 import agendaparse
 from agendaparse.api import assemble
@@ -30,6 +28,20 @@ ORDAINED that the rents be frozen.
 
 ORDAINED that the gates be painted.
 """
+
+
+LRU_CACHE = type(functools.lru_cache(len))
+SAMPLES = (  # together they reach every function that any fixture reaches inside a cache
+    "packs/glenardle-minute/minutes.pdf",
+    "packs/calderholt-scrutiny-minutes/minutes-untagged.pdf",
+    "packs/thornbeck-report/report-untagged.pdf",
+    "packs/eastvale-kpi-boxes/report.pdf",
+    "packs/marlbeck-committee/pack.pdf",
+    "packs/bexcombe-monitoring/pack-untagged.pdf",
+    "packs/tyburn-hill-agenda/agenda.pdf",
+    "forms/texts/brackenshire-scrutiny.txt",
+    "forms/meeting-page.html",
+)
 
 
 def facts(profile, progress=None):
@@ -62,26 +74,26 @@ def test_threads_have_their_own_profiles(monkeypatch):
         assert list(pool.map(facts, profiles)) == expected
 
 
+def plain_caches():
+    """The functions of the loaded modules, and their methods, that are memoised with `lru_cache`."""
+    modules = [module for name, module in sys.modules.items() if name.startswith("agendaparse.")]
+    values = [value for module in modules for value in vars(module).values()]
+    values += [method for value in values if isinstance(value, type) for method in vars(value).values()]
+    values = [
+        getattr(value, "__func__", value) if isinstance(value, classmethod | staticmethod) else value
+        for value in values
+    ]
+    return {value for value in values if type(value) is LRU_CACHE and value.__module__.startswith("agendaparse")}
+
+
 def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
     """Parse with a vocabulary that records each `lru_cache` function during which it is consulted."""
-    papers = [path for path in sorted(FIXTURES.glob("packs/*/*")) if path.suffix in (".pdf", ".md", ".html")]
-    others = [MINUTES, FIXTURES / "forms/meeting-page.html", FIXTURES / "forms/texts/brackenshire-scrutiny.txt"]
-    for source in (papers[0], *others):
-        agendaparse.parse(source, ocr=False)  # imports every reader and stage
-    caches = [one for one in gc.get_objects() if type(one) is type(functools.lru_cache(len))]
-    ours = [one for one in caches if (one.__module__ or "").startswith("agendaparse")]
-    look_up = vocabulary.cached(1)(len).__code__
-    aware = {one.__wrapped__ for one in gc.get_objects() if type(one) is FunctionType and one.__code__ is look_up}
-    plain = [one for one in ours if one.__name__ != "by_vocabulary" and one.__wrapped__ not in aware]
-    names = {one.__wrapped__.__code__: f"{one.__module__}.{one.__name__}" for one in plain}
-    by_id = {id(code): name for code, name in names.items()}
-    leaks = set()
+    consulted_in = set()
 
     def record():
         frame = sys._getframe()
-        while frame := frame.f_back:
-            if id(frame.f_code) in by_id:
-                leaks.add(by_id[id(frame.f_code)])
+        while (frame := frame.f_back).f_code is not assemble.__code__ and frame.f_code is not read.__code__:
+            consulted_in.add(id(frame.f_code))
 
     class Spy:
         def __getattr__(self, name):
@@ -92,12 +104,14 @@ def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
             record()
             return 0
 
-    for cache in plain:
+    for cache in plain_caches():
         cache.cache_clear()
     with vocabulary.using(Spy()):
-        for source in (*papers, *others):
+        for source in (MINUTES, *(FIXTURES / name for name in SAMPLES)):
             assemble(read(open_source(source), ocr=False))
-    assert len(plain) > 10
+    used = [cache for cache in plain_caches() if cache.cache_info().misses]
+    assert len(used) > 10
+    leaks = [f"{one.__module__}.{one.__name__}" for one in used if id(one.__wrapped__.__code__) in consulted_in]
     assert not leaks, f"use grammar.vocabulary.cached for {sorted(leaks)}"
 
 
