@@ -270,3 +270,49 @@ def test_a_decision_notice_needs_no_attendance(title, flagged):
 def test_two_papers_without_an_agenda_may_be_one():
     pack = with_fault(REPORT, "sections", result(REPORT)["sections"] * 2)
     assert_reported(pack, "section-uncertain", "split into 2 papers")
+
+
+def messages(text):
+    return [one.message for one in check_completeness(AgendaPack.model_validate(result(text)))]
+
+
+def test_two_complete_sets_of_minutes_are_not_reported_as_one_paper():
+    data = result(MINUTES)
+    pack = AgendaPack.model_validate(data | {"minutes": data["minutes"] * 2, "sections": data["sections"] * 2})
+    assert check_completeness(pack) == []
+
+
+def test_a_table_of_amounts_needs_no_title_block():
+    table = {"columns": ["Item", "Budget", "Spent"], "rows": [["Trees", "£1,200", "950.50"]] * 6}
+    data = result(REPORT) | {"reports": [{"title": "Parks Budget"}]}
+    for block, count in (({"kind": "table", "table": table}, 0), ({"kind": "paragraph", "text": "Trees grow."}, 1)):
+        pack = AgendaPack.model_validate(data | {"sections": [{"kind": "report", "blocks": [block]}]})
+        assert len(check_completeness(pack)) == count
+
+
+def test_an_annual_parish_meeting_needs_no_committee():
+    text = MINUTES.replace("Planning Committee", "Annual Parish Meeting")
+    assert check_completeness(with_fault(text, "minutes.0.committee", None)) == []
+    assert_reported(with_fault(MINUTES, "minutes.0.committee", None), "field-missing", "committee")
+
+
+def test_a_mayor_who_sent_apologies_is_not_a_missed_chair():
+    text = MINUTES.replace(" (Chair)", "").replace(" (Vice-Chair)", "")
+    assert messages(text.replace("Officers:", "Apologies: Mayor E Gale\n\nOfficers:")) == []
+
+
+def test_a_financial_year_late_in_a_title_is_not_an_application():
+    title = f"{'Budget and Council Tax ' * 4:.83} 2031/32"
+    assert check_completeness(with_fault(MINUTES.replace("31/00123/FUL - 7 Mill Lane", title), "membership", [])) == []
+
+
+def test_a_word_in_an_action_column_is_not_the_prefix_of_a_minute_number():
+    owner = {"kind": "paragraph", "text": "Clerk/"}
+    assert check_completeness(with_blocks_added(MINUTES, owner, owner)) == []
+
+
+@pytest.mark.parametrize(("after", "reported"), [("2. A gate be hung.", False), ("The gate is broken.", True)])
+def test_a_sub_heading_between_clauses_is_part_of_the_resolution(after, reported):
+    data = with_blocks_added(MINUTES, {"kind": "heading", "text": "Boundaries:"}).model_dump(mode="json")
+    data["minutes"][0]["items"][2]["resolutions"][0]["text"] = f"1. A lime be planted. Boundaries: {after}"
+    assert bool(check_completeness(AgendaPack.model_validate(data))) == reported

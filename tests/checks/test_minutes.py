@@ -1,7 +1,9 @@
 """Consistency checks of minutes: numbering, attendance and vote counts."""
 
+import pytest
+
 from agendaparse.checks.minutes import check_minutes
-from agendaparse.models import Attendance, MinuteItem, Minutes, Motion, Person, Vote, VoteSide
+from agendaparse.models import Attendance, MinuteItem, Minutes, Motion, Person, Section, SectionBlock, Vote, VoteSide
 
 
 def numbered(*numbers):
@@ -26,6 +28,30 @@ def test_gaps_and_misprints():
     assert "23" in gap.message
     assert codes(numbered("55", "6", "57")) != []
     assert codes(numbered("3", "3")) == ["minute-number-gap"]
+
+
+@pytest.mark.parametrize(
+    ("numbers", "printed", "severity"),
+    [
+        (("1", "3"), "The hall has 2 rooms.", "info"),
+        (("1", "3"), "2. Finance", "warning"),
+        (("1", "3"), "The minutes were signed. 2 FINANCE", "warning"),
+        (("31/07", "31/09"), "31/08 Finance", "warning"),
+        (("55", "6", "57"), "", "info"),
+        (("1", "1", "3"), "", "info"),
+        (("1", "2", "2", "3"), "", "warning"),
+        (("7", "8", "2", "9"), "", "warning"),
+    ],
+)
+def test_a_gap_is_a_warning_unless_the_paper_is_misnumbered(numbers, printed, severity):
+    section = Section(kind="minutes", blocks=(SectionBlock(kind="paragraph", text=printed),))
+    assert check_minutes([numbered(*numbers)], [section])[0].severity == severity
+
+
+def test_namesakes_with_different_honorifics_do_not_conflict():
+    present = Attendance(person=Person(name="Major Ash"), status="present")
+    absent = Attendance(person=Person(name="Mrs D Ash"), status="apologies")
+    assert codes(Minutes(attendance=(present, absent))) == []
 
 
 def test_attendance_conflict():

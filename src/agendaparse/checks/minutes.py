@@ -2,49 +2,83 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
 
+from agendaparse.checks.completeness.printed import Blocks, lines_of, with_blocks
 from agendaparse.checks.votes import check_votes
+from agendaparse.diagnostics import Severity
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import parse_int
-from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes
+from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes, Section
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
 _ABSENT = frozenset({"apologies", "absent"})
 _DIGITS = regex.compile(r"\d+")
+_POSSIBLE_ITEM_NUMBER = regex.compile(
+    r"""(?mx) (?<= (?:^|\t) \s? (?:\S{0,12}[^\s\d])? ) \d+     # at the start of a line or cell: "24/056"
+    | (?<!\d) \d+ (?= [.)]?\s\p{Lu}{2} | [.)]\s\p{Lu} )        # joined to the text above: "... noted. 56. Finance"
+    """
+)
 MAX_MISSING = 20  # a longer jump is a new series
 
 
-def check_minutes(minutes: Iterable[Minutes]) -> list[Diagnostic]:
+def check_minutes(minutes: Sequence[Minutes], sections: Iterable[Section] = ()) -> list[Diagnostic]:
     """Check every set of minutes against itself.
 
     Args:
         minutes: The minutes as extracted.
+        sections: The sections of their pack, whose text shows whether a missing minute number is printed.
 
     Returns:
         `minute-number-gap`, `attendance-conflict` and those of `check_votes`, in printed order.
     """
     return [
         diagnostic
-        for one in minutes
-        for diagnostic in (*number_gaps(one), *attendance_conflicts(one), *check_votes(one))
+        for one, blocks in with_blocks(minutes, sections, "minutes")
+        for diagnostic in (*number_gaps(one, blocks), *attendance_conflicts(one), *check_votes(one))
     ]
 
 
-def number_gaps(minutes: Minutes) -> Iterator[Diagnostic]:
-    """Report minute numbers that skip, repeat or go backwards."""
-    before: tuple[MinuteItem, str, int] | None = None
-    for item in minutes.items:
-        counted = _stem_and_count(item.number)
-        if counted is None:
+class _Numbered(NamedTuple):
+    """An item with the fixed pattern of its number and the integer that counts up: "24/#" and 56 for "24/056"."""
+
+    item: MinuteItem
+    stem: str
+    serial: int
+
+
+def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
+    """Report minute numbers that skip, repeat or go backwards.
+
+    It is a warning if an item may have been missed or invented, and `info` if the paper itself is misnumbered.
+    """
+    numbered = [_Numbered(item, *parts) for item in minutes.items if (parts := _stem_and_count(item.number))]
+    for at, (before, one) in enumerate(pairwise(numbered)):
+        if one.stem != before.stem or one.serial == before.serial + 1:
             continue
-        stem, number = counted
-        if before is not None and stem == before[1] and number != before[2] + 1:
-            message = _gap_message(before[0], item, before[2], number)
-            if message is not None:
-                yield Diagnostic(code="minute-number-gap", message=message, where=item.where)
-        before = (item, stem, number)
+        if (message := _gap_message(before.item, one.item, before.serial, one.serial)) is not None:
+            is_misprint = _has_misprint(numbered[max(0, at - 1) : at + 3]) or _is_skipped(before, one, blocks)
+            severity: Severity = "info" if is_misprint else "warning"
+            yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=one.item.where)
+
+
+def _has_misprint(run: Sequence[_Numbered]) -> bool:
+    """Whether one item has a wrong number although its neighbours leave exactly its place: 55, 6, 57."""
+    triples = zip(run, run[1:], run[2:], strict=False)
+    return any(a.stem == c.stem and c.serial == a.serial + 2 != b.serial + 1 for a, b, c in triples)
+
+
+def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
+    """Whether the numbers between two items are printed nowhere in a way that could start an item."""
+    missing = range(before.serial + 1, after.serial)
+    if not blocks or not missing:
+        return False
+    text = "\n".join(f"{block.label or ''} {line}" for block in blocks for line in lines_of([block]))
+    return not any(parse_int(digits) in missing for digits in _POSSIBLE_ITEM_NUMBER.findall(text))
 
 
 def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
@@ -99,7 +133,10 @@ def _gap_message(before: MinuteItem, item: MinuteItem, last: int, number: int) -
 
 
 def _same(a: Attendance, b: Attendance) -> bool:
-    return same_person(a.person.name, b.person.name) is not None
+    """Whether two entries can be one person. A shared surname is not enough under different honorifics."""
+    evidence = same_person(a.person.name, b.person.name)
+    titles = {one.person.name.partition(" ")[0].lower().rstrip(".") for one in (a, b)}
+    return evidence is not None and not (evidence == "surname" and len(titles.intersection(HONORIFICS)) > 1)
 
 
 def _name(entry: Attendance) -> str:

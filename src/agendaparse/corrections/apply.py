@@ -80,7 +80,7 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
 
 def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
     """The code and message of each diagnostic that follows from the records alone, which a correction can resolve."""
-    return {(one.code, one.message) for one in (*check_completeness(pack), *check_minutes(pack.minutes))}
+    return {(one.code, one.message) for one in (*check_completeness(pack), *check_minutes(pack.minutes, pack.sections))}
 
 
 def _is_added(result: Json, change: Change) -> bool:

@@ -90,7 +90,7 @@ ENTRIES = (
     CatalogueEntry(
         "minute-number-gap",
         "warning",
-        "The minute numbers skip or repeat a number.",
+        "The minute numbers skip or repeat a number. It is only `info` if the paper itself appears to be misnumbered.",
         "Check the numbering on the page. Exempt minutes are often published separately.",
     ),
     CatalogueEntry(

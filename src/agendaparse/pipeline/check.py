@@ -31,7 +31,7 @@ def checked(pack: AgendaPack, labelled: LabelledPack, notes: Sequence[Diagnostic
     if pack.sections:
         ctx.guarded(check_counted_pages, papers, ctx)
     found = [
-        *(ctx.guarded(check_minutes, pack.minutes) or ()),
+        *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
         *(ctx.guarded(check_completeness, pack) or ()),
         *(ctx.guarded(_check_readings, pack, labelled, ctx) or ()),
     ]

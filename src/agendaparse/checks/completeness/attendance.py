@@ -8,6 +8,8 @@ from agendaparse.checks.completeness.findings import missing_fields
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.cells import is_description
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import Diagnostic, Minutes, Person
 
@@ -25,7 +27,8 @@ _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
 )
-_ABSENTEES = regex.compile(r"^(?:apologies|absent).{0,20}(?:councillor|cllr)", regex.IGNORECASE | regex.MULTILINE)
+_ABSENCE_LINE = regex.compile(r"^(?:apolog|absent|regrets).*", regex.IGNORECASE | regex.MULTILINE)
+_ABSENTEES = regex.compile(rf"^(?:apologies|absent).{{0,20}}{CLLR}", regex.IGNORECASE | regex.MULTILINE)
 _COUNCILLOR = regex.compile(
     r"""
     \b(?:Councillors?|Cllrs?\.?|COUNCILLORS?|Alderman|Bailie)\s    # Councillor
@@ -54,7 +57,7 @@ def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
     roles, statuses = {one.role for one in minutes.attendance}, {one.status for one in minutes.attendance}
     return {
         "members present": _number_present(minutes) >= MIN_PRESENT or not _should_list_members(minutes, preamble),
-        "chair": "chair" in roles or not _CHAIR.search(preamble),
+        "chair": "chair" in roles or not _CHAIR.search(_ABSENCE_LINE.sub("", preamble)),
         "vice-chair": "vice_chair" in roles or not _VICE_CHAIR.search(preamble),
         "officers": bool(statuses & {"officer", "also_present"}) or not _names_officers(preamble),
         "apologies": bool(statuses & {"apologies", "absent"}) or not _ABSENTEES.search(preamble),
@@ -80,7 +83,7 @@ def _number_present(minutes: Minutes) -> int:
 
 
 def _is_name(text: str) -> bool:
-    return any(len(word) > 2 for word in words_in(text)) and is_plausible_name(text)
+    return any(len(word) > 2 for word in words_in(text)) and is_plausible_name(text) and not is_description(text)
 
 
 def _preamble(minutes: Minutes, blocks: Blocks) -> Blocks:

@@ -55,6 +55,7 @@ _NOT_IN_RESOLUTION = regex.compile(
     """,
     regex.VERBOSE,
 )
+_LATER_CLAUSE = regex.compile(r"\s\(?(?:[2-9]|[1-9]\d|[b-h])[.)]\s")
 _LEADING_CUE = regex.compile(
     r"""
       (?i:to\ |and\ |it\ was\ )?(?:RECOMMEND|RESOLVE|AGREED|DECIDED|DECISION)(?!\ TO|\ under)  # TO RECOMMEND That
@@ -113,8 +114,14 @@ def _fault_in(resolution: str, headings: Sequence[str]) -> str | None:
     if _LEADING_CUE.match(resolution):
         return "starts with the words that introduce it"
     match = _NOT_IN_RESOLUTION.search(resolution)
-    overrun = match[0] if match else next((text for text in headings if resolution.find(text) > 0), None)
+    overrun = match[0] if match else next((text for text in headings if _ends_with_section(resolution, text)), None)
     return overrun and f"runs on into {quoted(overrun)}"
+
+
+def _ends_with_section(resolution: str, heading: str) -> bool:
+    """Whether a heading is inside a resolution, and is not the sub-heading of further numbered clauses."""
+    at = resolution.find(heading)
+    return at > 0 and _LATER_CLAUSE.match(resolution, at + len(heading)) is None
 
 
 def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> int:
@@ -133,8 +140,12 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diag
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     decided = any(_APPLICATION_OUTCOME.search(resolution.text) for resolution in item.resolutions)
-    if decided and not item.applications and find_references((item.title or "")[:REFERENCE_CHARS]):
+    if decided and not item.applications and _starts_with_reference(item.title or ""):
         yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
     elif decided and any(one.outcome is None for one in item.applications):
         found = sum(one.outcome is not None for one in item.applications)
         yield unclaimed("application-unclaimed", item, "the outcome of an application", len(item.applications), found)
+
+
+def _starts_with_reference(title: str) -> bool:
+    return any(reference.end <= REFERENCE_CHARS for reference in find_references(title))

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields
 from agendaparse.checks.completeness.headings import check_headings
-from agendaparse.checks.completeness.printed import lines_of
+from agendaparse.checks.completeness.printed import is_open_meeting, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic
@@ -39,7 +39,7 @@ def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
     ranges = sum(item.pages is not None for item in pack.agenda)
     values = {
         "date": meeting and meeting.date,
-        "committee": meeting and meeting.committee,
+        "committee": (meeting and meeting.committee) or is_open_meeting(sheet.blocks),
         "items": pack.agenda,
         "chair": any(member.role == "chair" for member in pack.membership) or not _CHAIR.search(text),
         "vice-chair": any(member.role == "vice_chair" for member in pack.membership) or not _VICE_CHAIR.search(text),

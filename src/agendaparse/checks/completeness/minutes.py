@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields
 from agendaparse.checks.completeness.headings import check_headings
-from agendaparse.checks.completeness.printed import Blocks
+from agendaparse.checks.completeness.printed import Blocks, is_open_meeting
 from agendaparse.checks.completeness.values import check_bodies
 from agendaparse.models import Diagnostic, Minutes
 
@@ -18,7 +18,7 @@ MAX_TITLE_WORDS = 60
 
 def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report missing fields, empty items, implausible titles and headings that did not become items."""
-    values = {"date": minutes.date, "committee": minutes.committee, "items": minutes.items}
+    values = {"date": minutes.date, "committee": minutes.committee or is_open_meeting(blocks), "items": minutes.items}
     yield from missing_fields("minutes", values, minutes.where)
     yield from check_bodies(minutes.committee, minutes.council, minutes.where)
     yield from _check_empty_items(minutes)
@@ -31,12 +31,16 @@ def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnost
 
 def _check_number_prefix(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report a repeated fragment such as "CAB/", which is left over when a minute number wraps in a narrow column."""
-    fragments = Counter(block.text for block in blocks if block.text.endswith("/") and " " not in block.text)
+    fragments = Counter(block.text for block in blocks if block.text.endswith("/") and _is_prefix(block.text))
     numbered = [item for item in minutes.items if item.number]
     for prefix, count in fragments.most_common(1):
         if count > 1 and numbered and not any(prefix in (item.number or "") for item in numbered):
             first = numbered[0]
             yield implausible("minute number", first.number or "", f"may lack the prefix {prefix}", first.where)
+
+
+def _is_prefix(text: str) -> bool:
+    return " " not in text and not any(map(str.islower, text))
 
 
 def _check_empty_items(minutes: Minutes) -> Iterator[Diagnostic]:

@@ -18,10 +18,19 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": words})
         return
     records = [section for section in pack.sections if section.kind in ("minutes", "report")]
-    if not pack.agenda and len(records) > 1:
+    if not pack.agenda and len(records) > 1 and not _are_complete_minutes(pack):
         second = records[1]
         message = (
             f"The file has no agenda but was split into {len(records)} papers. "
             f"The {second.kind} {quoted(second.title or '')} may be part of the paper before it."
         )
         yield Diagnostic(code="section-uncertain", message=message, where=second.where[:1])
+
+
+def _are_complete_minutes(pack: AgendaPack) -> bool:
+    """Whether the papers are all minutes, each with its own date, attendance and items."""
+    return (
+        not pack.reports
+        and all(one.date and one.attendance and one.items for one in pack.minutes)
+        and len(pack.minutes) > 1
+    )

@@ -13,6 +13,16 @@ Record = TypeVar("Record", Minutes, Report)
 Blocks = Sequence[SectionBlock]
 
 
+TITLE_BLOCKS = 6  # at the start of a paper
+_OPEN_MEETING = regex.compile(r"\b(?:(?:parish|town|general|public)\s+(?:meeting|assembly)|AGM)\b", regex.IGNORECASE)
+
+
+def is_open_meeting(blocks: Blocks) -> bool:
+    """Whether a paper is titled as a meeting of electors or members of the public, which has no committee."""
+    title = " ".join(block.text for block in blocks[:TITLE_BLOCKS])
+    return _OPEN_MEETING.search(title) is not None and "committee" not in title.lower()
+
+
 def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: str) -> Iterator[tuple[Record, Blocks]]:
     """Pair each record with the blocks of its paper, or with none if the paper cannot be identified."""
     papers = [section for section in sections if section.kind == kind]

@@ -18,6 +18,8 @@ TITLE_LINE_CHARS = range(8, 80)
 COMPARED_CHARS = 50  # at the start of a clause
 NAME_STEM_CHARS = 3  # "Tim" in "timothy.ash@"
 TITLE_BLOCK_LINES = 25  # from the start of a report
+MIN_STATEMENT_NUMBERS = 10  # cells
+STATEMENT_NUMBER_SHARE = 0.3  # of the cells
 MAX_LABEL_CHARS = 80  # at the start of a line
 
 _NEXT_LABELS = {*pairwise(ascii_lowercase), *pairwise("i ii iii iv v vi vii viii ix x".split())}
@@ -55,6 +57,7 @@ _LEAD_IN = regex.compile(
 _NOT_TITLE_LINE = regex.compile(r"(?i:report|part \w{1,3}\b|.*recommend)|\p{Ll}|.*:")
 _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
 _COMMITTEE = regex.compile(r"\b(?:committee|cabinet|panel|board|executive|report\ to)\b", regex.IGNORECASE)
+_AMOUNT = regex.compile(r"[-(£$€ ]{0,4}\d[\d,. ]{2,18}[)km]?")
 _NOT_A_TITLE = regex.compile(
     r"""
       (?:agenda\ item|item\ no|date|wards?|author|contact|to|from|subject|title)\ ?(?::|$)      # Subject:
@@ -88,7 +91,9 @@ _NOT_IN_RECOMMENDATION = regex.compile(
 def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report fields that are printed but were not extracted, and implausible values."""
     lines = list(lines_of(blocks))
-    yield from missing_fields("report", _expected_fields(report, lines), report.where)
+    is_statement = _is_statement(report, blocks)
+    expected = {"title": report.title} if is_statement else _expected_fields(report, lines)
+    yield from missing_fields("report", expected, report.where)
     yield from _check_title(report, blocks)
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
@@ -101,6 +106,17 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     if clause := _clause_left_out(report, blocks):
         message = f"{quoted(f'{clause.label} {clause.text}')} continues the recommendations but is not in them."
         yield Diagnostic(code="decision-unclaimed", message=message, where=clause.where)
+
+
+def _is_statement(report: Report, blocks: Blocks) -> bool:
+    """Whether a paper is mostly a table of amounts, such as accounts or a budget, and so has no title block."""
+    if report.committee or report.recommendations:
+        return False
+    cells = [cell for block in blocks if block.table for row in block.table.rows for cell in row if cell]
+    numbers = sum(_AMOUNT.fullmatch(cell) is not None for cell in cells)
+    return numbers >= max(MIN_STATEMENT_NUMBERS, STATEMENT_NUMBER_SHARE * len(cells)) and not any(
+        _RECOMMENDATIONS.match(block.text[:MAX_LABEL_CHARS]) for block in blocks
+    )
 
 
 def _expected_fields(report: Report, lines: list[str]) -> dict[str, object]:

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence, Set
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.cells import is_name_cell, is_titled
 from agendaparse.grammar.names.parse import PersonText, find_people, starts_with_person
-from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.person import name_shaped, parse_role
+from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.roles.minutes.attendance.list_lines import ListLine, has_verb
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
@@ -86,8 +87,16 @@ def unaccounted_names(lines: Iterable[ListLine], roster: Roster, non_names: Set[
         started = started or line.label is not None
         if started and (line.label is not None or line.is_names or not has_verb(line.text)):
             names = _name_like(line.text[line.label[1] if line.label else 0 :])
-            found.extend(name for name in names if any(word.strip(",;.*") not in known_words for word in name.split()))
+            found.extend(name for name in names if not _is_known(name, known_words))
     return list(dict.fromkeys(found))
+
+
+def _is_known(name: str, known_words: Set[str]) -> bool:
+    """Whether all words of a name are accounted for. A role or initials after a full name need not be."""
+    words = [word.strip(",;.*") for word in name.split()]
+    if len(words) > 2 and (parse_role(words[-1]) or is_key(words[-1], " ".join(words[:-1]))):
+        words.pop()
+    return all(word in known_words for word in words)
 
 
 def _texts_of(attendee: Attendee) -> Iterator[str]:
