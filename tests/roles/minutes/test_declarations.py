@@ -81,6 +81,31 @@ def declarers(item):
         ("Councillor Elm declared that she was a ward member but had not made up her mind and had no interest to declare.", ["Elm"]),
         ("Councillor Elm raised a personal interest in item 5 as a tenant.", ["Elm"]),
         ("Councillor Elm recorded a local non-pecuniary interest in item 5.", ["Elm"]),
+        ("Councillors Elm and Fir made a transparency statement on item 8 as neighbours; they felt that they had no interest to declare.", ["Elm", "Fir"]),
+        ("In relation to item 4, the Chair noted for reasons of transparency that her son rents a plot.", ["Ann Ash"]),
+        ("The Chair advised that she had a connection to item 7 as a trustee.", ["Ann Ash"]),
+        ("The Chair advised that she had received a letter.", []),
+        ("Councillor Elm, who had no pecuniary interest, declared a personal interest in item 5.", ["Elm"]),
+        ("Councillor Ash confirmed that no Member had an interest.", []),
+        ("Councillor Elm wished to declare a personal interest in item 5.", ["Elm"]),
+        ("Councillor Elm intimated an interest in item 5 as a trustee.", ["Elm"]),
+        ("Councillor Elm pointed out that he lived near the site.", ["Elm"]),
+        ("Councillor Elm reminded the Committee of his interest as a landlord.", ["Elm"]),
+        ("Councillor Elm reminded Members that they had to declare interests.", []),
+        ("Councillor Elm is a governor of the school (item 5).", ["Elm"]),
+        ("It was noted that Councillor Elm was a trustee of the hall.", ["Elm"]),
+        ("Councillors Elm and Fir had been lobbied on item 5.", ["Elm", "Fir"]),
+        ("Councillor Elm asked whether he had an interest.", []),
+        ("Ida Moss, Monitoring Officer, advised that Members who were governors had a personal interest.", []),
+        ("Mr Moss, the Monitoring Officer, explained the rules on interests.", []),
+        ("Councillor Ash advised that any interests should be declared when the item was reached.", []),
+        ("The following interests were declared:\nBo Elm as a governor of Alder School;\nCy Fir as a tenant.", ["Bo Elm", "Cy Fir"]),
+        ("The following Members declared interests:\nCouncillor Elm in item 5;\nby Councillor Fir in relation to item 6.", ["Elm", "Fir"]),
+        ("Cllr Bo Elm………………Allotments\nCllr Cy Fir – Alder Housing Association\nCllr Ash (plot holder)", ["Bo Elm", "Cy Fir", "Ash"]),
+        ("Cllr Elm – None\nCllr Fir – apologies\nCllr Ash (Chair)", []),
+        ("Other Interests - Councillor Elm, item 5, governor.", ["Elm"]),
+        ("Datganodd y Cynghorwyr M Onnen a H Derwen gysylltiad personol ag eitem 5.", ["M Onnen", "H Derwen"]),
+        ("Gwnaeth y Cynghorydd M. Onnen ddatganiad o ddiddordeb yn eitem 4.", ["M. Onnen"]),
     ],
 )  # fmt: skip
 def test_declarations(text, people):
@@ -100,3 +125,20 @@ def test_declarations_in_columns_without_borders():
     item = minutes_from_diagram(diagram).items[0]
     assert declarers(item) == ["B. Elm", "C. Fir"]
     assert "His brother owns an empty house" in item.declarations[0].interest
+
+
+@pytest.mark.parametrize("title", ["Interests", "Transparency Statements", "Datgan Cysylltiad"])
+def test_other_titles_of_the_item(title):
+    assert declarers(minutes_of(f"{HEAD}**1. {title}**\nCouncillor Elm - item 5, as a governor.", LAST).items[0]) == [
+        "Elm"
+    ]
+
+
+def test_an_abbreviated_interest_counts_in_any_item():
+    text = "**1. Allotments**\nCouncillor Elm declared a DPI in this item and left the room."
+    assert declarers(minutes_of(HEAD + text, LAST).items[0]) == ["Elm"]
+
+
+def test_a_name_with_any_note_is_no_declaration_in_an_item_that_has_apologies_too():
+    text = "**1. Apologies and Declarations of Interest**\nCouncillor Oak – on holiday"
+    assert declarers(minutes_of(HEAD + text, LAST).items[0]) == []

@@ -8,14 +8,17 @@ from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.parse import PersonText, find_people, parse_people, parse_role
+from agendaparse.grammar.names.parse import PersonText, find_people, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import sentences
 
 _VERB = regex.compile(
     r"""(?ix) \b (?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}
     (?: declar(?:ed|es|ing) | disclosed | advised | stated | announced | indicated | informed | expressed | registered
-      | reported | explained | noted | confirmed | said | mentioned | highlighted | ddatgan | datganodd | datganwyd
+      | reported | explained | noted | confirmed | said | mentioned | highlighted | clarified | intimated | notified
+      | pointed\s+out | placed\s+on\s+record | gave\s+notice\s+of | wished\s+to\s+declare
+      | (?:referred\s+to | reminded\s+(?:the\s+)?\p{L}+\s+of) (?=\s+(?:his|her)\s)  # "referred to his interest"
+      | ddatgan | datganodd | datganwyd | gwnaeth (?=\s.*\bddatganiad)
       | made (?=\s+an?\s+(?:[\p{L}-]+\s+){0,2}(?:declaration|disclosure|transparency\s+statement))
       | raised | recorded(?=\s+an?\s) | asked (?=\s+(?:that\s+it|for\s+it\s+to)\s+be\s+(?:recorded|noted|minuted))
       | (?:had|has) (?=\s+an?\s+(?:[\p{L}-]+\s+){0,3}interest\b)      # "Cllr Ash had a personal interest"
@@ -24,8 +27,9 @@ _VERB = regex.compile(
 _STRONG_VERB = regex.compile(
     r"\b(?:declar(?:ed|es|ing)|disclosed|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
 )
+_WELSH_INTEREST = "[bf]uddian|d?diddordeb|[cg]ysylltiad|[cg]yswllt"
 _INTEREST = regex.compile(
-    r"""(?ix) \b (?: interests?\b | transparency\b | predetermin\w+ | [bf]uddiant\w* | d?diddordeb\w*
+    rf"""(?ix) \b (?: interests?\b | transparency\b | predetermin\w+ | (?:declaration|connection)\b | {_WELSH_INTEREST}
     | (?:was|is|were|are|been|being) \s+ (?:also\s+)?                                # "she was a trustee"
       (?: an? | the | one\s+of | appointed | members? | trustees? | governors? | employed | director | chair\w* | owner
         | related | acquainted | known | married | friend\w* | in\s+receipt | neighbours? | patients? | tenants? | close
@@ -43,7 +47,7 @@ _NEXT_ACTION = regex.compile(  # what the member did next is not part of the int
 )
 # "Having declared an interest, he left the room": the declaration is recorded elsewhere.
 _ALREADY = regex.compile(r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b", regex.IGNORECASE)
-NAMED_INTEREST: regex.Pattern[str] = regex.compile(r"\binterests?\b|[bf]uddiant|diddordeb", regex.IGNORECASE)
+NAMED_INTEREST: regex.Pattern[str] = regex.compile(rf"\b(?:interests?\b|(?-i:DPI)\b|{_WELSH_INTEREST})", regex.I)
 """The word "interest" in English or Welsh."""
 _NONE = regex.compile(
     r"""(?ix) \b (?: no(?![.\s]*\d) | none | nil | not\s+any ) \b .{0,60}
@@ -65,8 +69,23 @@ _THAT = regex.compile(
     regex.IGNORECASE,
 )
 _REQUEST = regex.compile(
-    r"\b(?:were|was|are|is)\s+(?:asked|invited|reminded|requested)\b|\bshould\s+declare\b", regex.IGNORECASE
+    r"\b(?:were|was|are|is)\s+(?:asked|invited|reminded|requested)\b|\bshould\s+declare\b|\basked\s+(?:whether|if)\b",
+    regex.IGNORECASE,
 )
+_ADVICE = regex.compile(rf"\b(?:should|must|rules|guidance|advice|any|members|{CLLRS})\b", regex.IGNORECASE)
+_OWN = regex.compile(r"\b(?:s?he|they|his|her|their)\b|^an?\s", regex.IGNORECASE)
+_AFFIRMED = regex.compile(
+    r"""(?x) \b (?:declared|made|had) \s+ an? \s+ (?:[\p{L}-]+\s+){0,4} (?:interest|transparency|connection) \b
+    (?<! \b (?i:no|none|nobody|not|whether|if) \b [^,;]{0,120} )       # not "No Member declared an interest"
+    | \b for \s+ (?:reasons\s+of\s+)? transparency \s+ that \b"""
+)
+_STATEMENT = regex.compile(  # "Cllr Ash is a governor", "Cllrs Ash and Elm had been lobbied"
+    r"""(?x) (?:It\s+was\s+noted\s+that\s+)? (?P<who>.{3,120}?) \s
+    (?P<what> (?: (?:is|was) \s+ (?:an?|the) \s+ (?:\p{L}+\s+){0,2}
+                    (?i:member|trustee|governor|director|employee|tenant|owner|landlord|patron)
+                | (?:was|were|had\s+been) \s+ lobbied ) \b .* )"""
+)
+_DOT_LEADER = regex.compile(r"(?<![.…])(?:…|\.{3})[.…]{2,}\s*")
 _MADE_BY = regex.compile(
     r"""(?ix) \b (?:interests?|declarations?) \b .{0,80}?
       \b (?:declared|made|received|disclosed|registered) \s+ (?:by|from) \b \s* :? \s*  # "Interests were declared by"
@@ -101,19 +120,23 @@ _VERB_OMITTED = regex.compile(  # "Cllr Ash declared an interest in item 5, and 
     r"(?=an?\s(?:[\p{L}-]+\s){0,3}interest\b)"
 )
 _NAME_AND_INTEREST = regex.compile(
-    r"""(?x) (?P<who>.{3,80}?) \s*
+    r"""(?x) (?:by\s+)? (?P<who>.{3,80}?) \s*
     (?: [–—:] | -(?!\p{L}) | (?<=\s)-                                                # "Cllr Ash - item 7"
       | , (?= \s (?i:agenda\s+)?                                                     # "Cllr Ash, personal"
               (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable|as) \b )
+      | (?<=\p{L}\s) (?= (?:in|on) \s (?i:(?:agenda\s)?item|minute|relation) \b | as\san?\s )  # "Cllr Ash in item 7"
       | (?P<of> \b (?: in\s+respect\s+of | regarding | (?<=\p{L}\.?\s)re | ynghylch | parthed ) \b )
     ) \s* (?P<what>.{4,}) $"""
 )
+_NAME_AND_ANY_TEXT = regex.compile(r"(?P<who>[^()]{3,120}?)\s(?:[-–—]\s(?P<what>.{3,})|\((?P<what>[^()]{3,})\)[.;]?)")
+_ATTENDANCE_NOTE = regex.compile(r"apolog|absent|substitut|arriv|\b(?:joined|left)\b", regex.IGNORECASE)
 _DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
 _DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
     r"(?<=\b(?:interest|declared\sthat)\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
 )
 _OFFICE_BEFORE = regex.compile(rf"(?:{ANY_CLLR}:?\s*)?")
 _PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
+_WELSH_OBJECT = regex.compile(rf"\s(?:{_WELSH_INTEREST}|ddatganiad|[fb]od\b|ei\b|eu\b)")
 _FOLLOWING = regex.compile(r"\bthe\s+following\b", regex.IGNORECASE)
 MIN_NAME_SHARE = 0.6  # share of the text before an interest that must be the name
 
@@ -146,14 +169,14 @@ def find_declarations(text: str, *, strict: bool = False, names: Sequence[Person
     """
     if strict and not has_formal_declaration(text):
         return []
-    text = _VERB_OMITTED.sub(r". \g<who> declared ", text)
+    text = _VERB_OMITTED.sub(r". \g<who> declared ", _DOT_LEADER.sub(" – ", text))
     clauses = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
     return [declared for one in clauses for declared in _in_sentence(one, strict, names)]
 
 
 def has_formal_declaration(text: str) -> bool:
     """Whether a paragraph has a formal declaration, with a verb such as "declared" and the word "interest"."""
-    named = "nterest" in text or "uddiant" in text or "iddordeb" in text
+    named = "nterest" in text or "uddiant" in text or "iddordeb" in text or "DPI" in text
     return named and _STRONG_VERB.search(text) is not None
 
 
@@ -168,13 +191,25 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
     if _DECLARED_INTEREST.search(sentence) or "declared that" in sentence:
         sentence = _DISCLAIMER.sub("", sentence)
     verbs = list(_VERB.finditer(sentence))
-    if not verbs or _NONE.search(sentence) or _REQUEST.search(sentence):
-        return _in_list(sentence, strict, names)
-    if strict and (
-        _ALREADY.search(sentence) or not (_STRONG_VERB.search(sentence) and NAMED_INTEREST.search(sentence))
-    ):
+    if not verbs or _is_nil(sentence) or _REQUEST.search(sentence):
+        return [] if strict or _NONE.search(sentence) else _in_list(sentence, names) or _in_statement(sentence)
+    if strict and (_ALREADY.search(sentence) or not has_formal_declaration(sentence)):
         return []
-    return _in_clauses(sentence, verbs, _people_in(sentence, verbs[0].start(), names, strict=strict), strict=strict)
+    people = _people_in(sentence, verbs[0], names, strict=strict)
+    found = _in_clauses(sentence, verbs, people, strict=strict)
+    return found if found or strict else _in_statement(sentence)
+
+
+def _is_nil(sentence: str) -> bool:
+    """Whether a sentence says that there is no interest, and does not also record one or a transparency statement."""
+    return _NONE.search(sentence) is not None and _AFFIRMED.search(sentence) is None
+
+
+def _in_statement(sentence: str) -> list[DeclarationText]:
+    """Read a connection that is stated as a fact, with no verb of declaring."""
+    match = _STATEMENT.match(sentence)
+    people = only_people(match["who"]) if match is not None else []
+    return [DeclarationText(one, one.raw, match["what"].rstrip(".")) for one in people if match is not None]
 
 
 def _in_clauses(
@@ -199,17 +234,29 @@ def _is_interest(verb: str, words: str, *, strict: bool) -> bool:
     """Whether the words after a verb are an interest. After "said" or "explained" they must look like one."""
     if _OF_OFFICE.search(words) or (strict and NAMED_INTEREST.search(words) is None):
         return False
-    return _STRONG_VERB.search(verb) is not None or _INTEREST.search(words) is not None
+    if _STRONG_VERB.search(verb) is not None:
+        return True
+    is_advice = _ADVICE.search(words) is not None and _OWN.search(words) is None
+    return _INTEREST.search(words) is not None and not is_advice
 
 
-def _people_in(sentence: str, verb_start: int, names: Sequence[PersonText], *, strict: bool) -> list[PersonText]:
+def _people_in(sentence: str, verb: regex.Match[str], names: Sequence[PersonText], *, strict: bool) -> list[PersonText]:
     """The people of a sentence. Its subject may be a list under one office, or "The Chair"."""
     people = find_known(sentence, names, find_people(sentence))
-    listed = parse_people(sentence[:verb_start])
-    before = [person for person in people if person.start < verb_start]
+    if _is_verb_first(verb):
+        start = verb.end()
+        listed = parse_people(_WELSH_OBJECT.split(sentence[start:], maxsplit=1)[0])
+        return [replace(one, start=start + one.start, end=start + one.end) for one in listed] or people[:1]
+    listed = parse_people(sentence[: verb.start()])
+    before = [person for person in people if person.start < verb.start()]
     if (before or not strict) and len(listed) > len(before):
         return [*listed, *people[len(before) :]]
-    return people if before else [*_chair_as_subject(sentence, verb_start, names), *people]
+    return people if before else [*_holder_as_subject(sentence, verb.start(), names), *people]
+
+
+def _is_verb_first(verb: regex.Match[str]) -> bool:
+    """Whether the subject follows a verb, as in Welsh: "Datganodd y Cyng. Onnen fuddiant"."""
+    return verb.group().lower().startswith(("datgan", "gwnaeth"))
 
 
 def _clauses(
@@ -219,9 +266,9 @@ def _clauses(
     clauses: list[tuple[regex.Match[str], list[PersonText], int]] = []
     for verb in verbs:
         start = clauses[-1][0].end() if clauses else 0
-        if verb.group().lower().startswith("datgan"):  # the subject follows: "Datganodd y Cyng. Onnen fuddiant"
-            subject = [one for one in people if one.start >= verb.end()][:1]
-            clauses.append((verb, subject, subject[0].end if subject else verb.end()))
+        if _is_verb_first(verb):
+            subject = [one for one in people if one.start >= verb.end()]
+            clauses.append((verb, subject, subject[-1].end if subject else verb.end()))
         elif (subject := [one for one in people if start <= one.start < verb.start()]) or not clauses:
             clauses.append((verb, subject, verb.end()))
     return clauses
@@ -237,12 +284,18 @@ def _collective(subject: str, words: str) -> list[DeclarationText]:
     return [DeclarationText(None, subject, words)] if is_group else []
 
 
-def _chair_as_subject(sentence: str, verb_start: int, names: Sequence[PersonText]) -> list[PersonText]:
-    """The person meant by "The Chair" in "The Chair declared ...", if the attendance list says who that is."""
-    subject = sentence[:verb_start].strip()
-    role = parse_role(subject) if _DECLARED_INTEREST.match(sentence, verb_start) else None
-    holders = [one for one in names if one.role == role] if role in ("chair", "vice_chair") else []
-    return [replace(holders[0], raw=subject, start=0, end=len(subject))] if len(holders) == 1 else []
+def _holder_as_subject(sentence: str, verb_start: int, names: Sequence[PersonText]) -> list[PersonText]:
+    """The person meant by "The Chair" or "The Leader" in a declaration, if the attendance list says who that is."""
+    subject = _PREAMBLE.sub("", sentence[:verb_start]).strip()
+    if not subject or _AFFIRMED.search(sentence) is None:
+        return []
+    role, post = parse_role(subject), subject.lower().removeprefix("the ")
+    if role in ("chair", "vice_chair"):
+        holders = [one for one in names if one.role == role]
+    else:
+        holders = [one for one in names if post in ((one.position or "").lower(), (one.office or "").lower())]
+    start = sentence.index(subject)
+    return [replace(holders[0], raw=subject, start=start, end=start + len(subject))] if len(holders) == 1 else []
 
 
 def introduces_declarers(text: str) -> str | None:
@@ -281,11 +334,9 @@ def _trimmed_interest(text: str) -> str | None:
     return words or None
 
 
-def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
+def _in_list(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText]:
     """Read a list without a verb: "Cllr Ash - item 7 - non-pecuniary, trustee", "Item 8 - Councillor Ash"."""
-    if strict or _NONE.search(sentence):
-        return []
-    if bracketed := _with_interests_in_brackets(sentence):
+    if bracketed := [one for one in _with_notes_in_brackets(sentence) if _INTEREST_WORD.search(one.interest or "")]:
         return bracketed
     match = _NAME_AND_INTEREST.match(sentence)
     if match is None:
@@ -293,8 +344,9 @@ def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[D
     who, what = match["who"], match["what"].strip(" .")
     listed = only_people(who)
     people = listed or find_known(who, names, find_people(who))
-    if not people:  # "Item 8 - Councillors Ash and Elm"
-        return [DeclarationText(one, one.raw, who) for one in only_people(what)]
+    if not people:  # "Item 8 - Councillors Ash and Elm", "Other interests - Councillor Ash, item 8"
+        declarers = [DeclarationText(one, one.raw, who) for one in only_people(what)]
+        return declarers or (_in_list(what, names) if NAMED_INTEREST.search(who) and starts_with_person(what) else [])
     is_interest = (
         match["of"] or _INTEREST_WORD.search(what) or _CONNECTION.match(what) or _APPLICATION_NUMBER.match(what)
     )
@@ -303,12 +355,24 @@ def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[D
     return []
 
 
-def _with_interests_in_brackets(sentence: str) -> list[DeclarationText]:
+def read_listed_interest(text: str) -> list[DeclarationText]:
+    """Read names and any words after a dash or in brackets as a declaration: "Cllr Ash - Alder Housing Association".
+
+    Use it only in an item that records nothing but declarations.
+    """
+    match = _NAME_AND_ANY_TEXT.fullmatch(_DOT_LEADER.sub(" – ", text))
+    what = match["what"].strip(" .;") if match is not None else ""
+    if match is None or declares_nothing(what) or parse_role(what) is not None or _ATTENDANCE_NOTE.search(what):
+        return []
+    return [DeclarationText(one, one.raw, what) for one in only_people(match["who"]) if not one.position]
+
+
+def _with_notes_in_brackets(sentence: str) -> list[DeclarationText]:
     """Read "Cllr Ash (item 7) and Cllr Elm (item 8)"."""
     people = only_people(sentence) if sentence.rstrip(".").endswith(")") else []
     if not all(one.raw.rstrip(".").endswith(f"{one.name} ({''.join(one.notes)})") for one in people):
         return []
-    return [DeclarationText(one, one.raw, one.notes[0]) for one in people if _INTEREST_WORD.search("".join(one.notes))]
+    return [DeclarationText(one, one.raw, one.notes[0]) for one in people if one.notes]
 
 
 def only_people(text: str) -> list[PersonText]:

@@ -179,9 +179,9 @@ PAGE_REFERENCE: regex.Pattern[str] = regex.compile(
 DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
     r"""
       declar\w*\s+(?:of|by)\b.*interest | disclos\w*\s+of\b.*interest   # Declarations of Interest
-    | \binterests?\b.*declar | ^declarations$                           # Interests to be declared
-    | members['’]?\s+interests | disclosable\s+pecuniary | conflicts?\s+of\s+interest
-    | datgan\w*\s+(?:o\s+)?(?:[bf]uddian\w+|d?diddordeb\w*)             # Datgan buddiant
+    | \binterests?\b.*declar | ^(?:declarations|interests)$             # Interests to be declared
+    | members['’]?\s+interests | disclosable\s+pecuniary | conflicts?\s+of\s+interest | ^transparency\s+statements?$
+    | datg(?:an|el)\w*\s+(?:o\s+)?(?:[bf]uddian|d?diddordeb|[cg]ysylltiad)  # Datgan buddiant
     """,
     _FLAGS,
 )

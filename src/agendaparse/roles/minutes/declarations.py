@@ -15,6 +15,7 @@ from agendaparse.grammar.attendance.declarations import (
     find_declarations,
     introduces_declarers,
     only_people,
+    read_listed_interest,
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
@@ -22,7 +23,8 @@ from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 
 _MEMBER_HEADER = regex.compile(
-    rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | y\s+cynghorydd | aelod )
+    rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | declared\s+by
+      | y\s+cynghorydd | aelod )
     (?: ['’]s\s+name | \(s\) | \s*/\s*officer | \s+name )? :?"""
 )
 _INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
@@ -76,7 +78,9 @@ def _in_declarations_item(
         yield from ((DeclarationText(one, one.raw, shared), block.sources) for one in listed)
         if not listed:
             shared = introduces_declarers(block.text) or shared
-            yield from _in_block(block, names, strict=False)
+            found = list(_in_block(block, names, strict=False))
+            entries = read_listed_interest(block.text) if names_suffice and not found else []
+            yield from found or [(one, block.sources) for one in entries]
 
 
 def _in_block(block: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[SourcedDeclaration]:
