@@ -68,3 +68,13 @@ def test_an_organisation_is_neither_a_person_nor_a_post(text: str, expected: lis
     people = parse_people(text, listed=True)
     assert [person.raw for person in people] == expected
     assert not any(person.position for person in people if person.name != "Tom Reed")
+
+
+def test_a_post_with_an_area_after_a_dash():
+    [person] = parse_people("Liz Pine, Finance Manager - North", listed=True)
+    assert (person.name, person.position) == ("Liz Pine", "Finance Manager - North")
+
+
+def test_a_word_before_an_office_is_not_part_of_a_name():
+    assert not any(one.name.startswith("As") for one in parse_people("As Cllr Bo Elm", listed=True))
+    assert [one.name for one in parse_people("Councillors AS Elm and IF Oak")] == ["AS Elm", "IF Oak"]

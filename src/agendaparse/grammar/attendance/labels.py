@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLES
 from agendaparse.grammar.vocabulary import WordList, cached
 
 AttendanceKind = Literal[
@@ -44,8 +44,8 @@ _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
     ),
     ("also_present", "also others guest guests invitees visitors observer observers observing speaker hefyd"),
     ("also_present", "witnesses contributors visiting external presenters invitation"),
-    ("present", "member members councillor councillors cllrs representatives governors trustees aelodau cynghorwyr"),
-    ("present", "aldermen bailies optees cooptees holders"),
+    ("present", "member members councillor representatives governors trustees aelodau optees cooptees holders"),
+    ("present", " ".join(MEMBER_TITLES.values()).lower()),
     ("present", "present sederunt presennol bresennol attendees attended"),
     ("present", "chair chairman chairwoman chairperson convener convenor presiding presided cadeirydd gadair"),
     ("present", "cathaoirleach chathaoirleach"),
@@ -79,13 +79,14 @@ _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official sec
 """Posts of one person. Without a colon they describe a name and do not head a list."""
 _NEVER_FIRST = frozenset("of to for by from and with a as at on secretary was were is are".split())
 _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
-    rf"""(?ix) \bother\b | \bnon\smembers?\b
+    rf"""(?ix) \bother\b | \bnon\s (?:(?:committee|cabinet|executive|panel|board)\s)? members?\b
     | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
 _WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
 _LABEL_END = regex.compile(
-    r"""(?x) (?: \s* \( (?P<note>[^()]{1,40}) \) (?=\s*(?:[:;–—-]|$)) )?     # "Present (remotely):"
-    \s* (?P<mark> [:;]\s*[-–—]* | [-–—]+(?=\s|$) | \d{1,3}$ | \.?$ | ) \s*"""
+    rf"""(?x) (?: \s* \( (?!{ANY_TITLE}\.?\s\p{{Lu}}) (?P<note>[^()]{{1,40}}) \)
+          (?=\s*(?:[:;–—-]|$)) )?                                            # "Present (remotely):"
+    \s* (?P<mark> [:;]\s*[-–—]* | [-–—]+(?=\s|$) | \d{{1,3}}$ | \.?$ | ) \s*"""
 )
 _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
     ("also_present", regex.compile(r"under\s+standing\s+orders?[\s\d.]*(?::[-–—]*|$)", regex.IGNORECASE)),
@@ -98,6 +99,13 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         "also_present",  # "Staff, partners and others in attendance:"
         regex.compile(r"\p{Lu}\p{Ll}+,\s[\p{L} ]{3,40}\s(?i:others?\s(?:in\sattendance|present))\s*(?::[-–—]*|$)"),
     ),
+    ("attending", regex.compile(r"wrth\s+law\s*(?::[-–—]*|$)", regex.IGNORECASE)),
+    (
+        "parties",  # at a hearing
+        regex.compile(
+            r"(?:for\s+the\s+(?:applicant|objector|respondent)s?|responsible\s+authorit(?:y|ies))\s*:", regex.IGNORECASE
+        ),
+    ),
     ("present", regex.compile(r"P R E S E N T\s*(?::[-–—]*|$)", regex.IGNORECASE)),
     (
         "officer",  # "School Governor Services Clerk:"
@@ -109,7 +117,7 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         "also_present",  # "Members attending in accordance with Standing Order 25:"
         regex.compile(
             r"(?:members|councillors)\s+(?:present|attending|in\s+attendance)\s+"
-            r"(?:under|in\s+accordance\s+with|by\s+virtue\s+of)\s[^:]{5,60}:[-–—]*",
+            r"(?:under|pursuant\s+to|in\s+accordance\s+with|by\s+virtue\s+of)\s[^:]{5,60}:[-–—]*",
             regex.IGNORECASE,
         ),
     ),
@@ -117,11 +125,15 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
 """Labels that contain words outside the vocabulary."""
 MAX_LABEL_LENGTH = 90  # characters
 _OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/. \-]{8,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
-_GROUPS = frozenset("members member councillors officers officer representatives advisers advisors persons".split())
-_NOT_IN_LABELS = frozenset(
-    "that agreed resolved noted voted voting asked all no cllr councillor mr mrs ms and allowances record".split()
+_GROUPS = frozenset(
+    "members member councillors officers officer representatives advisers advisors persons leaders".split()
 )
-_BY_RIGHT = regex.compile(r"standing\s+order|procedure\s+rule|to\s+speak|non-", regex.IGNORECASE)
+_NOT_IN_LABELS = frozenset(
+    "that agreed resolved noted voted asked all no mr mrs ms and allowances record".split()
+) | frozenset(map(str.lower, MEMBER_TITLES))
+_BY_RIGHT = regex.compile(
+    r"standing\s+order|procedure\s+rule|to\s+speak|non-|opposition|other\s+bodies", regex.IGNORECASE
+)
 _POST_BEFORE = regex.compile(
     r"(?:clerk|secretary|councillor|chair\p{L}*)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.IGNORECASE
 )
@@ -192,6 +204,8 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
         return None
     words = [word.lower() for word in _LETTERS.findall(match["label"])]
     if _GROUPS.isdisjoint(words) or not _NOT_IN_LABELS.isdisjoint(words) or words[0] in _NEVER_FIRST:
+        return None
+    if "voting" in words and "non" not in words:
         return None
     if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
         return None

@@ -48,6 +48,7 @@ _HEADING = regex.compile(
     r"""(?x)
     (?: (?: \p{L}+ [\s,&-]+ ){0,8}? (?: committee | panel | board | cabinet | council | commission | executive ) \s+
         member (?: s | ship )                                      # "Planning Committee Members"
+      | (?: councillors | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
       | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{3,90} | \s+ \d[\d/-]+ )?   # "Membership 2030/31"
       | voting\s+members
       | (?: the\s+ )? members (?: \s+ of \s+ (?: the\s+ )? (?! (?: the\s+ )? (?: public | press ) ) [^:(.]{3,80} )?
@@ -63,14 +64,14 @@ _HEADING = regex.compile(
     regex.IGNORECASE,
 )
 _LABEL_WORD = regex.compile(
-    r"""(?x)
+    rf"""(?x)
       (?P<substitute> substitutes? | subs | reserves? | deputies | alternat(?:e|ive)s? | preferred | eilyddion )
     | (?P<co_opted> co-?opt(?:ed|ees?) | cyfetholedig | added | external | lay )
-    | (?P<advising> advis[eo]rs? | observers? | invitees? | invitation | officers | clerk )
-    | members? | membership | councillors? | cllrs? | representatives? | persons? | aelodau
+    | (?P<advising> advis[eo]rs? | observers? | invitees? | invited | invitation | information | officers | clerk )
+    | members? | membership | {ANY_CLLR} | representatives? | persons? | aelodau
     | non | (?:non-)?voting | (?:non-)?statutory | named | standing | appointed | independent | education | rights
     | committee | panel | board | cabinet | council | district | borough | parish | by | the | and | of
-    | with | without
+    | with | without | designated | approved | nominated | pool | following | for | this | are | to | attend | other
     """,
     regex.IGNORECASE,
 )
@@ -175,6 +176,8 @@ def _label_by_words(text: str) -> MembershipLabel | None:
     for role in ("substitute", "co_opted", "advising"):
         if any(match[role] for match in matches):
             return MembershipLabel(role, rest.strip(" -–"), office=office_in(head))
+    if "other" in map(fold, words):  # "Other Members": of the committee, or of the council
+        return None
     if fold(words[-1]) == "representatives" and _OTHER_COUNCILS.search(head) is None:
         return MembershipLabel("co_opted", rest.strip(" -–"))
     if fold(words[-1]) in ("members", "membership", "councillors", "representatives"):

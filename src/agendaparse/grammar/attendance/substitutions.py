@@ -11,7 +11,7 @@ from agendaparse.grammar.names.parse import PersonText, parse_people, starts_wit
 from agendaparse.grammar.names.person import PARTICLE
 
 MENTIONS_SUBSTITUTE = regex.compile(
-    r"""(?ix) substitut | deputi[sz] | \b (?: replac | reserve | alternate | eilydd )
+    r"""(?ix) substitut | deputi[sz] | \b (?: subb(?:ed|ing) | replac | reserve | alternate | eilydd )
     | \b in \s+ (?:\w+\s+)? place \b | \b st(?:oo|an)d(?:ing)? \s+ in \b        # "in her place", "stood in"
     | \b represent (?:ed\s+by|ative) \b | attend\w* \s+ on \s+ behalf           # "was represented by"
     | \b present \s+ for \s+ (?-i:\p{Lu})                                       # "was present for Mr Oak"
@@ -22,8 +22,9 @@ _ASIDE = r"\s*\((?![^()]*(?i:substitut|deputi[sz]|replac|\bfor\s+C|in\s+place))[
 _NAMES = regex.compile(rf"{_WORD}(?:{_ASIDE}|(?:\s*,\s*|\s+)(?:(?:and|&)\s+)?{_WORD})*")
 _SUBSTITUTE = r"(?:substitutes?|reserves?|alternates?|deputy|representative)(?:\s+members?)?"
 _FOR = regex.compile(
-    rf"""(?ix) (?: (?:substitut\w+|deputi[sz]\w+|{_SUBSTITUTE}|\bin) (?:,[^,]+,|\s+at\s+the\s+meeting)? \s+ for
-               | in \s+ (?:the\s+)? place \s+ of
+    rf"""(?ix) (?: (?:substitut\w+|subb(?:ed|ing)|deputi[sz]\w+|{_SUBSTITUTE}|\bin)
+                 (?:,[^,]+,|\s+at\s+the\s+meeting)? \s+ for
+               | (?: in \s+ (?:the\s+)? place | instead | {_SUBSTITUTE} \s+ in \s+ the \s+ absence ) \s+ of
                | (?:attend\w*|present|acting) \s+ (?:for|on\s+behalf\s+of)
                | replac(?:ed|ing|es?)
                | dros
@@ -46,7 +47,12 @@ _ACTED = regex.compile(
     ) \b"""
 )
 _APOLOGIES_FROM = regex.compile(r"apolog(?![^;]*\blate)", regex.IGNORECASE)
-_UNABLE = regex.compile(r"\s(?:was|were)\sunable\sto\sattend\b")
+_UNABLE = regex.compile(
+    r"""(?x) \s (?: (?:was|were) \s unable \s to \s attend
+                  | (?:had\s)? (?:sent|gave|given|tendered|submitted) \s (?:(?:his|her|their)\s)? apologies ) \b"""
+)
+_APPOINTED = regex.compile(r"\s(?:had\s)?(?:appointed|nominated)\s")  # "Cllr Ash had appointed Cllr Elm as ..."
+_AS_OWN_SUBSTITUTE = regex.compile(rf"\s(?:to\sact\s)?as\s(?:his|her|their)\s{_SUBSTITUTE}")
 _LASTING_CHANGE = regex.compile(  # of the membership of a body, rather than for this meeting
     r"\bbe\s+appointed\b|\b(?:on|to)\s+the\s+(?:\p{Lu}\S*\s+(?:and\s+|&\s+)?)+(?:Committee|Board|Authority|Panel)\b"
 )
@@ -91,7 +97,7 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
         apologising = _APOLOGIES_FROM.search(run.before) is not None or (apologising and run.before.strip() in "),;and")
         apologising = apologising or _UNABLE.match(run.after) is not None
         own = run.people
-        if following is not None and _BY.search(run.after):
+        if following is not None and _is_replaced_by(run, following):
             count = _pair_count(run, following)
             found.pairs.extend(zip(following.people[:count], own[-count:], strict=False))
             following.people = following.people[count:]
@@ -107,6 +113,13 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
         if apologising:
             found.apologies.extend(own)
     return found
+
+
+def _is_replaced_by(run: _NameRun, following: _NameRun) -> bool:
+    """Whether the people of one run are absent, and those of the next are their substitutes."""
+    return bool(
+        _BY.search(run.after) or (_APPOINTED.fullmatch(run.after) and _AS_OWN_SUBSTITUTE.match(following.after))
+    )
 
 
 def _pair_count(first: _NameRun, second: _NameRun) -> int:

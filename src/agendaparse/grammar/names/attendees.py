@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import lru_cache
+from itertools import islice, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import separate_post
@@ -29,6 +30,8 @@ _DEPUTY = regex.compile(
     r"""(?x) \bDeputy[ ] (?P<name> \p{Lu}[\p{L}'’\-]+ (?:[ ]\p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2} )
     (?= $ | [,.;\n\t] | [ ]\( | [ ]and[ ] | [ ]\p{Lu}{2} )"""
 )
+_SHARED_POST = regex.compile(r"\((?P<who>both|all)\s(?:(?:of|from)\s)?(?!Items?\b)(?P<post>\p{Lu}[^()]{2,80})\)$")
+_CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note
 _INITIAL = regex.compile(r"\p{Lu}\.?")
 MIN_FULL_NAMES = 3  # two-word names from which a list is taken to use first names and surnames
 
@@ -46,13 +49,58 @@ def _people_listed(text: str) -> list[PersonText]:
         people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:
         people = [one for person in people for one in split_long_name(person)]
-    return _with_bracketed_initials(_with_shared_surnames(text, people))
+    return _with_shared_posts(_without_firms(text, _with_bracketed_initials(_with_shared_surnames(text, people))))
+
+
+def _without_firms(text: str, people: list[PersonText]) -> list[PersonText]:
+    """Read a name as the organisation of the person before it, if the form of the list shows it to be one.
+
+    That is so if everybody else has an honorific or an initial, and each is followed by a post or by such a name:
+    "Mrs A Ash, Director, Mr B Elm, Hazel Moor". After a post, the name may be a person's and is kept.
+    """
+    firms = {
+        at
+        for at, (before, one) in enumerate(pairwise(people), start=1)
+        if _is_name_alone(one) and not before.position and f"{before.raw}, {one.raw}" in text
+    }
+    others = {at: one for at, one in enumerate(people) if at not in firms}
+    if not firms or not all(is_formal(one) and not one.office for one in others.values()):
+        return people
+    described = all(one.position or one.notes or "," in one.raw or at + 1 in firms for at, one in others.items())
+    if not described or not any(one.position for one in others.values()):
+        return people
+    return [
+        replace(one, notes=(*one.notes, people[at + 1].name)) if at + 1 in firms else one for at, one in others.items()
+    ]
+
+
+def is_formal(person: PersonText) -> bool:
+    """Whether a name has an honorific or starts with an initial."""
+    return person.honorific is not None or _INITIAL.fullmatch(person.name.partition(" ")[0]) is not None
+
+
+def _is_name_alone(person: PersonText) -> bool:
+    return person.raw.rstrip(".") == person.name and not (person.position or person.office or is_formal(person))
+
+
+def _with_shared_posts(people: list[PersonText]) -> list[PersonText]:
+    """Give the post in "A Ash and B Elm (both Legal Services)" to the people before it who have none."""
+    found = list(people)
+    for at, person in enumerate(people):
+        shared = _SHARED_POST.search(person.raw) if person.raw.endswith(")") else None
+        if shared is None:
+            continue
+        before = takewhile(lambda index: people[index].raw.endswith(people[index].name), range(at - 1, -1, -1))
+        for index in (at, *islice(before, 1 if shared["who"] == "both" else None)):
+            found[index] = replace(found[index], position=shared["post"]) if not found[index].office else found[index]
+    return found
 
 
 def _with_bracketed_initials(people: list[PersonText]) -> list[PersonText]:
     """Keep the initials that distinguish namesakes in "Ash (B), Ash (C), Elm". If most have one, it is a party."""
     marked = [one for one in people if " " not in one.name and one.notes and _INITIAL.fullmatch(one.notes[0])]
-    if not marked or 2 * len(marked) > len(people) + 1:
+    is_attendance_mark = len(people) == 1 and people[0].notes[:1] in _CHAMBER_OR_REMOTE
+    if not marked or is_attendance_mark or 2 * len(marked) > len(people) + 1:
         return people
     return [
         replace(one, name=f"{one.name} ({one.notes[0]})", notes=one.notes[1:]) if one in marked else one

@@ -21,7 +21,7 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.rewrites import ROLE_BEFORE_NAME
 from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
+from agendaparse.grammar.names.words import CHAIR, FIRMS, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
@@ -90,7 +90,7 @@ def is_name_cell(text: str) -> bool:
         return True
     name = _NAME_END.split(text, maxsplit=1)[0].strip(" .*")
     words = [word for word in name.split() if not is_post_nominal(word)]
-    if not 0 < len(words) <= MAX_NAME_WORDS or (name.lower() in PARTIES and " " in name):
+    if not 0 < len(words) <= MAX_NAME_WORDS or (name.lower() in PARTIES and " " in name) or name.lower() in FIRMS:
         return False
     if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) <= MAX_ACRONYM)):  # "RFO"
         return False

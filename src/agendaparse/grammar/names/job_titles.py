@@ -13,7 +13,7 @@ from agendaparse.grammar.names.person import (
     name_shaped,
     parse_role,
 )
-from agendaparse.grammar.names.words import JOB_WORDS, NEVER_NAMES, ORGANISATIONS, SURNAMES_TOO
+from agendaparse.grammar.names.words import FIRMS, JOB_WORDS, NEVER_NAMES, ORGANISATIONS, SURNAMES_TOO
 
 ARTICLE: regex.Pattern[str] = regex.compile(r"(?:the|y)\s+", regex.IGNORECASE)
 """The article before a job title or a role."""
@@ -30,6 +30,7 @@ _KEY_AND_POST = regex.compile(  # "(AA) Clerk"
 _ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")
 _MAX_NAME_LENGTH = 60  # characters in an organisation's name
+_VOWELS = frozenset("AEIOUY")
 _SMALL_WORDS = ("", "and", "of", "for", "the", "on", "in")
 
 
@@ -61,9 +62,15 @@ def separate_post(line: str) -> str:
         name = " ".join(words[:at])
         if name[-1] in ",;:" or not words[at - 1][0].isupper():
             break
-        if _starts_post(words[at:], all(map(str.isupper, words[:at]))) and name_shaped(name):
+        if _starts_post(words[at:], name.isupper() or is_capitalised_surname(words[at], name)) and name_shaped(name):
             return f"{name}\t{' '.join(words[at:])}"
     return line
+
+
+def is_capitalised_surname(word: str, before: str) -> bool:
+    """Whether a short word in upper case is a surname, as it follows an office and one name: "Cllr Ann ASH"."""
+    titled = TITLED_NAME.fullmatch(before) if word.isupper() and not _VOWELS.isdisjoint(word) else None
+    return titled is not None and bool(titled["office"]) and " " not in titled["name"] and not word.endswith("C")
 
 
 def _starts_post(words: Sequence[str], in_capitals: bool) -> bool:
@@ -93,7 +100,7 @@ def names_organisation(text: str) -> bool:
     """Whether words name an organisation, such as "Hazel Valley Police", and not a post."""
     if len(text) > _MAX_NAME_LENGTH or is_job_title(text):
         return False
-    if COUNCIL_LETTERS.fullmatch(text.strip()):
+    if COUNCIL_LETTERS.fullmatch(text.strip()) or text.strip(" .").lower() in FIRMS:
         return True
     words = [word.strip(",.&()") for word in text.split()]
     named = all(word[:1].isupper() or word in _SMALL_WORDS for word in words)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.grammar.names.words import CHAIR
 
 if TYPE_CHECKING:
@@ -27,6 +27,10 @@ _SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is al
 _TELEPHONE = regex.compile(r"\d{5}")
 _INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
+_AND_VACANCIES = regex.compile(r"(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$", regex.IGNORECASE)
+_COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
+    rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
+)
 _VACANCY = regex.compile(r"\b(?:vacan(?:t|cy|cies)|tbc|to be (?:confirmed|appointed|advised))\b", regex.IGNORECASE)
 _CO_OPTED = regex.compile(
     r"""(?x) \b (?: co-?\s?opt
@@ -42,6 +46,7 @@ _PROPER_OFFICER = regex.compile(
       | (?: managing\s+ )? director | head\s+of | (?: borough | city | county ) \s+ solicitor ) \b""",
     regex.IGNORECASE,
 )
+_AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?:wards|divisions|portfolios)\W*$", regex.IGNORECASE)
 _COLUMN_TITLE = regex.compile(
     r"(?:names?|party|(?:political\s+)?group|wards?|divisions?|portfolios?|organisation|role|position|representing):?",
     regex.IGNORECASE,
@@ -61,7 +66,9 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     """
     if _SALUTATION.match(text):
         return []
-    text = _FOOTNOTE_MARK.sub("", text)
+    text = _AND_VACANCIES.sub("", _FOOTNOTE_MARK.sub("", text))
+    if text.count(":") > 1:
+        text = _COLON_BETWEEN_NAMES.sub(";", text)
     people = _if_line_is_list(text, parse_people(text, listed=trusted or office is not None))
     if _TELEPHONE.search(text):  # an address follows the name
         people = people[:1]
@@ -107,6 +114,17 @@ def is_certain_member(text: str) -> bool:
     chair = _STARTS_WITH_CHAIR.match(text)
     titled = starts_with_person(text[chair.end() if chair else 0 :]) and COUNCILLOR.search(text) is not None
     return (titled or _CHAIR_MARK.search(text) is not None) and bool(members_in(text, trusted=True))
+
+
+def is_chair_by_surname(text: str) -> bool:
+    """Whether a line is a surname alone with the role of chair: "Ash (Chair)"."""
+    surname, _, role = text.partition(" ")
+    return surname.istitle() and _CHAIR_MARK.fullmatch(role) is not None
+
+
+def mentions_wards(label: str) -> bool:
+    """Whether a label announces wards or portfolios beside the names: "Councillors and Wards"."""
+    return _AND_WARDS.search(label) is not None
 
 
 def is_role_or_party(text: str) -> bool:

@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import (
     CIVIL_HONORIFICS,
+    FIRMS,
     GENDERED,
     HONORIFICS,
     JOB_WORDS,
@@ -35,6 +36,8 @@ ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
     ("chair", r"(?:deputy\s+)?(?:leader(?:\s+of\s+the\s+council)?|(?:lord\s+)?(?:mayor|provost))\s+in\s+the\s+chair"),
     ("chair", rf"{_CHAIR}|cadeirydd"),
+    ("chair", r"(?-i:Ch)"),
+    ("vice_chair", r"(?-i:V[./ -]?Ch)"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
     ("co_opted", r"(?:co-?\s?opted|co-?\s?optee)(?:\s+(?:non-voting\s+)?member)?"),
     ("ex_officio", r"ex[\s\-]officio(?:\s+member)?"),
@@ -111,7 +114,7 @@ TITLED_NAME = regex.compile(
 )
 """A name that an office or an honorific shows to be one."""
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
-_ROLE_LENGTHS = range(3, 50)  # characters
+_ROLE_LENGTHS = range(2, 50)  # characters
 _MAX_TITLE_WORDS = 16  # in a job title
 _OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"
 _ROLE_PATTERNS = tuple(
@@ -188,6 +191,8 @@ def name_shaped(text: str) -> bool:
     words = text.split()
     if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
         return False
+    if text.lower() in FIRMS:
+        return False
     lower_words = [word.strip(".,'’").lower() for word in words]
     if any(word in NON_NAME_WORDS for word in lower_words if len(word) > 1):
         return False
@@ -231,6 +236,8 @@ def _name_length(words: Sequence[str], *, titled: bool) -> int:
     for index, word in enumerate(words):
         lower = word.lower().rstrip(".")
         if index and is_post_nominal(word) and (titled or index > 1):
+            return index
+        if index and lower in ("cllr", "cllrs"):  # "As Cllr Ash was leaving"
             return index
         if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
             return index
@@ -277,7 +284,7 @@ def _is_name(words: Sequence[str], *, titled: bool) -> bool:
         return False
     first, last = words[0].lower(), words[-1].lower()
     is_phrase = first in JOB_WORDS or (first in SURNAMES_TOO and last in SURNAMES_TOO)  # "Winter Hill"
-    return titled or (2 <= len(words) <= 5 and not is_phrase)
+    return titled or (2 <= len(words) <= 5 and not is_phrase and f"{first} {last}" not in FIRMS)
 
 
 def singular_office(office: str) -> str:

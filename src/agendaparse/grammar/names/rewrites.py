@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.job_titles import clean_title
+from agendaparse.grammar.names.job_titles import clean_title, is_capitalised_surname
 from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, is_post_nominal, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
@@ -35,6 +35,8 @@ def _only_if(condition: Callable[[regex.Match[str]], bool], template: str) -> Re
 
 def _is_acronym(letters: str, name: str) -> bool:
     """Whether three capitals after a full name are an organisation, and not its surname or post-nominal letters."""
+    if is_capitalised_surname(letters, name):
+        return False
     return len(letters) == 3 and not is_post_nominal(letters) and name.istitle() and name_shaped(name)
 
 
@@ -121,7 +123,7 @@ _REWRITES = (
         \s+ (?= Clerk \s+ (?:M(?:r|rs|s|iss)\.?\s+)? \p{{Lu}}\.?\s?\p{{Lu}} )""",
         ", ",
     ),
-    _rewrite(".", r"(?<=(?<![\p{L}.])(?:\p{Lu}\.){1,3}) (?=\p{Lu}[\p{L}'’]{2})", " "),  # "A.Ash, B.Elm"
+    _rewrite(".", r"(?<=(?<![\p{L}.])(?:(?:Ll|Rh|\p{Lu})\.){1,3}) (?=\p{Lu}[\p{L}'’]{2})", " "),  # "A.Ash, B.Elm"
     _rewrite("Messrs|PCs", r"\b (?: Messrs\.?\s+(?=\p{Lu}\.?\s) | PCs\s+(?=\p{Lu}) )", ""),  # plural honorifics
     _rewrite(  # "Ann Ash AA, Bo Elm NHS"
         " ",
@@ -134,7 +136,7 @@ _REWRITES = (
     _rewrite(  # "Alderman Ash, Elm and Fir": the plural is meant
         "and|&",
         rf"""\b (?P<office>{CLLR}) (?= \s{_SURNAME_AND_ROLE} (?:(?:,|(?<=\)))\s{_SURNAME_AND_ROLE})+
-        ,?\s(?:and|&)\s {_SURNAME_AND_ROLE} \s* (?:[;\n]|\.?\Z) )""",
+        ,?\s(?:and|&)\s {_SURNAME_AND_ROLE} (?:\sand\s{_SURNAME_AND_ROLE})? \s* (?:[;\n]|\.?\Z) )""",
         lambda one: MEMBER_TITLES.get(one["office"], one["office"]),
     ),
 )

@@ -157,10 +157,10 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
         return unclassified._replace(kind="office", value=office["office"])
     if office:
         return inner._replace(plural=inner.plural or office["office"])
+    if is_post and inner.kind == "other" and (is_label or inner.value[:1].isupper()):  # "Manager - Parks"
+        return unclassified._replace(kind="job", value=words.strip(" ."))
     if inner.person is None and not is_label:
         return unclassified
-    if is_post and inner.kind == "other":  # "Assistant Director: Community Planning"
-        return unclassified._replace(kind="job", value=words.strip(" ."))
     if role is not None or not is_job_title(name):
         return inner._replace(role=role or inner.role)
     return _with_post(text, inner, clean_title(name), unclassified.start, is_label=is_label)

@@ -41,6 +41,10 @@ _SEPARATORS = (
     rf"(?<=\))\s+(?={_NAME_WORD}(?:[ ]{_NAME_WORD}){{1,2}}(?:\s\(|[,\n]|$))",  # "Ann Ash (AA) Bo Elm (Head)"
     rf"(?<=[)\]])\s+(?={_TITLE})",  # "Cllr Ash (Labour) Cllr Elm"
     rf"(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})",  # "Ash (Chair) Elm"
+    r"(?=\sM)(?<=\b\p{Lu}\.?\s\p{Lu}\p{Ll}{2,})\s(?=M(?:rs?|iss|s)\.?\s\p{Lu})",  # "A Ash Mrs B Elm"
+    # "Cllr Ash - Alder Holt Cllr Elm"
+    rf"(?=\s{CLLR}\.?\s\p{{Lu}})(?<={CLLR}\b[^,;()\n]{{3,40}}\s[-–](?:\s{_NAME_WORD}){{1,5}})"
+    rf"(?<!\b(?:{_QUALIFIES_OFFICE}|Substitute))\s",
     # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
     rf"(?<=\p{{Ll}}{{2}})(?<!\b(?:{_QUALIFIES_OFFICE}))\s+(?={CLLRS}\.?\s\p{{Lu}})",
     # "Cllr Ann Ash Cllr Bo Elm"

@@ -39,6 +39,8 @@ HONORIFICS: tuple[str, ...] = (
     "cso", "ch supt", "chief supt", "det supt", "det insp", "inspector", "chief inspector", "sergeant",
     "constable", "police constable", "chief superintendent", "chief constable",
     "the right honourable", "right honourable", "the right hon", "right hon", "the right reverend",
+    "very rev", "very rev.", "very revd", "very revd.", "the very rev", "the very rev.", "the very revd",
+    "the very revd.", "the very reverend", "the venerable", "pastor",
     "flt lt", "flt sgt", "fg off", "gp capt", "air cdre", "lt cdr", "ssgt", "cpl", "wo", "wo1", "wo2",
 )  # fmt: skip
 """Titles that belong to the name."""
@@ -60,7 +62,7 @@ POST_NOMINALS: tuple[str, ...] = (
     "KCVO", "CVO", "LVO", "MVO", "MP", "MS", "MSP", "AM", "MEP", "FRS", "FRSA", "PhD", "BSc", "BA", "MA",
     "MSc", "MBA", "LLB", "LLM", "FCA", "ACA", "FCIS", "CEng", "FRICS", "MRICS", "MRTPI", "CPFA", "QPM",
     "QFSM", "KPM", "GC", "VC", "DSO", "DFC", "MC", "DCM", "QGM", "CMG", "KCMG", "CH", "Esq", "Bt",
-    "PSLCC", "FSLCC", "CiLCA", "FCMI", "FdA",
+    "PSLCC", "FSLCC", "CiLCA", "FCMI", "FdA", "MLA", "MStJ", "OStJ", "GP",
 )  # fmt: skip
 """Letters after a name, without stops."""
 
@@ -92,8 +94,9 @@ JOB_WORDS: frozenset[str] = frozenset(
     solicitor specialist spokesperson superintendent supervisor surveyor technician treasurer warden
     mayor minister president provost deputy trainee caretaker groundsman bursar ombudsman coroner
     headteacher practitioner editor journalist reporter partner trustee mace-bearer pcso member
-    clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif co-chair deputies whip tutor nurse archivist rfo
-    attendant sheriff invitee""".split()
+    clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif weithredwr cyfreithiwr
+    co-chair deputies whip tutor nurse archivist rfo
+    speaker attendant sheriff invitee""".split()
 )
 """Words of which a job title contains at least one, in lower case."""
 
@@ -104,6 +107,14 @@ ORGANISATIONS: frozenset[str] = frozenset(
     society surgery trust uk union unison unite university wildlife""".split()
 )
 """Words that name an organisation, in lower case."""
+
+FIRMS: frozenset[str] = frozenset(
+    (
+        "grant thornton", "ernst young", "bishop fleming", "forvis mazars", "hymans robertson", "barnett waddingham",
+        "baillie gifford", "bevan brittan", "browne jacobson", "sharpe pritchard",
+    )
+)  # fmt: skip
+"""Auditors, actuaries and solicitors that serve councils nationwide and are named like a person, in lower case."""
 
 NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     """a absent accounts act at filming action actions active activity adult advisory affairs agencies agency agenda

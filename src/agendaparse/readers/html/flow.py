@@ -187,6 +187,8 @@ class HtmlFlow:
         """Read the table if it lists who attended, and return whether it does."""
         last = self.items[-1] if self.items else None
         heading = last.text if isinstance(last, Block) and last.kind == "heading" else ""
+        if isinstance(last, Block) and heading and (last.label or heading[0].isdecimal()):
+            return False  # an item of minutes, such as "1. Apologies"
         attendees = read_attendance(element, heading)
         if attendees and attendance_kind(heading) is not None:
             self.items.pop()

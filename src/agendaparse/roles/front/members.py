@@ -18,11 +18,13 @@ from agendaparse.grammar.names.members import (
     ends_list,
     has_initials,
     is_certain_member,
+    is_chair_by_surname,
     is_column_title,
     is_proper_officer,
     is_role_or_party,
     is_vacancy,
     members_in,
+    mentions_wards,
     role_of,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
@@ -56,9 +58,11 @@ class _MembershipSection:
     """Names that share a role and a party.
 
     Attributes:
+        names_in_columns: False if its label says that the later columns are wards or portfolios.
         left: Where its column begins, in points; 0 if it is the first.
         office: The office that its label gives to every name ("Councillors:").
         trusted: Whether a name without a title is accepted.
+        has_surnames: Whether the list gives surnames alone, without an office.
         rows: Its rows that name people.
         strays: The number of rows since the last of those.
         fallback: The section that resumes once this one has its one person, the chair or vice-chair.
@@ -69,6 +73,8 @@ class _MembershipSection:
     party: str | None = None
     office: str | None = None
     trusted: bool = False
+    has_surnames: bool = False
+    names_in_columns: bool = True
     left: float = 0.0
     rows: list[list[PrintedSegment]] = field(default_factory=list)
     strays: int = 0
@@ -76,7 +82,10 @@ class _MembershipSection:
     order: tuple[int, float] = (0, 0.0)
 
     def people(self, segment: PrintedSegment) -> list[PersonText]:
-        return members_in(segment.text, office=self.office, trusted=self.trusted)
+        people = members_in(segment.text, office=self.office, trusted=self.trusted)
+        if people or not self.has_surnames or self.office is not None:
+            return people
+        return [replace(one, office=None) for one in members_in(segment.text, office="Councillor")]
 
 
 @dataclass(slots=True)
@@ -152,6 +161,9 @@ def _read_row(
     _start_sections(found, row, labels)
     texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
     cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
+    if found.headed and any(is_chair_by_surname(cell.text) for cell in cells):
+        for one in found.active:
+            one.has_surnames = True
     for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
         if section is not None:
             _add_row(found, section, [cell for _, cell in group], below)
@@ -187,6 +199,9 @@ def _new_section(
         label.party or (above.party if label.role is None or role in CHAIR_ROLES else None),
         label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
         trusted=label.names_follow or above.trusted,
+        has_surnames=above.has_surnames,
+        names_in_columns=not any(mentions_wards(one.text) for one in row)
+        and (label.is_heading or above.names_in_columns),
         left=_left_edge(found, segment, row, labels_in_row),
     )
     section.order = above.order if role in CHAIR_ROLES else (len(found.sections), section.left)
@@ -323,6 +338,8 @@ def _holds_names(
         return all([cell] in section.rows for cell in column)
     if column is columns[0]:
         return True
+    if not section.names_in_columns:
+        return False
     named = [cell for cell in column if section.people(cell) and not is_role_or_party(cell.text)]
     return len(named) >= NAME_COLUMN_SHARE * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
 

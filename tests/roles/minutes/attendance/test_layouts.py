@@ -76,3 +76,8 @@ Public: Ida Moss.
 """
     found = [(one.person.name, one.position) for one in minutes_from_diagram(diagram).attendance[-2:]]
     assert found == [("Hal Box", "Countryside and Rights of Way Liaison Officer"), ("Ida Moss", None)]
+
+
+def test_a_role_or_initials_after_a_name_are_not_unaccounted():
+    diagram = "Present   Ann Ash          AA     Bo Elm    BE\n          Cy Fir (HDC) CF         Di Oak    DO\n"
+    assert label_minutes(paper_from_diagram(diagram).items).attendance.unaccounted == []

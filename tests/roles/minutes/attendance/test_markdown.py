@@ -43,6 +43,10 @@ def parse(block):
         ("Members:\nAnn Ash (Chairman) Deputy Bo Elm (Deputy Chairman) Cy Fir Alderman Di Oak Eve Yew", "present: Ann Ash* / Bo Elm+ / Cy Fir / Di Oak / Eve Yew"),
         (PRESENT + "Officers:\nIda Moss - Town Clerk's Department Hal Box - Finance Department Eve Yew - Legal Services", THREE + " | officer: Ida Moss / Hal Box / Eve Yew"),
         ("PRESENT:\nOFFICER SUPPORT:\nCouncillor Ann Ash (Chair) Councillor Bo Elm\nIda Moss (Solicitor)", "present: Ann Ash* / Bo Elm | officer: Ida Moss"),
+        ("Present:\nMrs A Ash (Chair)\nB Elm Miss C Fir", "present: Mrs A Ash* / B Elm / Miss C Fir"),
+        ("Present:\nCllr Ann Ash – Alder Holt Cllr Bo Elm\nCllr Cy Fir", "present: Ann Ash / Bo Elm / Cy Fir"),
+        (PRESENT + "Other Members in\nAttendance: Councillor Di Oak", THREE + " | also_present: Di Oak"),
+        (PRESENT + "Officers in\nIda Moss, Solicitor\nAttendance\nHal Box, Planner", THREE + " | officer: Ida Moss / Hal Box"),
     ],
 )  # fmt: skip
 def test_people_are_separated_when_lines_are_run_together(block, people):
@@ -62,3 +66,12 @@ def test_a_defect_in_the_attendance_loses_nothing_else(monkeypatch):
     assert [item.title for item in pack.minutes[0].items] == ["Minutes", "Parks"]
     [failure] = [one for one in pack.diagnostics if one.code == "extractor-failed"]
     assert "ZeroDivisionError" in failure.message
+
+
+@pytest.mark.parametrize("header", ["Member | Substitute", "Apology from | Temporary appointment"])
+def test_apologies_and_substitutes_in_a_table(header):
+    table = f"| {header} |\n|---|---|\n| Councillor Oak | Councillor Box |\n| Councillor Yew | None |"
+    text = f"{HEAD}{PRESENT}\n## 1. Apologies for Absence\n\n{table}\n\n## 2. Parks\n\nResolved: That the gates be painted."
+    [minutes] = agendaparse.parse(text.encode(), form="markdown").minutes
+    assert [item.number for item in minutes.items] == ["1", "2"]
+    assert summary(minutes) == expected(f"{THREE} / Box>Oak | apologies: Oak / Yew")

@@ -81,6 +81,17 @@ def changes(title, *body):
         ("Apologies were received from Councillor Oak, for whom Councillor Yew was substituting.", "apologies: Oak | present: Yew>Oak"),
         ("Apologies for early departure were received from Councillor Elm.", ""),
         ("Apologies were received from Mr Oak and Mrs Yew. Mr Box was present for Mr Oak.", "apologies: Mr Oak / Mrs Yew | present: Mr Box>Mr Oak"),
+        ("Cllr D Oak (Cllr H Box - substitute)\nCllr E Yew", "apologies: D Oak / E Yew | present: H Box>D Oak"),
+        ("Apologies were received from Di Oak (Co-opted), The Very Revd. Dr. Hal Box and Eve Yew.", "apologies: Di Oak / The Very Revd. Dr. Hal Box / Eve Yew"),
+        ("Di Oak and Eve Yew observed online.", "virtual: Di Oak / Eve Yew"),
+        ("Derbyniwyd ymddiheuriad gan M. Onnen", "apologies: M. Onnen"),
+        ("Leave of absence was granted to Councillors Oak and Yew.", "apologies: Oak / Yew"),
+        ("Councillor Oak had sent apologies and was substituted by Councillor Box.", "apologies: Oak | present: Box>Oak"),
+        ("Councillor Oak sent his apologies, Councillor Box substituted.", "apologies: Oak | present: Box>Oak"),
+        ("Apologies were received from Councillors Oak and Yew and it was noted that Councillor Elm would join later.", "apologies: Oak / Yew"),
+        ("Apologies were received from Councillor Oak and, in her absence, Councillor Elm took over.", "apologies: Oak"),
+        ("Councillor Elm greeted the visitors; apologies received from Councillor Oak.", "apologies: Oak"),
+        ("Apologies were received from Councillor Oak and from Grant Thornton.", "apologies: Oak"),
     ],
 )  # fmt: skip
 @pytest.mark.parametrize("title", ["Apologies for Absence", "Apologies and Substitutes"])
@@ -101,6 +112,10 @@ def test_apologies(title, text, people):
         ("Membership of Committees", "Councillor Box would replace Councillor Oak on the Planning Committee.", ""),
         ("Changes to Membership", "It was noted that Councillor Box had replaced Councillor Oak on the Fire Authority.", ""),
         ("Appointment of Substitute Members to Outside Bodies", "RESOLVED: That Councillor Box be appointed as substitute.", ""),
+        ("Substitutes", "Councillor Box was subbing for Councillor Oak.", "Box>Oak"),
+        ("Substitutes", "Councillor Box acted as substitute in the absence of Councillor Oak.", "Box>Oak"),
+        ("Substitutes", "Councillor Box attended instead of Councillor Oak.", "Box>Oak"),
+        ("Substitutes", "Councillor Oak had appointed Councillor Box as her substitute.", "Box>Oak"),
     ],
 )  # fmt: skip
 def test_substitutes(title, text, people):
@@ -141,6 +156,11 @@ def test_a_visitor_recorded_as_attending_this_meeting_is_also_present():
         ("Present: Councillor Ann Ash (Vice-Chair in the Chair), Councillors Bo Elm and Cy Fir", "present: Ann Ash* / Bo Elm / Cy Fir"),
         ("Present: Councillors Ann Ash (Co-Chair), Bo Elm and Cy Fir", "present: Ann Ash* / Bo Elm / Cy Fir"),
         ("Present: Mayor Ann Ash (Chair)\nDeputy Mayor Bo Elm\nCllr Cy Fir", "present: Ann Ash* / Bo Elm / Cy Fir"),
+        ("Present: Ann Ash, Bo Elm and Cy Fir\nThe meeting was chaired by Bo Elm. Two members of the public were in attendance.", "present: Ann Ash / Bo Elm* / Cy Fir"),
+        ("Present: Councillors Ash, Elm and Fir\nGuests: Ida Moss, Director of Housing", "present: Ash / Elm / Fir | also_present: Ida Moss"),
+        ("Present: Councillors Ash, Elm and Fir\nIn attendance: Ida Moss, Director, Jo Reed, Grant Thornton, Mr Grant Thornton", "present: Ash / Elm / Fir | officer: Ida Moss | also_present: Jo Reed / Mr Grant Thornton"),
+        ("Present: Councillors Ash, Elm and Fir (observer)", "present: Ash / Elm | also_present: Fir"),
+        ("In the Chair: Councillor Ash (C)\nPresent: Councillors Elm (C), Fir (R) and Oak (C)", "present: Ash* / Elm / Fir / Oak"),
     ],
 )  # fmt: skip
 def test_attendance_blocks(block, people):

@@ -22,9 +22,9 @@ from agendaparse.grammar.names.cells import (
     may_be_ward,
 )
 from agendaparse.grammar.names.job_titles import name_after_title
-from agendaparse.grammar.names.person import TITLED_NAME
+from agendaparse.grammar.names.person import TITLED_NAME, is_job_title
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
-from agendaparse.roles.minutes.attendance.list_lines import is_unknown_label
+from agendaparse.roles.minutes.attendance.list_lines import is_staff_label, is_unknown_label
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
@@ -162,6 +162,8 @@ def _styled_headings(spans: Sequence[ListSpan]) -> list[ListSpan]:
 
 def _is_styled_heading(span: ListSpan) -> bool:
     is_emphasised = span.bold or (span.text.isupper() and len(span.text) > MAX_ACRONYM)
+    if span.text.endswith(":") and is_staff_label(span.text):
+        return False
     return is_emphasised and not (
         is_titled(span.text) or is_prose(span.text.replace("&", "")) or is_titled_as_chair(span.text)
     )
@@ -240,7 +242,7 @@ def _description_columns(
 ) -> set[int]:
     """The columns that hold posts, organisations or wards rather than names."""
     texts = [[cell.span.text for cell in cells if cell.column == at] for at in range(len(columns))]
-    titled = [2 * sum(map(is_titled, column)) > len(column) for column in texts]
+    titled = [_is_titled_column(cells, at) for at in range(len(columns))]
     described: set[int] = set()
     for at, column in enumerate(texts):
         if titled[at] or not column:
@@ -254,6 +256,13 @@ def _description_columns(
         if describes:
             described.add(at)
     return described
+
+
+def _is_titled_column(cells: Sequence[GridCell], column: int) -> bool:
+    """Whether most of a column is titled names. A line with nothing beside it may be a note, and does not count."""
+    shared_rows = {cell.row for cell in cells if cell.column != column}
+    texts = [cell.span.text for cell in cells if cell.column == column and cell.row in shared_rows]
+    return 2 * sum(map(is_titled, texts)) > len(texts)
 
 
 def _describes_names_before(column: Sequence[str]) -> bool:
@@ -318,6 +327,7 @@ def _with_posts_after_commas(cells: list[GridCell]) -> list[GridCell]:
     """Where most lines are "Name, Post", read the other lines so too, even if their post looks like a name."""
     texts = [cell.span.text for cell in cells]
     with_posts = sum(is_one_person(text) and _POST_SEPARATOR.search(text) is not None for text in texts)
+    with_posts += sum(map(_has_post_and_organisation, texts)) if with_posts else 0
     if 2 * with_posts < len(cells) or with_posts < 2:
         return cells
     for cell in cells:
@@ -326,6 +336,12 @@ def _with_posts_after_commas(cells: list[GridCell]) -> list[GridCell]:
             cell.posts.insert(0, replace(cell, span=replace(cell.span, text=post), posts=[]))
             cell.span = replace(cell.span, text=name)
     return cells
+
+
+def _has_post_and_organisation(text: str) -> bool:
+    """Whether a line has the form "Ann Ash, Audit Manager, Hazel Moor", and its last part was taken for a person."""
+    parts = text.split(", ")
+    return len(parts) == 3 and is_job_title(parts[1]) and not is_one_person(text) and not is_titled(parts[2])
 
 
 def _in_reading_order(cells: Iterator[GridCell]) -> list[GridCell]:

@@ -21,7 +21,7 @@ from agendaparse.grammar.attendance.labels import (
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.names.attendees import people_listed, surname
-from agendaparse.grammar.names.cells import is_group_heading, is_name_cell, is_titled, read_entry
+from agendaparse.grammar.names.cells import is_group_heading, is_titled
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.chair import (
@@ -39,6 +39,7 @@ from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
 from agendaparse.roles.minutes.attendance.status import status_of
+from agendaparse.roles.minutes.attendance.substitute_table import read_substitute_table
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Outline, OutlineItem
@@ -64,7 +65,6 @@ _VISITOR = regex.compile(  # "Ann Ash was attending the meeting as a former memb
     r"(?P<who>(?:\p{Lu}[\p{L}.'’\-]*\s+){2,5})(?:was|were)\s+(?:attending|in\s+attendance\s+at|present\s+at)\s+"
     r"(?:the|this)\s+meeting\b(?!\s+(?:of|on|held|with|when|where)\b)"
 )
-_SUBSTITUTE_HEADER = regex.compile(r"(?:reserve|substitute|alternate)s?(?:\s+(?:members?|councillors?))?:?", regex.I)
 
 
 def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
@@ -183,6 +183,8 @@ def _read_attendance_item(heading: OutlineItem, tables: Sequence[Table], roster:
     is_absence, is_presence = _ABSENCE.search(title) is not None, _PRESENCE.search(title) is not None
     kind: AttendanceKind | None = None if is_absence == is_presence else "apologies" if is_absence else "present"
     body = list(heading.body)
+    if is_absence:
+        body = read_substitute_table(body, _tables_of(body, tables), roster, apologised=True)
     if (
         is_absence and body and (subject := _CONTINUES_TITLE.match(body[0].text))
     ):  # "Apologies" / "were received from Mr Ash"
@@ -217,29 +219,12 @@ def _has_columns(body: Sequence[Block], tables: Sequence[Table], heading: Outlin
 
 def _read_substitutes(heading: OutlineItem, tables: Sequence[Table], roster: Roster) -> None:
     """Read an item on substitutes, and on apologies if its title has both. Names alone do not say who replaced whom."""
-    has_table = _read_substitute_table(heading.body, tables, roster)
-    if _ABSENCE.search(heading.title or "") and not has_table:
+    if _ABSENCE.search(heading.title or ""):
         _read_attendance_item(heading, tables, roster)
+    else:
+        read_substitute_table(heading.body, tables, roster, apologised=False)
     for line in paragraph_lines(heading.body):
         read_sentences(line.block, roster, substitutes_expected=True)
-
-
-def _read_substitute_table(body: Sequence[Block], tables: Sequence[Table], roster: Roster) -> bool:
-    """Read two columns such as "Ordinary Member" and "Reserve Member"; return whether there were any."""
-    column: int | None = None
-    found = False
-    for row in printed_rows(body) or cell_rows(body, tables):
-        texts = [span.text for span in row.spans]
-        if len(texts) != 2:
-            continue
-        if column is None:
-            column = next((at for at, text in enumerate(texts) if _SUBSTITUTE_HEADER.fullmatch(text)), None)
-        elif all(map(is_name_cell, texts)):
-            sources = [source for span in row.spans for source in span.sources]
-            for substitute, absent in zip(read_entry(texts[column]), read_entry(texts[1 - column]), strict=False):
-                roster.add_substitute(substitute, absent, sources)
-                found = True
-    return found
 
 
 def _read_arrivals(body: Sequence[Block], roster: Roster, *, is_opening: bool) -> None:

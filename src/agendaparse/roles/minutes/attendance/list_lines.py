@@ -13,17 +13,20 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import (
     AttendanceKind,
     attendance_label,
+    is_label,
     join_scattered_label,
     label_before_names,
     split_at_labels,
 )
 from agendaparse.grammar.names.attendees import INITIALLED, people_listed
+from agendaparse.grammar.names.cells import is_one_person
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
+from agendaparse.roles.minutes.attendance.status import is_paid_post
 from agendaparse.roles.minutes.blocks import NAMES
 
 MIN_COUNCILLORS = 3  # in a list that has no label
@@ -34,6 +37,7 @@ MAX_SURNAME_LINE = 60  # characters
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _PUBLIC_COUNT = regex.compile(
     r"""(?ix) (?<=[^\s,]) ,? \s+
+    (?! (?<=\.\s+) [^.]{10,40} public \s+ (?:was|were|attended) \b )     # not a sentence of its own
     (?: (?:plus|and|with|&) \s+ (?:\d{1,3}|\p{Ll}+(?:-\p{Ll}+)?)         # "Ann Ash plus several members of the public"
       | \d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten         # "Ann Ash, 3 members of the public"
     ) \s+ (?:other\s+)? members? \s+ of \s+ (?:the\s+)? public \b (?:\s*\((?P<who>[^()]*)\))?"""
@@ -65,14 +69,14 @@ _AND_THE_FOLLOWING = regex.compile(  # "Mayor Ash in the Chair, and the followin
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
-_LAST_PHRASE = regex.compile(r"[,;.]\s(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
+_LAST_PHRASE = regex.compile(r"(?:^|[,;.]\s)(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
 _MEMBER_WORDS = regex.compile(
     rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
 _NOT_ATTENDING = regex.compile(r"\b(?:contact|cop(?:y|ies)|circulat\w+|distribut\w+|late(?:ness)?)\b", regex.IGNORECASE)
 _VERB = regex.compile(
     r"""(?x) \b (?: apologi[sz]ed|asked|advised|agreed|confirmed|declared|explained|gave|had|has|is|are|may|noted|opened
-                 | proposed|reported|said|started|thanked|was|were|welcomed|will|would
+                 | proposed|reported|said|started|thanked|took|was|were|welcomed|will|would
                  | Proposed|Seconded|Moved|Resolved|RESOLVED|Agreed|AGREED ) \b
     | ^ \p{L}{4,} (?:odd|wyd) \s+ (?:yr?|gan|i|[bf]od) \b      # Welsh starts with the verb: "Croesawodd y Cyng. Ash"
     """
@@ -109,7 +113,7 @@ class ListLine:
 
 def classify_lines(lines: Iterable[ListLine]) -> list[ListLine]:
     """Split lines at labels and sentences, and find which start with a label and which are names."""
-    parts = [replace(line, block=block) for line in _with_wrapped_labels(lines) for block in _split_line(line.block)]
+    parts = [replace(line, block=block) for line in _with_joined_labels(lines) for block in _split_line(line.block)]
     found: list[ListLine] = []
     for line, below in zip_longest(parts, parts[1:]):
         label = attendance_label(line.text) or _label_without_colon(line.text)
@@ -131,19 +135,40 @@ def _is_sentence(text: str, label: LabelMatch) -> bool:
     return _COUNCILLORS.match(text) is not None and _ATTENDED_AS_VISITOR.search(text, label[1]) is not None
 
 
-def _with_wrapped_labels(lines: Iterable[ListLine]) -> list[ListLine]:
-    """Move the start of a label to the line that has its end: "Bo Elm (Ranger), Members of the" / "Public: Cy Fir"."""
+def _with_joined_labels(lines: Iterable[ListLine]) -> list[ListLine]:
+    """Join the parts of a label that wraps, and join the label of a post to its holder on the next line."""
     found: list[ListLine] = []
     for line in lines:
-        start = _LAST_PHRASE.search(found[-1].text) if found and _BEFORE_COLON.match(line.text) else None
-        label = attendance_label(f"{start['words']} {line.text}") if start is not None else None
-        if start is None or label is None or label[1] <= len(start["words"]) + 1:
+        above = found[-1].text if found else ""
+        if above.endswith(":") and is_staff_label(above) and is_one_person(line.text) and not is_label(above):
+            found[-1] = replace(line, block=replace(line.block, text=f"{above} {line.text}"), is_entry=False)
+        elif len(found) > 1 and _completes_label(found[-2].text, line.text):  # a label in the margin, around its names
+            found[-2] = replace(found[-2], block=replace(found[-2].block, text=f"{found[-2].text} {line.text}"))
+        elif (start := _wrapped_label_start(above, line.text)) is not None:
+            last = found.pop()
+            found.append(replace(last, block=replace(last.block, text=above[: start.start()])))
+            found.append(replace(line, block=replace(line.block, text=f"{start['words']} {line.text}")))
+        else:
             found.append(line)
-            continue
-        above = found.pop()
-        found.append(replace(above, block=replace(above.block, text=above.text[: start.start()])))
-        found.append(replace(line, block=replace(line.block, text=f"{start['words']} {line.text}")))
     return found
+
+
+def _completes_label(start: str, end: str) -> bool:
+    """Whether two texts are one label of which the first is unfinished: "Officers in", "Attendance"."""
+    return _LAST_PHRASE.match(start) is not None and is_label(end) and is_label(f"{start} {end}")
+
+
+def _wrapped_label_start(above: str, below: str) -> regex.Match[str] | None:
+    """Match the start of a label whose end is on the next line: "Bo Elm, Members of the" / "Public: Cy Fir"."""
+    start = _LAST_PHRASE.search(above) if _BEFORE_COLON.match(below) else None
+    label = attendance_label(f"{start['words']} {below}") if start is not None else None
+    return start if start is not None and label is not None and label[1] > len(start["words"]) + 1 else None
+
+
+def is_staff_label(text: str) -> bool:
+    """Whether a text starts with a paid post or a department as a label: "Legal Adviser:", "Democratic Services:"."""
+    label = _BEFORE_COLON.match(text)
+    return label is not None and not heads_non_attendees(text) and is_paid_post(label["words"])
 
 
 def is_qualified_apology(names: str) -> bool:
@@ -184,7 +209,7 @@ def is_unknown_label(text: str) -> bool:
     words = label["words"]
     if heads_non_attendees(text):
         return True
-    if _MEMBER_WORDS.search(words) or words.lower() in PARTIES:
+    if _MEMBER_WORDS.search(words) or words.lower() in PARTIES or is_paid_post(words):
         return False
     return parse_role(words) is None and not is_job_title(words)
 

@@ -11,7 +11,8 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
-from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.attendees import is_formal, people_listed
+from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import PersonText, is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR
@@ -34,7 +35,7 @@ MAX_CONTINUATION = 80  # characters of a line that may continue a list of counci
 MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
-    rf"(?:(?:county|district|borough|city|unitary)\s+)?(?:{CLLRS}\.?|{CLLR}\.?(?=\(s\)|\s*:))",
+    rf"(?:(?:county\s+borough|county|district|borough|city|unitary)\s+)?(?:{CLLRS}\.?|{CLLR}\.?(?=\(s\)|\s*:))",
     regex.IGNORECASE,
 )
 _CHAIR_LABEL = regex.compile(
@@ -46,6 +47,7 @@ _SENTENCE_END = regex.compile(r"(?<=\p{L}{3}|\))\.$")
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
+_OUTSIDERS = regex.compile(r"guest|witness|external|other\s+bodies", regex.IGNORECASE)
 _EXECUTIVE = regex.compile(r"cabinet|executive|portfolio", regex.IGNORECASE)
 _CO_OPTED = regex.compile(r"opt|independent|lay\b", regex.IGNORECASE)
 
@@ -67,6 +69,7 @@ class _ListReader:
         self._roster = roster
         self._list = NameList(kind) if kind is not None else None
         self._heading: AttendanceKind | None = kind  # of a label that has sub-labels and no names of its own
+        self._is_joint = False  # whether the members are listed by council
         self._has_present_label = any(one.label is not None and one.label[0] == "present" for one in lines)
 
     def read(self) -> None:
@@ -116,6 +119,10 @@ class _ListReader:
         if LABEL_WORDS.match_added(label) is not None:
             self._heading = None
             return kind
+        if kind == "also_present" and self._heading == "present" and self._lists_by_council(label):
+            return "present"
+        if kind == "also_present" and _OUTSIDERS.search(label) and "officer" not in label.lower():
+            kind = "parties"  # a director among them is not the council's
         present = self._members_present()
         is_sub_label = kind == "present" and not _STATES_PRESENCE.search(label)
         overrides = _CO_OPTED.search(label) and self._heading in ("officer", "also_present", "public")
@@ -129,6 +136,12 @@ class _ListReader:
         if kind == "present" and present >= MIN_COUNCILLORS and _EXECUTIVE.search(label):
             return "also_present"  # cabinet members at a committee
         return kind
+
+    def _lists_by_council(self, label: str) -> bool:
+        """Whether a label is a council's name, in a list that such labels divide from its start: a joint committee."""
+        is_council = "council" in label.lower() and names_organisation(label.rstrip(": "))
+        self._is_joint = is_council and (self._is_joint or not self._members_present())
+        return self._is_joint
 
     def _ends_list(self, line: ListLine) -> bool:
         """Close the list at an unknown label, unless such labels divide the list from its start."""
@@ -269,12 +282,12 @@ def _is_new_heading(line: ListLine, above: ListLine) -> bool:
     """Whether a line of several phrases is emphasised, unlike the names above it, and has no title or post."""
     if not line.block.emphasised or above.block.emphasised or "," in line.text:
         return False
-    return not any(one.office or one.honorific or one.position or one.role for one in people_listed(line.text))
+    return not any(one.office or is_formal(one) or one.position or one.role for one in people_listed(line.text))
 
 
 def _is_untitled_name(text: str) -> bool:
-    """Whether a text is at most one name, with no office, honorific or post to show that it belongs to a list."""
+    """Whether a text is at most one name, with no office, honorific, initial or post to show that it is one."""
     people = people_listed(text)
     if not people:
         return " " not in text
-    return len(people) == 1 and not (people[0].office or people[0].honorific or people[0].position or people[0].role)
+    return len(people) == 1 and not (people[0].office or is_formal(people[0]) or people[0].position or people[0].role)

@@ -27,7 +27,8 @@ _MEANING = r"""
     (?: (?P<apologies> apolog(?:y|ies) (?:\s+(?:for\s+absence|received|submitted|given|sent))*
                      | absent\s+with\s+apologies )
       | (?P<absent> absent | absence | not\s+present | did\s+not\s+attend )
-      | (?P<virtual> (?:(?:present|attended|attending|in\s+attendance)\s+)? (?:virtual(?:ly)?|remote(?:ly)?|online) )
+      | (?P<virtual> (?:(?:present|attended|attending|in\s+attendance)\s+)? (?:virtual(?:ly)?|remote(?:ly)?|online)
+                     (?:\s+attendance)? )
       | (?P<present> present | attended | (?:in\s+)?attendance | substitute ) (?:\s+in\s+person)?
     ) (?:\s+(?:at|from)\s+(?:the|this)\s+meeting)?
 """

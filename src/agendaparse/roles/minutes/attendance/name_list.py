@@ -12,7 +12,7 @@ from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title
 from agendaparse.grammar.names.person import TITLED_NAME, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
-from agendaparse.roles.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine
+from agendaparse.roles.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine, is_staff_label
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
 from agendaparse.roles.minutes.attendance.status import is_employee, post_of, status_by_note, status_of
@@ -150,7 +150,9 @@ def _groups(lines: Sequence[ListLine]) -> list[list[ListLine]]:
     groups: list[list[ListLine]] = []
     for line in lines:
         in_text = bool(groups) and not groups[-1][0].is_entry
-        if in_text and _ENDS_WITH_SEPARATOR.search(groups[-1][-1].text) and "\t" not in line.text and not line.status:
+        if is_staff_label(line.text):
+            groups.append([line])
+        elif in_text and _ENDS_WITH_SEPARATOR.search(groups[-1][-1].text) and "\t" not in line.text and not line.status:
             groups[-1].append(line)  # the last name of a running list
         elif groups and not line.is_entry and (in_text or not line.is_names):
             groups[-1].append(line)
@@ -193,9 +195,17 @@ def _statuses(
     only_councillors, after_members = True, False
     for person, lines in found:
         status = status_of(person, lines[0].status or kind, among_councillors=by_office and not all_members)
+        if status == "present" and by_office and _has_staff_label(person, lines):
+            status = "officer"
         if by_office and status == "officer" and only_councillors:
             after_members = True
         elif after_members and status == "present" and not (person.office or person.position or person.role):
             status = "also_present"  # named after the members and their clerk
         only_councillors = only_councillors and person.office is not None
         yield status_by_note(person, status)
+
+
+def _has_staff_label(person: PersonText, lines: Sequence[ListLine]) -> bool:
+    """Whether a person without an office has a post or department as their label: "Legal Adviser: Ann Ash"."""
+    label = lines[0].text.rpartition("\t")[2]  # in a grid the label follows the name, as its post
+    return not person.office and not person.role and is_staff_label(label)

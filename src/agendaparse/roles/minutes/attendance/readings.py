@@ -108,12 +108,20 @@ def _grid_reading(name: str, rows: Sequence[ListRow]) -> AttendanceReading:
         grid = read_grid(_with_marks_split(section, key))
         reading.non_names.update(grid.headings)
         reading.non_names.update(_bold_among_plain(grid.cells))
-        reading.non_names.update(
-            post.span.text for cell in grid.cells for post in cell.posts if not is_prose(post.span.text)
-        )
+        reading.non_names.update(_posts_and_organisations(grid.cells))
         lines.extend(_with_label(section, list(_section_lines(_with_civic_titles(grid.cells), key))))
     reading.lines = classify_lines(lines)
     return reading
+
+
+def _posts_and_organisations(cells: Sequence[GridCell]) -> Iterator[str]:
+    """The texts that describe people, except for those that read as a list of people themselves."""
+    for text in (post.span.text for cell in cells for post in cell.posts):
+        post, _, organisation = text.partition(", ")
+        if not is_prose(text):
+            yield text
+        if organisation and is_job_title(post):
+            yield organisation
 
 
 def _bold_among_plain(cells: Sequence[GridCell]) -> list[str]:

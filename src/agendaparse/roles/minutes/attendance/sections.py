@@ -177,7 +177,7 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
     text, lines = first.text, 1
     for count, row in enumerate(rows[1:], start=2):
         span = row.spans[0] if row.spans else None
-        if span is None or row.spaced or not span.aligned_with(first):
+        if span is None or (row.spaced and not _ENDS_UNFINISHED.search(text)) or not span.aligned_with(first):
             break
         if max(len(span.text), len(first.text)) > MAX_LABEL_LINE:
             break

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import dropwhile
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -10,7 +11,7 @@ from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_lab
 from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people
+from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
@@ -20,7 +21,7 @@ MENTIONS_ATTENDANCE = regex.compile(
     rf"""(?ix) apolog | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone | \balso\b
     | attend | absent | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair | observer
     | \breserve | \balternate | \b(?:was|were)\s+(?:not\s+)?present\b | \bjoined\s+the\s+meeting\b
-    | \sfor\s+{CLLR}"""
+    | leave\s+of\s+absence | \sfor\s+{CLLR}"""
 )
 NOBODY = regex.compile(r"\b(?:none|no\s+apologies|there\s+were\s+no|nil|dim)\b", regex.IGNORECASE)
 _REMOTE = regex.compile(
@@ -28,7 +29,7 @@ _REMOTE = regex.compile(
       | (?:via|by|over|on) \s+ (?:zoom|(?:ms\s+|microsoft\s+)?teams|video\s*(?:link|conference)?|telephone) ) \b"""
 )
 _ATTENDED = regex.compile(
-    r"\b(?:was|were|had)?\s*\b(?:attend\w*|present|join\w*|follow(?!ing)\w*|participat\w*)\b", regex.IGNORECASE
+    r"\b(?:was|were|had)?\s*\b(?:attend\w*|present|join\w*|follow(?!ing)\w*|participat\w*|observed)\b", regex.IGNORECASE
 )
 _ABSENT = regex.compile(
     r"""(?ix) \b (?:was|were) \s+ (?: absent\b
@@ -37,7 +38,7 @@ _ABSENT = regex.compile(
     | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
 )
 _APOLOGY = regex.compile(
-    r"\bapolog(?:y|ies|i[sz]ed\s+for)\b|\bymddiheuriadau\b|\bunable\s+to\s+attend\b", regex.IGNORECASE
+    r"\b(?:apolog(?:y|ies|i[sz]ed\s+for)|ymddiheuriad(?:au)?|unable\s+to\s+attend|leave\s+of\s+absence)\b", regex.I
 )
 _NOT_ABSENCE = regex.compile(
     r"""(?ix) apolog\w+ \s+ for \s+ (?: late | arriv | (?:(?:hav|need)ing\s+to\s+)? leav | (?:an\s+)? early
@@ -60,15 +61,19 @@ _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm att
     rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
 )
 _FROM = regex.compile(
-    r"""(?ix) (?: (?:apolog(?:y|ies)|ymddiheuriadau) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
+    r"""(?ix) (?: (?:apolog(?:y|ies)|ymddiheuriad(?:au)?) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
     (?: \bfrom\b (?!\s+the\s+meeting) | \bby\b | \bon\s+behalf\s+of\b | \bin\s+respect\s+of\b
       | \bfor\b (?!\s+(?:absence|non|inability|the\s+meeting|this\s+meeting)) | : | \bgan\b | \boddi\s+wrth\b
-    ) \s* (?:the\s+absence\s+of\s+)?"""
+    ) \s* (?:the\s+absence\s+of\s+)?
+    | \b leave \s+ of \s+ absence \s+ (?:was\s+)? granted \s+ to \s+"""
 )
 _REASON = regex.compile(
     r"\s*,?\s+(?:who\s+(?:was|were|is|are|had|has)|due\s+to|because|owing\s+to|as\s+(?:he|she|they)\s)\b"
     rf"[^,;()]*?(?=$|[,;]|\s+and\s+(?:from\s+)?{ANY_CLLR}\b)",
     regex.IGNORECASE,
+)
+_OWN_VERB = regex.compile(  # of a person who is the subject of a new clause
+    r"\s+(?:then\s+)?(?:would|will|took|chaired|presided|presented|arrived|welcomed|(?:had\s+)?(?:advised|indicated))\b"
 )
 _SENT_APOLOGIES = regex.compile(r"\s(?:had\s+)?(?:sent|gave|tendered|submitted)\s+(?:his|her|their)\s+apologies\b")
 _BRACKETS = regex.compile(r"\([^()]*\)")
@@ -124,7 +129,8 @@ def read_substitute_note(absent: PersonText, roster: Roster, sources: list[Block
     """Record a substitute named in brackets after an absent member: "Councillor Ash (substitute: Councillor Elm)"."""
     for note in absent.notes:
         match = _SUBSTITUTE_NOTE.fullmatch(note)
-        people = people_listed(match["who"]) if match is not None else []
+        is_name = absent.role == "substitute" and starts_with_person(note)  # "(Councillor Elm - substitute)"
+        people = people_listed(match["who"] if match else note) if match or is_name else []
         if len(people) == 1:
             roster.add_substitute(people[0], absent, sources)
 
@@ -193,7 +199,7 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
 
 def _apologies_from(sentence: str) -> Iterator[PersonText]:
     """The people who sent apologies for the whole meeting."""
-    for clause in _CLAUSE_BREAK.split(sentence):
+    for clause in dropwhile(lambda one: not _APOLOGY.search(one), _CLAUSE_BREAK.split(sentence)):
         if _NOT_ABSENCE.search(_BRACKETS.sub("", clause)):
             continue
         if (sent := _SENT_APOLOGIES.search(clause)) is not None:
@@ -204,7 +210,8 @@ def _apologies_from(sentence: str) -> Iterator[PersonText]:
             if (again := _FROM.match(names)) is not None:  # "Ymddiheuriadau gan / Apologies from Cllr Ash"
                 names = names[again.end() :]
             if people := people_listed(_REASON.sub("", names)):
-                yield from people
+                yield people[0]
+                yield from (one for one in people[1:] if not _OWN_VERB.match(names.partition(one.raw)[2]))
                 continue
         if sent is None and not NOBODY.search(clause):
             subject = _VERB.split(clause)[0]

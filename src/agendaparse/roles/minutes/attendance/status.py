@@ -24,7 +24,8 @@ _UNPAID_POST = regex.compile(
 _PAID_POST = regex.compile(
     r"""(?ix) \b (?: clerk | officer | director | manager | head\s+of | solicitor | secretary | administrator
       | assistant | executive | advis[eo]r | engineer | accountant | treasurer | planner | analyst | co-?ordinator
-      | counsel | commissioner | surveyor | lawyer | auditor | consultant | minute\s+taker | clerc | swyddog | rfo
+      | counsel | commissioner | surveyor | lawyer | auditor | consultant | minute\s+taker | rfo
+      | clerc | swyddog | weithredwr | cyfarwyddwr | pennaeth | rheolwr | cyfreithiwr
       | warden | caretaker | lead | team\s+leader | specialist | business\s+partner | service\s+head
       | (?:democratic|legal|committee|governance|member)\s+(?:services|support|team) ) \b"""
 )
@@ -38,8 +39,12 @@ _ABSENCE_NOTE = regex.compile(r"(?P<apologies>apolog\w+(?:\s+(?:received|given|s
 
 def is_employee(person: PersonText) -> bool:
     """Whether a person's post is a paid one: "Head of Parks", but not "Cabinet Member for Parks"."""
-    position = person.position or next(filter(_DEPARTMENT.fullmatch, person.notes), "")
-    return _PAID_POST.search(position) is not None and _UNPAID_POST.search(position) is None
+    return is_paid_post(person.position or next(filter(_DEPARTMENT.fullmatch, person.notes), ""))
+
+
+def is_paid_post(text: str) -> bool:
+    """Whether a text is an officer's post or department."""
+    return _PAID_POST.search(text) is not None and _UNPAID_POST.search(text) is None
 
 
 def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bool) -> AttendanceStatus:
@@ -82,6 +87,8 @@ def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceSt
             return None
         if status == "absent" and note.lower().startswith("apolog"):
             return "apologies"
+        if status == "present" and note.lower() in ("observer", "observing"):
+            return "also_present"
         if status == "present" and (absence := _ABSENCE_NOTE.fullmatch(note)) is not None:
             return "apologies" if absence["apologies"] else "absent"
     return status
