@@ -386,3 +386,17 @@ Bo Lee                   Weir             Independent
 """
     (table,) = tables(text)
     assert (len(table.rows), blocks(text)) == (3, ["Petitions", "There were none."])
+
+
+def test_bullets_above_hanging_lines_are_not_a_column() -> None:
+    (table,) = tables("""
+Ref   Action                      Comments                  Status
+1.    Reopen the        • The boiler was delivered late     Amber
+      lido                and is being fitted
+2.    Dredge the        • The silt has been tested and      Green
+      pond                can be spread
+""")
+    assert cells(table)[1:] == [
+        ["1.", "Reopen the lido", "The boiler was delivered late and is being fitted", "Amber"],
+        ["2.", "Dredge the pond", "The silt has been tested and can be spread", "Green"],
+    ]

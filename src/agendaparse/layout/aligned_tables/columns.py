@@ -161,7 +161,9 @@ def _occupied(chunk: Chunk, starts: Counter[int]) -> Sequence[int]:
     if not chunk.is_plain_text:
         return _positions(chunk.extent)
     offsets = range(-ALIGNED_CHARS, ALIGNED_CHARS + 1)
-    spaces = {word - 1 for word in map(round, chunk.word_starts) if sum(starts[word + n] for n in offsets) > 1}
+    is_list_item = is_list_marker(chunk.text.partition(" ")[0])
+    words = chunk.word_starts[1:] if is_list_item else chunk.word_starts  # the space after a bullet is no gap
+    spaces = {word - 1 for word in map(round, words) if sum(starts[word + n] for n in offsets) > 1}
     return [position for position in _positions(chunk.extent) if position not in spaces]
 
 
