@@ -118,6 +118,7 @@ def test_date_time_and_venue(line: str, date: str, time: str | None, venue: str 
 @pytest.mark.parametrize(
     "text",
     [
+        "Deadline for questions\n31 May 2024 at 12 noon\nA meeting will be held on 4 June 2024 at 6 pm.",
         "The meeting was first planned for 28 May 2024.\nTuesday 4 June 2024 at 6 pm",
         "Tuesday 4 June 2024\n6.00 pm\nA site visit will be held on 31 May 2024 at 10.00 am.",
         "Date: 4 June 2024\nTime: 6.00 pm\nThe Green Group meeting is on 3 June 2024 at 7.00 pm.",
@@ -267,6 +268,8 @@ def test_kind(line: str, kind: str | None) -> None:
         ("Finance Committee Meeting 4 June 2024", "Finance Committee"),
         ("Meeting: Cabinet (Councillors Ash (Chair) and Elm)", "Cabinet"),
         ("Public Document Pack Agenda for Licensing Panel", "Licensing Panel"),
+        ("Notice of Meeting CABINET", "CABINET"),
+        ("# Ashby District Council\nA meeting of the Labour Group will be held first.", None),
         ("Meeting: Overview and Scrutiny", "Overview and Scrutiny"),
         ("A meeting of the Shareholder Group will be held.", "Shareholder Group"),
         ("# Ashby District Council\n# Development Management", "Development Management"),

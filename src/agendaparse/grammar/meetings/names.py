@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.meetings.bodies import WELSH_HEADS, has_name_form, is_committee, is_council_name
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
@@ -19,7 +20,9 @@ _LABEL_WORDS = (
     r"(?:(?:minutes|agenda|notes)\s+(?:of|for)|meeting(?:\s+(?:title|name|of))?|committee|body|title"
     r"|name\s+of\s+(?:committee|meeting)|pwyllgor|cyfarfod)"
 )
-BODY_LABEL = regex.compile(rf"{_LABEL_WORDS}(?:\s*/\s*{_LABEL_WORDS})?\s*(?:[:\-–]+\s*|$)", regex.IGNORECASE)
+BODY_LABEL = regex.compile(
+    rf"{_LABEL_WORDS}(?:\s*/\s*{_LABEL_WORDS})?\s*(?:[:\-–]+\s*|$)|notice\s+of\s+meeting:?\s+", regex.IGNORECASE
+)
 """A label before the name of the body: "Meeting:", "Pwyllgor / Committee"."""
 
 _MEETING_OF = regex.compile(
@@ -209,5 +212,7 @@ def is_deciding_member(text: str) -> bool:
 
 
 def names_function(text: str) -> bool:
-    """Whether a text can name a body by its work alone: "Overview and Scrutiny", "Highways Decision Day"."""
-    return len(text.split()) <= MAX_FUNCTION_WORDS and _FUNCTION.search(text) is not None and has_name_form(text)
+    """Whether a text can name a body by its work alone: "Overview and Scrutiny", but not "Labour Group"."""
+    if len(text.split()) > MAX_FUNCTION_WORDS or _FUNCTION.search(text) is None:
+        return False
+    return has_name_form(text) and not is_party(fold(text).removesuffix(" group"))

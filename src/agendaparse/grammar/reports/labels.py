@@ -317,7 +317,8 @@ def is_protective_marking(text: str) -> bool:
 def is_generic_title(text: str) -> bool:
     """Whether a heading names the form ("Committee Report") and not the report."""
     text = text.strip(" .:-–—")
-    return _GENERIC.fullmatch(text) is not None or all(map(_GENERIC.fullmatch, _SPACED_DASH.split(text)))
+    parts = _SPACED_DASH.split(text)  # "Decision Report - Executive Decision"
+    return _GENERIC.fullmatch(text) is not None or (len(parts) > 1 and all(map(_GENERIC.fullmatch, parts)))
 
 
 def is_meeting_date_label(label: str) -> bool:

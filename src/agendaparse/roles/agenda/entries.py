@@ -109,19 +109,21 @@ def _without_leader(entry: Block) -> Block:
 
 
 def _with_title_ends_joined(entries: Sequence[Block]) -> list[Block]:
-    """Join a title to its last line, if that starts in lower case and the item's page range comes straight after it."""
+    """Join each title to its last line, where layout or a converter made that a paragraph."""
     joined: list[Block] = []
     for entry, below in zip_longest(entries, entries[1:]):
-        above = joined[-1] if joined else None
-        is_cut = above is not None and above.numeral is not None and entry.label is None and entry.text[:1].islower()
-        ends_with_range = is_cut and (
-            has_page_range(entry) or (below is not None and bool(below.text) and not without_page_range(below.text))
-        )
-        if above is not None and ends_with_range and not has_page_range(above):
-            joined[-1] = _join(above, entry)
+        if joined and _ends_title(joined[-1], entry, below):
+            joined[-1] = _join(joined[-1], entry)
         else:
             joined.append(entry)
     return joined
+
+
+def _ends_title(title: Block, entry: Block, below: Block | None) -> bool:
+    """Whether an entry under a title starts in lower case and has the item's page range directly after it."""
+    if not entry.text[:1].islower() or entry.label is not None or title.numeral is None or has_page_range(title):
+        return False
+    return has_page_range(entry) or (below is not None and bool(below.text) and not without_page_range(below.text))
 
 
 def _join(above: Block, entry: Block) -> Block:

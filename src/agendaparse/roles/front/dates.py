@@ -3,20 +3,21 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import chain, zip_longest
+from itertools import chain
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.roles.front.lines import FrontMatter, is_before_items
-from agendaparse.roles.front.statements import statements_of
+from agendaparse.roles.front.statements import FrontStatement, statements_of
 from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
 
 MEETING_WORDS = regex.compile(
@@ -51,6 +52,7 @@ _OTHER_DATE = regex.compile(
 )
 _NEXT = regex.compile(r"\bdates?\s+of\s+(?:the\s+|our\s+)?next\b", regex.IGNORECASE)  # but "The next meeting is on"
 _PREDICATE = regex.compile(r",?\s+(?:was|were|had|having)\b")  # "The minutes of 8 May were taken as read"
+_NAMES_BODY = regex.compile(rf"\b(?:{'|'.join(BODY_NOUNS)}|agenda)\b", regex.IGNORECASE)
 _TITLED = regex.compile(
     r"""
     \s* (?:(?:draft|public|open|unconfirmed|approved|the)\s+){0,2} (?:minutes?|notes|decisions|agenda) \s+
@@ -158,12 +160,12 @@ def _is_followed_by_time(mention: MeetingDate) -> bool:
 def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list[MeetingDate]:
     found: list[MeetingDate] = []
     statements = statements_of(front)
-    for statement, following in zip_longest(statements, statements[1:]):
+    for index, statement in enumerate(statements):
         if (not statement.before_items and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
             continue
         for date in find_dates(statement.text, default_year=default_year):
             line = _line_with(statement.lines, date)
-            is_heading = _is_date_and_time(date, statement.text, following.lines[0].text if following else "")
+            is_heading = _is_meeting_heading(date, statements, index)
             weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, statement.text, line)
             if weight > 0:
                 found.append(MeetingDate(date, line, statement.text, statement.lines, weight))
@@ -181,14 +183,19 @@ def _line_with(lines: list[Block], date: DateText) -> Block:
     )
 
 
-def _is_date_and_time(date: DateText, text: str, next_text: str) -> bool:
-    """Whether a line is only a date in words, with a time on it or on the next line.
+def _is_meeting_heading(date: DateText, statements: Sequence[FrontStatement], index: int) -> bool:
+    """Whether a statement is only a date in words, with a time on its line or the next, and no other caption above.
 
     The date of a letter has no time, so this is as good evidence as a sentence that calls the meeting.
     """
+    text = statements[index].text
     if len(text) > MAX_HEADING_EXTRA_CHARS or not any(map(str.isalpha, date.raw)) or not is_date_line(text):
         return False
-    return bool(find_meeting_times(text)) or _is_start_time(next_text)
+    above = statements[index - 1].text if index else ""
+    if above and not above.endswith(".") and not _NAMES_BODY.search(above):  # "Site visits", "Deadline for questions"
+        return False
+    below = statements[index + 1].lines[0].text if index + 1 < len(statements) else ""
+    return bool(find_meeting_times(text)) or _is_start_time(below)
 
 
 def _is_start_time(text: str) -> bool:

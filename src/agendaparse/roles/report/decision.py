@@ -43,16 +43,13 @@ def _decision_blocks(following: Flow) -> Iterator[Block]:
 
 
 def _starts_next_part(block: Block) -> bool:
+    """Whether a block is a label or a heading. The decision itself may be in bold type."""
     if follows_decision(block.text) or (block.field_label is not None and block.field_label.known):
         return True
     if reads_as_recommendation(block.text) or read_lead_in(block.text) is not None:
-        return False  # the decision itself may be in bold type
-    if block.position.grid is not None and block.position.column == 0 and block.field_label is not None:
-        return True
+        return False
     label = read_label(block.text)
-    is_bold_sentence = block.text.endswith((".", ";")) and block.word_count >= _MIN_DECISION_WORDS
-    return (
-        (label is not None and label.marked)
-        or run_in_kind(block) is not None
-        or (is_heading(block) and not is_bold_sentence)
-    )
+    if block.field_label is not None or (label is not None and label.marked) or run_in_kind(block) is not None:
+        return True
+    is_sentence = block.text.endswith((".", ";")) and block.word_count >= _MIN_DECISION_WORDS
+    return is_heading(block) and not is_sentence

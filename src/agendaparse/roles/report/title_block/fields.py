@@ -6,7 +6,7 @@ import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from agendaparse.document import Block, Role, Table
+from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
@@ -14,13 +14,7 @@ from agendaparse.grammar.names.parse import find_people, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.answers import (
-    is_non_key,
-    is_option,
-    parse_yes_no,
-    read_key_decision,
-    states_key_decision,
     ticked_option,
 )
 from agendaparse.grammar.reports.contact_lines import ContactLine
@@ -30,7 +24,6 @@ from agendaparse.grammar.reports.labels import (
     is_generic_title,
     is_release_status,
     is_status,
-    label_field,
 )
 from agendaparse.grammar.reports.meeting_lines import (
     EDGE_PUNCTUATION,
@@ -55,9 +48,9 @@ from agendaparse.grammar.reports.title_lines import (
 )
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import is_heading
-from agendaparse.roles.report.list_tables import full_rows
 from agendaparse.roles.report.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.roles.report.structure import TextLine, TitleBlock
+from agendaparse.roles.report.title_block.key_decision import find_key_decision
 from agendaparse.roles.report.title_block.unlabelled import choose_lines, full_title
 
 _DOTTED_DATE = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31" is a date only after a date's label
@@ -149,7 +142,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
         status=status,
         purpose=max((entry.value for entry in labels if entry.kind == "purpose"), key=len, default="") or None,
         classification=_classification(segments, release),
-        key_decision=_key_decision(segments),
+        key_decision=find_key_decision(segments),
         wards=(_first(segments.labels, "wards") or "").rstrip(";") or None,
         header=_header(labels),
         also_considered=list(_also_considered(labels)),
@@ -349,44 +342,6 @@ def _classification(segments: Segmentation, release_in_status: str | None) -> st
         or (after_item[1] if after_item else None)
         or None
     )
-
-
-def _key_decision(segments: Segmentation) -> bool | None:
-    """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, the body."""
-    entries = sorted(segments.labels, key=lambda entry: (entry.kind != "key_decision", _may_label_number(entry)))
-    answers = (
-        *(read_key_decision(entry.label, entry.value) for entry in entries),
-        *(read_key_decision("", line.text) for line in segments.unlabelled),
-    )
-    answer = next((answer for answer in answers if answer is not None), None)
-    if answer is not None:
-        return answer
-    if _is_only_marked_non_key(segments.head_labels):
-        return False
-    items = [item for section in segments.sections for item in section.items]
-    in_rows = [answer for item in items if isinstance(item, Table) for answer in _key_decision_rows(item)]
-    if len(in_rows) == 1:  # several rows are about several decisions
-        return in_rows[0]
-    stated = {states_key_decision(item.text) for item in items if isinstance(item, Block)} - {None}
-    return stated.pop() if len(stated) == 1 else None
-
-
-def _may_label_number(entry: LabelledValue) -> bool:
-    """Whether "Key Decision No" may be the label of a number, and not an answer."""
-    return fold(entry.label_block.text) == "key decision no"
-
-
-def _is_only_marked_non_key(labels: Sequence[LabelledValue]) -> bool:
-    """Whether "Non-Key Decision" is a statement, and not one of two options or a question with its answer."""
-    about_key = [entry for entry in labels if "key" in words_of(entry.label)]
-    return len(about_key) == 1 and is_non_key(about_key[0].label) and not is_option(about_key[0].value)
-
-
-def _key_decision_rows(table: Table) -> Iterator[bool]:
-    """The answers in rows such as "Key decision | Yes" of a table that is not all labels, such as an audit trail."""
-    for row in full_rows(table):
-        if len(row) == 2 and label_field(row[0].text) == "key_decision":
-            yield from [] if (answer := parse_yes_no(row[1].text)) is None else [answer]
 
 
 def _header(labels: Sequence[LabelledValue]) -> dict[str, str]:
