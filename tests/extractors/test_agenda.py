@@ -474,3 +474,9 @@ def test_a_title_that_wraps_in_a_table_without_lines_is_joined() -> None:
 def test_the_end_of_a_title_before_its_page_range_is_joined() -> None:
     found = items("1. Minutes\nof the last meeting\n2. Budget\nand Council Tax\n(Pages 5 - 9)\n3. Close")
     assert [item.title for item in found] == ["Minutes", "Budget and Council Tax", "Close"]
+
+
+def test_the_motion_under_an_item_for_the_closed_session_is_its_description() -> None:
+    motion = "To exclude the press and public from the remaining business."
+    found = items(f"1. Apologies\n2. Confidential session\n{motion}\n3. Staffing")
+    assert (found[1].description, found[2].exempt) == (motion, True)

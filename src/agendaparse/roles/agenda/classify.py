@@ -19,7 +19,13 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_standing_title,
 )
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
-from agendaparse.grammar.meetings.exempt import closes_meeting, group_heading, is_always_open, resolves_exclusion
+from agendaparse.grammar.meetings.exempt import (
+    closes_meeting,
+    group_heading,
+    is_always_open,
+    is_closed_title,
+    resolves_exclusion,
+)
 from agendaparse.grammar.names.members import is_certain_member, members_in
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
@@ -176,7 +182,7 @@ class EntryClassifier:
         """Whether a paragraph that is no item is the motion to exclude the public from the items after it."""
         if entry.label is not None or not closes_meeting("", entry.text):
             return False
-        return self.item is None or not resolves_exclusion(self.item.text)
+        return self.item is None or not (resolves_exclusion(self.item.text) or is_closed_title(self.item.text))
 
     def _is_listed_row(self, index: int) -> bool:
         """Whether an entry is an item on a saved meeting page. The heading of a part has no text under it."""
