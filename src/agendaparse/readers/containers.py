@@ -9,7 +9,7 @@ from agendaparse.readers.source import Source
 
 OFFICE = "application/vnd.openxmlformats-officedocument."
 ENCRYPTED = "application/x-encrypted-office"
-OTHER = "application/x-ole-storage"
+OTHER = "application/x-ole-storage"  # an old Office container with none of `_STREAMS`
 
 _FOLDERS = {
     "word/": f"{OFFICE}wordprocessingml.document",
@@ -25,6 +25,7 @@ _STREAMS = {
     "__properties_version1.0": "application/vnd.ms-outlook",
 }
 BROKEN = (zipfile.BadZipFile, zlib.error, EOFError, OSError, NotImplementedError, RuntimeError, ValueError)
+"""The exceptions that `zipfile` raises for a damaged, encrypted or unsupported file."""
 
 
 def identify_container(source: Source, kind: str) -> str:

@@ -218,10 +218,24 @@ def _missing_after(before: Numbered, after: Numbered | None, between: Sequence[N
 
 
 def _fills_gap(line: Numbered, model: Numbered, last: Numbered, after: Numbered | None, *, in_own_list: bool) -> bool:
-    """Whether a line has the number after `last` and resembles `model`. One styled like it may repeat the number."""
+    """Whether a line that the best chain left out belongs between two lines of the series.
+
+    Its number must follow that of `last` and precede that of `after`. A line styled like `model` may also repeat either
+    number. It must then be the only number missing, stand out, or be aligned with `model`, unless `model` is plain.
+
+    Args:
+        line: The candidate.
+        model: The line of the chain before the gap.
+        last: The last line accepted, which is `model` or one that was added after it.
+        after: The line of the chain after the gap; None at the end of the series.
+        in_own_list: Whether the candidate continues a list inside an item.
+    """
     same_style = model.indent > 0 and (line.style, line.emphasis) == (model.style, model.emphasis)
-    count = line.count + (0.5 if (same_style and not in_own_list) or (line.set_off and model.set_off) else 0.0)
-    if not last.count < count < int(last.count) + 2 or (after is not None and 2 * line.count - count >= after.count):
+    may_repeat = (same_style and not in_own_list) or (line.set_off and model.set_off)
+    slack = 0.5 if may_repeat else 0.0  # lets an equal number pass the strict comparisons
+    follows_last = last.count < line.count + slack < int(last.count) + 2
+    precedes_next = after is None or line.count - slack < after.count
+    if not (follows_last and precedes_next):
         return False
     is_only_gap = after is not None and last.count + 1 == line.count == after.count - 1 and not in_own_list
     is_prominent = bool(line.emphasis) or line.set_off or line.pattern.count("#") > 2

@@ -19,15 +19,15 @@ SPRING, SUMMER = small.DAYS[:2]
 HEARD = "The tender was heard."
 
 
-def standalone(name: str, earlier_minutes: m.Minutes) -> m.AgendaPack:
+def standalone(name: str, record: m.Minutes) -> m.AgendaPack:
     """A set of minutes published without an agenda."""
-    full = small.pack(name, small.CABINET, SPRING, earlier_minutes=(earlier_minutes,))
+    full = small.pack(name, small.CABINET, SPRING, earlier_minutes=(record,))
     return full.model_copy(update={"meeting": None, "agenda": (), "sections": ()})
 
 
 def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] = ("Teal", "Hill")) -> m.Minutes:
-    earlier_minutes = small.minutes(small.CABINET, SPRING, list(present), text, mover="Teal")
-    return earlier_minutes.model_copy(update={"draft": draft})
+    record = small.minutes(small.CABINET, SPRING, list(present), text, mover="Teal")
+    return record.model_copy(update={"draft": draft})
 
 
 @pytest.fixture(scope="module")
@@ -115,7 +115,7 @@ def test_undated_minutes_are_copies_only_if_their_text_is_the_same(tmp_path: Pat
     store = open_store(tmp_path / "archive", create=True)
     papers = {"a.pdf": HEARD, "a.docx": HEARD, "b.pdf": "Another evening."}
     undated = {name: minutes(text).model_copy(update={"date": None}) for name, text in papers.items()}
-    small.add(store, "c1", [standalone(name, earlier_minutes) for name, earlier_minutes in undated.items()])
+    small.add(store, "c1", [standalone(name, record) for name, record in undated.items()])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(*) from minutes").fetchall() == [(2,)]

@@ -88,12 +88,12 @@ def pack(name, *, published=None, supplement=False, minutes=False, items=1, date
     meeting = models.Meeting(
         council="Elmbury Town Council", committee="Planning", date=date, published=published, supplement=supplement
     )
-    earlier_minutes = models.Minutes(council="Elmbury Town Council", committee="PLANNING", date=dt.date(2031, 4, 1))
+    record = models.Minutes(council="Elmbury Town Council", committee="PLANNING", date=dt.date(2031, 4, 1))
     return models.AgendaPack(
         source=models.Source(name=name, sha256=name.encode().hex().ljust(64, "0")),
         meeting=meeting,
         agenda=tuple(models.AgendaItem(title="Item") for _ in range(items)),
-        minutes=(earlier_minutes,) if minutes else (),
+        minutes=(record,) if minutes else (),
     )
 
 

@@ -53,9 +53,8 @@ def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]
             state = "unclaimed" if id(block) in unclaimed else "claimed"
             text = f"{block.label} {block.text}" if block.label else block.text
             spans: list[tuple[int, Box | None, str]]
-            if (
-                layout.source.media_type != FORMS["pdf"] and layout.paged
-            ):  # no image, so the page is drawn from its lines
+            if layout.source.media_type != FORMS["pdf"] and layout.paged:
+                # There is no image, so the page is drawn from its lines.
                 spans = [(line.page, line.box, line.text) for line in block.lines]
             else:
                 spans = [(number or page.number, box, text) for number, box in block.where]

@@ -120,8 +120,10 @@ def _table_entries(table: Table) -> Iterator[_Entry]:
     if any(cell.text[:1].isdecimal() and not has_words(cell.text) for cell in table.cells):
         return  # a table of numbers
     pairs = [pair for row in table.rows for pair in pairwise(row)]
-    if len(table.rows) <= 3 and len(table.rows[-1]) == len(table.rows[-2 % len(table.rows)]) > 2:
-        pairs += zip(table.rows[-2 % len(table.rows)], table.rows[-1], strict=True)
+    last_rows = table.rows[-2:]
+    samples, definitions = last_rows[0], last_rows[-1]  # the same row if there is only one
+    if len(table.rows) <= 3 and len(samples) == len(definitions) > 2:
+        pairs += zip(samples, definitions, strict=True)
     entries = [entry for sample, words in pairs if (entry := _pair_entry(sample, words)) is not None]
     if _is_key(table, entries):
         yield from entries
@@ -143,9 +145,9 @@ def _pair_entry(sample: Cell, words: Cell) -> _Entry | None:
     if colour and sample.fill != words.fill:
         known = read_status(sample.text, leading=False)
         keeps_meaning = known is not None and known.status in ("complete", "not_started", "missing")
-        return _Entry(
-            sample.text if keeps_meaning else words.text, None, colour, None if keeps_meaning else sample.text
-        )
+        if keeps_meaning:
+            return _Entry(sample.text, colour=colour)
+        return _Entry(words.text, colour=colour, label=sample.text)
     return _Entry(words.text, label=sample.text) if len(sample.text) == 1 and sample.text.isupper() else None
 
 

@@ -77,6 +77,7 @@ def _is_headed_rating(column: RagColumn, rows: int) -> bool:
 
 
 def _preferred(columns: list[RagColumn]) -> list[RagColumn]:
+    """Narrow several status columns down with `_PREFERENCES`. A preference that would leave none is skipped."""
     for pattern, keep in _PREFERENCES:
         chosen = [c for c in columns if (pattern.search(c.header) is not None) == keep]
         if chosen and keep:  # "Current RAG" does not displace the ratings of earlier periods
@@ -190,10 +191,12 @@ def _shows_statuses(column: RagColumn, count: float) -> bool:
     if len(cells) < count or not any(c.fill is not None or c.drawings or not c.text[:1].isdecimal() for c in cells):
         return False
     mostly_filled = 2 * sum(fill_status(cell) is not None for cell in cells) > len(cells)
-    possible = len(cells)
+    possible = len(cells)  # the cells that show a status or have not been read yet
     for cell in cells:  # most columns fail within a few cells
         one = read_cell(cell, column.key, header=column.header)
-        possible -= not (one and (one.named or (one.status and (one.source == "icon" or mostly_filled))))
+        shows_status = one and (one.named or (one.status and (one.source == "icon" or mostly_filled)))
+        if not shows_status:
+            possible -= 1
         if possible < count:
             return False
     return True

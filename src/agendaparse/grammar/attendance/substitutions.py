@@ -94,8 +94,8 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
     runs = _runs(sentence)
     apologising = False
     for run, following in zip_longest(runs, runs[1:]):
-        apologising = _APOLOGIES_FROM.search(run.before) is not None or (apologising and run.before.strip() in "),;and")
-        apologising = apologising or _UNABLE.match(run.after) is not None
+        continues_list = apologising and run.before.strip() in "),;and"  # a substring test: "", "),", "and" and so on
+        apologising = continues_list or bool(_APOLOGIES_FROM.search(run.before) or _UNABLE.match(run.after))
         own = run.people
         if following is not None and _is_replaced_by(run, following):
             count = _pair_count(run, following)

@@ -252,7 +252,11 @@ class _ListParser:
             self._extend_last(segment, replace(last, notes=(*last.notes, " ".join(segment.value.split()))))
 
     def _continues_portfolio(self, segment: NameSegment) -> bool:
-        """Whether name-like words continue a portfolio: "Councillor Ash, Cabinet Member for Parks, Clean Air"."""
+        """Whether name-like words continue a portfolio: "Councillor Ash, Cabinet Member for Parks, Clean Air".
+
+        The last person must be a councillor whose post has "for" in it. After a portfolio without a post ("Councillor
+        Ash, Parks and Clean Air") the words are not recognised.
+        """
         last = self.found[-1] if len(self.found) > self.clause else None
         if last is None or last.office is None or self.office.title is not None or last.raw.endswith(")"):
             return False

@@ -41,7 +41,7 @@ def find_reference(text: str) -> str | None:
     Returns:
         The reference as printed, or None. Financial years, dates and fractions are not references.
     """
-    if "/" not in text and "-" not in text and "ecision" not in text.lower():
+    if "/" not in text and "-" not in text and "decision" not in text.lower():
         return None
     for match in _REFERENCE.finditer(text):
         value = match["value"]

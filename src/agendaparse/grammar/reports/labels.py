@@ -129,7 +129,7 @@ class LabelText:
         field: The field that it labels.
         value: The text after it; empty if the value is in another block.
         known: Whether the vocabulary has it.
-        marked: Whether a colon, dash or question separator follows it.
+        marked: Whether a colon, dash or question mark follows it.
     """
 
     label: str

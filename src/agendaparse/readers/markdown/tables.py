@@ -138,9 +138,9 @@ def pipe_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
 
 
 def _with_header_flag(rows: Rows) -> tuple[Rows, bool]:
-    return _without_rules(rows), len(rows) > 2 and not _without_rules(rows[1:2]) and _is_header(
-        rows[0]
-    )  # a lone row is no header
+    """The rows without rules, and whether the first is a header. A header needs a rule and another row below it."""
+    has_header = len(rows) > 2 and not _without_rules(rows[1:2]) and _is_header(rows[0])
+    return _without_rules(rows), has_header
 
 
 def _without_rules(rows: Rows) -> Rows:

@@ -25,7 +25,7 @@ MAX_PAGE_SEARCHES = 20  # accents on a page whose letter is looked for among all
 
 
 def join_accents(characters: TextPage, to_page: Matrix) -> None:
-    """Replace each letter under a separate accent by the accented letter, in `characters.letters`."""
+    """Replace each letter under a separate accent by the accented letter, in `characters.chars`."""
     text = characters.chars
     accents = [match.start() for match in _ACCENT.finditer(text)]
     if not accents:

@@ -125,9 +125,7 @@ def _gaps_in(part: Part, characters: TextPage, to_page: Matrix) -> Iterator[_Gap
 def _column_gaps(run: Run, raw: str, gaps: Sequence[_Gap], edges: Sequence[VerticalEdge]) -> list[_Gap]:
     """Select the gaps that are more than a word space."""
     size = run.style.size
-    narrowest = (
-        min(gap.x1 - gap.x0 for gap in gaps) if len(gaps) > 1 else None
-    )  # a single gap has nothing to compare to
+    narrowest = min(gap.x1 - gap.x0 for gap in gaps) if len(gaps) > 1 else None  # one gap cannot be compared
     # A producer that writes spaces omits them only at a tab. One that writes none positions every word.
     word_space = 0.0 if narrowest is None or any(gap.written for gap in gaps) else narrowest
     widest_unwritten = min(word_space + MIN_EXTRA_GAP * size, COLUMN_GAP * size)

@@ -21,10 +21,8 @@ MAX_COMPONENTS = 11  # in a cell; more are a sentence
 MIN_INK_SHARE = 0.85  # the share of its cell's ink that a black icon has
 LETTER_CONFIDENCE = 85.0  # above this confidence a component is the letter it was read as
 ARROW_LIKE = frozenset("tT14fvVY")  # the characters that arrows are misread as
-MIN_SYMMETRY, MAX_DIGIT_SYMMETRY = (
-    0.74,
-    0.85,
-)  # overlap of an arrow with its mirror image; a 1 or a 4 has less than the second
+MIN_SYMMETRY = 0.74  # the overlap of an arrow with its mirror image
+MAX_DIGIT_SYMMETRY = 0.85  # a 1 or a 4 overlaps its mirror image less than this
 TRACE_TOLERANCE = 0.012  # the largest error of a traced corner, as a share of the outline's length
 
 

@@ -30,10 +30,9 @@ FADE = 5  # pixels kept around the ink, for the faded edges of letters
 MIN_INK = 12  # pixels; a cell with less ink is empty
 UPSIDE_DOWN_CONFIDENCE = 60.0  # mean confidence below which a page may be upside down
 MIN_CONFIDENCE = 15.0  # confidence below which a word is dropped
-GOOD_CONFIDENCE, MAX_LETTER_WIDTH = (
-    85.0,
-    1.3,
-)  # a word below this confidence and wider than this (font sizes per letter) is dropped
+GOOD_CONFIDENCE = 85.0  # confidence from which a word is kept however wide it is
+MAX_LETTER_WIDTH = 1.3  # font sizes per letter; a wider word needs `GOOD_CONFIDENCE`
+UPSIDE_DOWN_GAIN = 1.2  # factor by which turning a page over must raise the total confidence of its words
 SHORT_LINE, SHORT_LINE_CONFIDENCE = 3, 50.0  # a line of at most this many letters needs this confidence
 PUNCTUATION_CONFIDENCE = 65.0  # the confidence needed for punctuation on its own
 BULLETS = frozenset("•●▪■·*-–—°o»>")
@@ -64,7 +63,7 @@ def read_page(number: int, pixels: Pixels, dpi: int, engine: OcrEngine) -> tuple
     first = _read(pixels, dpi, engine)
     if first.words and first.confidence < UPSIDE_DOWN_CONFIDENCE:
         again = _read(rotate(pixels, 180), dpi, engine)
-        if again.confidence * len(again.words) > 1.2 * first.confidence * len(first.words):
+        if again.confidence * len(again.words) > UPSIDE_DOWN_GAIN * first.confidence * len(first.words):
             first, degrees = again, (degrees + 180) % 360
     components = find_components(first.plain)
     words, stamps = separate_stamps(_worth_retrying(first.words), components)
@@ -136,7 +135,7 @@ def _read(pixels: Pixels, dpi: int, engine: OcrEngine) -> _FirstPass:
     fills = find_fills(pixels, paper, rules.cells, dpi)
     for rect, _ in fills:
         plain[rect.top : rect.bottom, rect.x0 : rect.x1] = whitened(grey, rect)
-    white = round(0.114 * paper[0] + 0.587 * paper[1] + 0.299 * paper[2])
+    white = round(0.114 * paper[0] + 0.587 * paper[1] + 0.299 * paper[2])  # the paper's grey level (BT.601 luma)
     on_rule = cv2.dilate(rules.mask, np.ones((3, 3), np.uint8)) > 0
     for inner in map(_interior, rules.cells):
         crop = whitened(grey, inner)
@@ -204,9 +203,9 @@ def _worth_retrying(words: Sequence[Word]) -> list[Word]:
 
 
 def _credible(word: Word) -> bool:
-    if word.confidence < GOOD_CONFIDENCE and word.x1 - word.x0 > MAX_LETTER_WIDTH * len(word.text) * max(
-        word.size, 1.0
-    ):
+    """Whether a word is probably printed text, by its confidence and its width."""
+    max_width = MAX_LETTER_WIDTH * len(word.text) * max(word.size, 1.0)
+    if word.confidence < GOOD_CONFIDENCE and word.x1 - word.x0 > max_width:
         return False  # too wide for its letters: a stain or a drawing
     if word.letters:
         return word.confidence >= MIN_CONFIDENCE

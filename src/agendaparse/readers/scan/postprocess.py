@@ -14,10 +14,8 @@ from agendaparse.grammar.text import LIGATURES
 from agendaparse.readers.numerals import format_number
 from agendaparse.readers.scan.words import Word, by_line
 
-LOW_CONFIDENCE, HIGH_CONFIDENCE = (
-    80.0,
-    90.0,
-)  # confidence below which a word may be corrected, and above which it is a model
+LOW_CONFIDENCE = 80.0  # below this confidence a word may be corrected
+HIGH_CONFIDENCE = 90.0  # from this confidence a word's spelling is used to correct others
 MAX_WORD_GAP = 0.7  # in font sizes: between the words of one sentence
 EM_DASH = 0.72  # in font sizes; a longer dash is an em dash
 CURLY_RATIO = 3  # with this many curly quotes for each straight one, the straight ones are misread

@@ -94,9 +94,8 @@ def _candidates(components: Components, dpi: int) -> list[Rect]:
     wide = Components(closed(components.ink, MAX_HORIZONTAL_GAP * size))
     slim = wide.select(wide.boxes[:, 2] <= MAX_WIDTH * size)
     # Closing vertically then merges the letters of vertical words.
-    stacked = cv2.dilate(
-        closed(slim, 1, MAX_VERTICAL_GAP * size), np.ones((1, 3), np.uint8)
-    )  # with the dots beside them
+    merged = closed(slim, 1, MAX_VERTICAL_GAP * size)
+    stacked = cv2.dilate(merged, np.ones((1, 3), np.uint8))  # widened to include the dots beside the letters
     found: list[Rect] = []
     height, width = components.ink.shape
     for x, y, across, tall, area in Components(np.asarray(stacked, np.uint8)).boxes.tolist():

@@ -7,10 +7,8 @@ from collections.abc import Sequence
 from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 
-SAMPLE_RUNS, MIN_COMMON_WORDS = (
-    (12, 40),
-    2,
-)  # runs checked first, and how many common words in them show a known language
+SAMPLE_RUNS = (12, 40)  # how many of a page's first runs are checked, in two attempts
+MIN_COMMON_WORDS = 2  # common words in those runs that show a known language
 MIN_TOKENS, SAMPLE = 20, 500  # the fewest words needed to judge a page, and the characters sampled
 MIN_LAYER_TOKENS = 60  # the fewest words needed to judge the language of a scanner's text layer
 MIN_COMMON_SHARE = 0.03  # with a lower share of common words, a text is neither English nor Welsh

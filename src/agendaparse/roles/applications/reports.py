@@ -45,8 +45,9 @@ def label_report_applications(
     details = _details(opening, title, header)
     if not _is_application(details, opening, title or ""):
         return []
-    advice = " ".join([*(line.text for line in opening if line.field == "recommendation"), *recommendations])
-    advice = " ".join(recommendations) if read_decision(" ".join(recommendations), recommending=True) else advice
+    advice = " ".join(recommendations)
+    if not read_decision(advice, recommending=True):  # the outcome may be among the opening details instead
+        advice = " ".join([*(line.text for line in opening if line.field == "recommendation"), *recommendations])
     stated = read_decision(advice, recommending=True) or next(
         (StatedOutcome(None, one) for one in decision_sentences(advice)), None
     )
@@ -81,6 +82,11 @@ def _details(opening: Sequence[FieldLine], title: str | None, header: Mapping[st
 
 
 def _is_application(draft: Draft, opening: Sequence[FieldLine], title: str) -> bool:
+    """Whether a report is about one application.
+
+    With a reference, it needs a site or a proposal, and either a planning or licensing subject or labels for both.
+    Without one, it needs an address and a title about a licence.
+    """
     site, proposal = draft.subject
     if not draft.references:
         return bool(site and address_score(site) > 1 and _LICENSING.search(title))

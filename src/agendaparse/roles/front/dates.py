@@ -206,7 +206,12 @@ def _is_start_time(text: str) -> bool:
 
 
 def _weight(date: DateText, text: str, line: Block) -> float:
-    """The evidence that a date in a statement is the meeting's; 0 or less if it is not."""
+    """The evidence that a date in a statement is the meeting's; 0 or less if it is not.
+
+    A date of publication or of the next meeting has none. A date in a title or in a sentence about a meeting has
+    `OF_MEETING`; only elsewhere do words such as "by" or "from" rule it out. Any other date is weighed by its position.
+    A time soon after the date adds to the weight, and long prose reduces it.
+    """
     before, after = text[: date.start], text[date.end :]
     sentence = _SENTENCE_END.split(before)[-1]
     if PUBLISHED.search(before) or _NEXT.search(sentence):

@@ -82,7 +82,7 @@ def _mark_exempt(items: Sequence[OutlineItem]) -> None:
     excluded = False
     for item in items:
         item.exempt = excluded or _is_exempt_heading(item.group or "") or _is_exempt_heading(item.title or "")
-        if any("xclu" in text.lower() and EXCLUSION.search(text) for text in (one.text for one in item.decisions)):
+        if any("exclu" in one.text.lower() and EXCLUSION.search(one.text) for one in item.decisions):
             excluded = True
         elif excluded and any(READMITTED.search(paragraph.text) for paragraph in item.paragraphs):
             excluded = False

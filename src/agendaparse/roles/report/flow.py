@@ -124,7 +124,8 @@ class _FlowBuilder:
         """Add the blocks of a cell. If at most a number is beside the cell, each of its paragraphs is a row."""
         own_rows = len(cells) == 1
         for count, source in enumerate(_cell_blocks(cell)):
-            self.row += own_rows and count > 0
+            if own_rows and count > 0:
+                self.row += 1
             block = working_copy(source, Position(row=self.row, column=cell.column, row_index=index, grid=kind))
             last = self._last_block
             if last and last.position.row == self.row and kind in ("text", "layout") and _is_number_of(last, block):

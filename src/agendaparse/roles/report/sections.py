@@ -145,7 +145,8 @@ def _demote_topics(sections: Sequence[ReportSection]) -> None:
             if section.kind != "body" and section.level == group.level:
                 last = later
         for section in sections[index + 1 : last + 1]:
-            section.level += section.level == group.level
+            if section.level == group.level:
+                section.level += 1
 
 
 def _style_rank(section: ReportSection) -> tuple[float, ...]:

@@ -185,9 +185,8 @@ def _read_attendance_item(heading: OutlineItem, tables: Sequence[Table], roster:
     body = list(heading.body)
     if is_absence:
         body = read_substitute_table(body, _tables_of(body, tables), roster, apologised=True)
-    if (
-        is_absence and body and (subject := _CONTINUES_TITLE.match(body[0].text))
-    ):  # "Apologies" / "were received from Mr Ash"
+    # The title may start the sentence: "Apologies" / "were received from Mr Ash".
+    if is_absence and body and (subject := _CONTINUES_TITLE.match(body[0].text)):
         body[0] = replace(body[0], text=f"Apologies {body[0].text[subject.end() :]}")
     _read_lists_in_item(heading, body, tables, roster, kind)
 

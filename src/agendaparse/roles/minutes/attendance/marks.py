@@ -180,7 +180,7 @@ def marked_status(mark: str, key: MarkKey) -> AttendanceKind | None:
     worded = _STATUS_CELL.fullmatch(mark)
     if worded is not None and worded["unknown"] is None:
         return "attending" if mark.lower() == "in attendance" else _meaning(worded)
-    return None if key.get(mark) == "virtual" else key.get(mark)  # who is listed as present stays so
+    return None if key.get(mark) == "virtual" else key.get(mark)  # a mark for "virtual" keeps the list's status
 
 
 def is_unrecorded(mark: str) -> bool:

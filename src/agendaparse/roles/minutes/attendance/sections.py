@@ -138,10 +138,8 @@ def _open_to_left(
     """The lists that continue to the left of a new label."""
     if at == 0:
         return []
-    if (
-        is_label(spans[at - 1].text) and not side_by_side and not names_a_status(spans[at].text)
-    ):  # "Present:   Councillors:   Ash, Elm"
-        return list(sections[:-1])
+    if is_label(spans[at - 1].text) and not side_by_side and not names_a_status(spans[at].text):
+        return list(sections[:-1])  # "Present:   Councillors:   Ash, Elm"
     return [one for one in sections if one.label is None or one.label.left < spans[at].left - COLUMN_TOLERANCE]
 
 

@@ -99,15 +99,11 @@ class Decision:
     def text(self) -> str:
         """The whole decision, without the cue and without a vote or reasons run into its last block."""
         below = text_of_blocks(self.continuation)
-        if (
-            self.continuation
-            and self.continuation[-1].table is None
-            and "eason" not in text_of_blocks(self.continuation[:-1])
-        ):
+        reasons_started = "eason" in text_of_blocks(self.continuation[:-1])  # "Reason" or "reason"
+        if self.continuation and self.continuation[-1].table is None and not reasons_started:
             below = below[: trailer_start(below, len(below) - len(self.continuation[-1].text) + 1)]
-        repeats_that = (
-            below[:5].lower() == "that " or not self.cue.starts_paragraph
-        )  # "It was agreed that;" / "That ..."
+        # "It was agreed that;" / "That ..."
+        repeats_that = below[:5].lower() == "that " or not self.cue.starts_paragraph
         inline_text = "" if below and repeats_that and _ONLY_THAT.fullmatch(self.inline_text) else self.inline_text
         text = f"{inline_text} {below}".strip()
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text

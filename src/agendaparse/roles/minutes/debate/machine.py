@@ -95,7 +95,8 @@ class Debate:
         if question.kind == "substantive":
             self._pending.clear()
         self._push(question)
-        self._last_moved, self._last_put, self._last_resolved = None if event.recalled else question, None, None
+        self._last_moved = None if event.recalled else question
+        self._last_put = self._last_resolved = None
 
     def _on_seconded(self, event: Seconded) -> None:
         question = next((one for one in reversed(self._pending) if one.proposer and one.seconder is None), None)
@@ -162,7 +163,8 @@ class Debate:
             self._decide(question, outcome)
         if question is None or question.kind == "amendment" or question.amended:
             return
-        if question.kind != "procedural" and self._last_put is moved is not question and is_procedural(event.text):
+        voted_on_later_motion = self._last_put is moved and moved is not question
+        if question.kind != "procedural" and voted_on_later_motion and is_procedural(event.text):
             return  # the resolution of the procedural motion just carried
         self._end_debate_on(question)
         if named != "amendment" and outcome in ("lost", "withdrawn"):
@@ -344,7 +346,7 @@ def _is_consistent(question: Question, ballot: Ballot) -> bool:
 
 
 def _restates(question: Question, ballot: Ballot) -> bool:
-    """Return whether a ballot for which no question is pending can be more about the question put last."""
+    """Return whether a ballot only adds counts or an outcome to a question that was already put or resolved."""
     if not question.tally.is_completed_by(ballot.tally):
         return False
     if ballot.outcome is None or question.outcome in (None, ballot.outcome) or question.inferred:

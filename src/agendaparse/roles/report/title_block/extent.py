@@ -37,7 +37,8 @@ def find_extent(flow: Flow) -> tuple[int, int]:
                 break
         elif _is_section_heading(flow, index) or (index >= title_label and _starts_body(flow, index, margin)):
             above = flow[index - 1]
-            end -= end > certain and isinstance(above, Block) and is_heading(above) and not is_heading(item)
+            if end > certain and isinstance(above, Block) and is_heading(above) and not is_heading(item):
+                end -= 1  # the heading above the first paragraph belongs to the body
             break
         end = index + 1
         if isinstance(item, Table) or _is_typical(item) or (item.position.follows_in_row and certain == index):
