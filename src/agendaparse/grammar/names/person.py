@@ -123,7 +123,7 @@ _ROLE_PATTERNS = tuple(
 )
 _POST = {letters.upper() for letters in POST_NOMINALS}
 COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
-"""The initials of a council after a name: "Ann Ash KCC"."""
+"""The initials of a council after a name: "Ann Ash HDC"."""
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
 _NAME_TOKEN = regex.compile(r"\S+")
 _NAME_START = regex.compile(rf"\p{{Lu}}|{_PREFIXED}|{_DOUBLE_F}")

@@ -7,13 +7,12 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import (
-    ARTICLE,
     ATTENDING,
     clean_title,
-    name_after_title,
     names_organisation,
     without_note,
 )
+from agendaparse.grammar.names.name_start import find_name
 from agendaparse.grammar.names.person import (
     ANY_NAME,
     COUNCIL_LETTERS,
@@ -32,12 +31,8 @@ from agendaparse.grammar.names.split import BRACKETS, DASH, LABEL, initials_afte
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import (
     CHAIR,
-    JOB_WORDS,
     PARTIES,
 )
-
-LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent", "attendance", "and", "also", "by"})
-"""Words that may come before the first person of a list."""
 
 
 class NameSegment(NamedTuple):
@@ -84,11 +79,9 @@ _CHAIR_OF = regex.compile(
 )
 _MAX_LABELLED_WORDS = 150  # in a segment that is searched for nested labels
 _SHORT_NOTE = 4  # words after a dash
-_MAX_TITLE_WORDS = 8  # words of a job title before a name
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
 _KEY = regex.compile(r"\s*|\p{Lu}[\p{L}.'’ ]{0,5}\p{Lu}\p{Ll}?")
 _KEY_IN_BRACKETS = regex.compile(rf"\((?P<key>{_KEY.pattern})\)\.?")
-_BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}{3,})")  # "ABC Cllrs Ash and Elm"
 _POST_NEXT = regex.compile(r"\s*\(|\s+[-–—]|[–—]|-\s")
 _COUNCILLOR_AFTER = regex.compile(rf"(?:\p{{Lu}}\p{{Ll}}+\s+)?(?:{CLLR}\.?)")
 _REPRESENTING = regex.compile(
@@ -184,45 +177,6 @@ def _with_post(text: str, segment: NameSegment, post: str, start: int, *, is_lab
     return segment
 
 
-def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
-    """Find a name with an office or honorific, and any role or post printed before it."""
-    bracket = part.find("(")
-    titled = TITLED_NAME.search(part, 0, bracket if bracket > 0 else len(part))
-    if titled is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
-        titled = TITLED_NAME.search(part)
-    if titled is None or titled.start() == 0:
-        return titled, None, None
-    before = part[: titled.start()].strip(" -–:(")
-    last = before.split()[-1] if before.split() else ""
-    role = parse_role(before)
-    is_post = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
-    if role is None and is_post and len(before.split()) < _MAX_TITLE_WORDS:
-        return titled, None, clean_title(before)
-    if role is None and not (last.islower() or last.lower() in LEAD_WORDS or not last or _BODY_FIRST.fullmatch(before)):
-        return None, None, None
-    return titled, role, None
-
-
-class _NameStart(NamedTuple):
-    """The match of a name in a segment, whether it has an office or honorific, and the role or post before it."""
-
-    match: regex.Match[str] | None
-    is_titled: bool
-    role: str | None = None
-    position: str | None = None
-
-
-def _find_name(part: str) -> _NameStart:
-    """Find a titled name, or else an untitled one after a role or post or at the start."""
-    titled, role, position = _titled_name(part)
-    if titled is not None:
-        return _NameStart(titled, True, role, position)
-    if start := name_after_title(part):
-        role = parse_role(part[:start])
-        position = None if role else clean_title(part[:start].rstrip(" ("))
-    return _NameStart(ANY_NAME.match(part, start), False, role, position)
-
-
 def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     """Read a segment as a person and their qualifiers; failing that as a job title or as other words.
 
@@ -232,7 +186,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     part, start = unclassified.value, unclassified.start
     words = without_note(part.strip(" ."))
     job = unclassified._replace(kind="job", value=words) if is_job_title(words) else None
-    match, is_titled, role, position = _find_name(part)
+    match, is_titled, role, position = find_name(part)
     built = build_person(match, start + match.start(), titled=is_titled) if match is not None else None
     if match is None or built is None:
         return job or unclassified
