@@ -106,6 +106,11 @@ def declarers(item):
         ("Other Interests - Councillor Elm, item 5, governor.", ["Elm"]),
         ("Datganodd y Cynghorwyr M Onnen a H Derwen gysylltiad personol ag eitem 5.", ["M Onnen", "H Derwen"]),
         ("Gwnaeth y Cynghorydd M. Onnen ddatganiad o ddiddordeb yn eitem 4.", ["M. Onnen"]),
+        ("Councillor Ash – Chair of the meeting – read a notice.\nCouncillor Ash – welcomed the public.\nCouncillor Elm (in the Chair for item 5)", []),
+        ("Councillor Fir is the Cabinet Member for Parks.\nCouncillor Oak was a new member.", []),
+        ("Mr Moss notified Members that the register of interests was online.", []),
+        ("Councillor Elm explained that as a governor of Alder School he would take no part.", ["Elm"]),
+        ("Councillor Elm: Application 31/0042 - ward member.", ["Elm"]),
     ],
 )  # fmt: skip
 def test_declarations(text, people):

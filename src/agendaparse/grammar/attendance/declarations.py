@@ -34,6 +34,7 @@ _INTEREST = regex.compile(
       (?: an? | the | one\s+of | appointed | members? | trustees? | governors? | employed | director | chair\w* | owner
         | related | acquainted | known | married | friend\w* | in\s+receipt | neighbours? | patients? | tenants? | close
       ) \b
+    | as \s+ an? \s+ (?:member|trustee|governor|director|employee|tenant|landlord) \b    # "as a governor"
     | (?:lived|lives|worked|works|owned|owns|knew|knows|held|holds|sat|sits|rented|rents|had|has) \b  # "he rents"
     )"""
 )
@@ -72,7 +73,9 @@ _REQUEST = regex.compile(
     r"\b(?:were|was|are|is)\s+(?:asked|invited|reminded|requested)\b|\bshould\s+declare\b|\basked\s+(?:whether|if)\b",
     regex.IGNORECASE,
 )
-_ADVICE = regex.compile(rf"\b(?:should|must|rules|guidance|advice|any|members|{CLLRS})\b", regex.IGNORECASE)
+_ADVICE = regex.compile(
+    rf"\b(?:should|must|rules|guidance|advice|any|members|{CLLRS}|o[fn]\s+interests)\b", regex.IGNORECASE
+)
 _OWN = regex.compile(r"\b(?:s?he|they|his|her|their)\b|^an?\s", regex.IGNORECASE)
 _AFFIRMED = regex.compile(
     r"""(?x) \b (?:declared|made|had) \s+ an? \s+ (?:[\p{L}-]+\s+){0,4} (?:interest|transparency|connection) \b
@@ -81,7 +84,7 @@ _AFFIRMED = regex.compile(
 )
 _STATEMENT = regex.compile(  # "Cllr Ash is a governor", "Cllrs Ash and Elm had been lobbied"
     r"""(?x) (?:It\s+was\s+noted\s+that\s+)? (?P<who>.{3,120}?) \s
-    (?P<what> (?: (?:is|was) \s+ (?:an?|the) \s+ (?:\p{L}+\s+){0,2}
+    (?P<what> (?: (?:is|was) \s+ (?:an?|the) \s+ (?!new|Cabinet|Executive|Lead) (?:\p{L}+\s+){0,2}
                     (?i:member|trustee|governor|director|employee|tenant|owner|landlord|patron)
                 | (?:was|were|had\s+been) \s+ lobbied ) \b .* )"""
 )
@@ -97,8 +100,8 @@ _OF_OFFICE = regex.compile(r"\b(?:oath|acceptance)\s+of\s+office\b", regex.IGNOR
 _EMPTY = regex.compile(r"n/?a|not\s+applicable|no|[-–—]*", regex.IGNORECASE)
 _FINAL_AND = regex.compile(r",?\s+and\s*$")
 _INTEREST_WORD = regex.compile(
-    r"""(?ix) item | interest | minute | pecuniary | personal | prejudicial | owner\b | neighbour | adjacent
-    | famil(?:y|ial)
+    r"""(?ix) item | interest | minute | application | pecuniary | personal | prejudicial | owner\b
+    | neighbour | adjacent | famil(?:y|ial)
     | eitem | diddordeb | cofnod | rhagfarn | perchennog | tirfeddiannwr | cymydog | wrth\s+ymyl | teulu"""
 )
 _CONNECTION = regex.compile(
@@ -109,6 +112,7 @@ _CONNECTION = regex.compile(
       | made | been | attended | spoken                                              # "had worked with the applicant"
     ) \b"""
 )
+_CHAIRING = regex.compile(r"in\s+the\s+chair\b|chair\w*\s+(?:of|for)\s+(?:the|this)\s+meeting\b", regex.IGNORECASE)
 _APPLICATION_NUMBER = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")
 _NEXT_MEMBER = regex.compile(
     rf"""(?x) (?:;|\s(?:and|&)) \s+ (?= {ANY_TITLE}\b [^;]{{3,40}} \s (?:[-–—]|re) \s )   # "...; Cllr Elm - item 6"
@@ -129,7 +133,10 @@ _NAME_AND_INTEREST = regex.compile(
     ) \s* (?P<what>.{4,}) $"""
 )
 _NAME_AND_ANY_TEXT = regex.compile(r"(?P<who>[^()]{3,120}?)\s(?:[-–—]\s(?P<what>.{3,})|\((?P<what>[^()]{3,})\)[.;]?)")
-_ATTENDANCE_NOTE = regex.compile(r"apolog|absent|substitut|arriv|\b(?:joined|left)\b", regex.IGNORECASE)
+_NOTE_ON_MEETING = regex.compile(  # what somebody did at the meeting, which is no interest
+    r"""(?ix) apolog | absent | substitut | arriv | \b (?:joined|left|meeting|in\s+the\s+chair) \b
+    | ^ (?:welcomed|thanked|reminded|asked|opened) \b"""
+)
 _DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
 _DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
     r"(?<=\b(?:interest|declared\sthat)\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
@@ -350,6 +357,8 @@ def _in_list(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText
     is_interest = (
         match["of"] or _INTEREST_WORD.search(what) or _CONNECTION.match(what) or _APPLICATION_NUMBER.match(what)
     )
+    if not match["of"] and _CHAIRING.match(what):
+        return []
     if is_interest and (listed or (len(people) == 1 and len(people[0].raw) > MIN_NAME_SHARE * len(who))):
         return [DeclarationText(one, one.raw, what) for one in people]
     return []
@@ -362,7 +371,7 @@ def read_listed_interest(text: str) -> list[DeclarationText]:
     """
     match = _NAME_AND_ANY_TEXT.fullmatch(_DOT_LEADER.sub(" – ", text))
     what = match["what"].strip(" .;") if match is not None else ""
-    if match is None or declares_nothing(what) or parse_role(what) is not None or _ATTENDANCE_NOTE.search(what):
+    if match is None or declares_nothing(what) or parse_role(what) is not None or _NOTE_ON_MEETING.search(what):
         return []
     return [DeclarationText(one, one.raw, what) for one in only_people(match["who"]) if not one.position]
 
@@ -372,7 +381,9 @@ def _with_notes_in_brackets(sentence: str) -> list[DeclarationText]:
     people = only_people(sentence) if sentence.rstrip(".").endswith(")") else []
     if not all(one.raw.rstrip(".").endswith(f"{one.name} ({''.join(one.notes)})") for one in people):
         return []
-    return [DeclarationText(one, one.raw, one.notes[0]) for one in people if one.notes]
+    return [
+        DeclarationText(one, one.raw, one.notes[0]) for one in people if one.notes and not _CHAIRING.match(one.notes[0])
+    ]
 
 
 def only_people(text: str) -> list[PersonText]:

@@ -47,6 +47,7 @@ def parse(block):
         ("Present:\nCllr Ann Ash – Alder Holt Cllr Bo Elm\nCllr Cy Fir", "present: Ann Ash / Bo Elm / Cy Fir"),
         (PRESENT + "Other Members in\nAttendance: Councillor Di Oak", THREE + " | also_present: Di Oak"),
         (PRESENT + "Officers in\nIda Moss, Solicitor\nAttendance\nHal Box, Planner", THREE + " | officer: Ida Moss / Hal Box"),
+        (PRESENT + "Officers:\nC. Sloe, Director of Place\nL. Wyn Onnen, Head of Law", THREE + " | officer: C. Sloe / L. Wyn Onnen"),
     ],
 )  # fmt: skip
 def test_people_are_separated_when_lines_are_run_together(block, people):

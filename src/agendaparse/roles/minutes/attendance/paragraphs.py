@@ -8,6 +8,7 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.grammar.names.parse import names_somebody, starts_with_person
 from agendaparse.roles.minutes.attendance.list_lines import ListLine
+from agendaparse.roles.minutes.attendance.spans import with_initial
 from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 from agendaparse.roles.minutes.line_breaks import margins_of, split_lines
 
@@ -19,7 +20,7 @@ def paragraph_lines(blocks: Iterable[Block]) -> list[ListLine]:
         if block.text == ":" and lines:  # in a column of its own
             lines[-1] = replace(lines[-1], text=f"{lines[-1].text}:")
         else:
-            lines.append(_without_mark(block))
+            lines.append(_without_mark(replace(block, text=with_initial(block)) if block.label else block))
     return [ListLine(line) for line in lines]
 
 

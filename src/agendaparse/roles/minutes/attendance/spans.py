@@ -13,6 +13,8 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.document.printed import PrintedSegment, group_into_rows
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.person import name_shaped
 
 COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may differ
 CELL_WIDTH = 100.0  # points assumed for a table column that has no measured position
@@ -20,6 +22,7 @@ PARAGRAPH_GAP = 0.7  # line heights of gap above a row that starts a new paragra
 JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
 DASH_WIDTH = 10.0  # points taken by a dash and the space after it
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
+_INITIAL = regex.compile(r"\p{Lu}\.")
 _ROW_NUMBER = regex.compile(r"^\d{1,2}[.)]\s*(?=\p{Lu})")  # "1.Ann Ash"
 _FILLER = regex.compile(
     r"""(?x) [-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+     # rules, bullets and braces
@@ -156,9 +159,15 @@ def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[ListRow]
         yield ListRow([column[index] for column in columns if index < len(column)], spaced=index == 0)
 
 
+def with_initial(block: Block) -> str:
+    """The text of a block, after any initial that layout took for the letter of a list: "L. Wyn Onnen"."""
+    is_initial = _INITIAL.fullmatch(block.label or "") is not None and not starts_with_person(block.text)
+    return f"{block.label} {block.text}" if is_initial and name_shaped(block.text.partition(",")[0]) else block.text
+
+
 def _paragraph_span(block: Block, column: int) -> ListSpan:
     """A paragraph as one span, with a star or tick that layout took for its bullet."""
-    text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else block.text
+    text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else with_initial(block)
     left = CELL_WIDTH * column
     return ListSpan(text, left, left + CELL_WIDTH / 2, (block,), block.bold or block.underlined, complete=True)
 
