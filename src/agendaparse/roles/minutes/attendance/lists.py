@@ -185,7 +185,7 @@ class _ListReader:
         if not MENTIONS_ATTENDANCE.search(line.text) or parse_role(line.text):
             return False
         if current is not None and line.is_names:
-            is_first = current.kind == "present" and not current.lines  # "The Mayor, Cllr Ash, in the Chair"
+            is_first = current.kind == "present" and current.is_empty  # "The Mayor, Cllr Ash, in the Chair"
             is_described = line.is_entry and ("\t" in line.text or line.text.endswith(")") or line.status is not None)
             if is_first or is_described or (current.kind == "substitutes" and not line.is_entry):
                 return False
