@@ -63,6 +63,9 @@ def test_the_next_meeting_is_not_a_deadline_or_years_away(closing: str, date: st
         ("The Committee adjourned at 7.30 pm for ten minutes.", None),
         ("The Committee rose at 9.15 pm.", dt.time(21, 15)),
         ("The meeting adjourned at 7.30 pm for ten minutes and closed at 9.00 pm.", dt.time(21)),
+        ("The meeting, which was adjourned between 7.10 pm and 7.20 pm, closed at 9.00 pm.", dt.time(21)),
+        ("The meeting (adjourned from 7.10 pm to 7.20 pm) ended at 9.00 pm.", dt.time(21)),
+        ("The meeting, which began at 7.00 pm, was adjourned at 9.00 pm.", dt.time(21)),
     ],
 )
 def test_a_break_is_not_the_end(text, concluded):

@@ -18,8 +18,13 @@ _BEGAN = regex.compile(
     r"\bmeeting,?\s+(?:(?:was|having)\s+)?(?:started|commenced|opened|began|convened)[\s:–-]+(?:at\s+)?",
     regex.IGNORECASE,
 )
-_ENDED = regex.compile(  # "was adjourned from 1.00 pm to 1.45 pm and ended at 4.00 pm"
-    r"\b(?:and|then)\s+(?:(?:it|finally)\s+)?(?:ended|closed|concluded|finished|rose)\s+at\b", regex.IGNORECASE
+_ENDED = regex.compile(
+    r"""
+    (?: \b(?:and|then)      # was adjourned from 1.00 pm to 1.45 pm and ended at 4.00 pm
+      | [,)]                # The meeting, which was adjourned at 1.00 pm, closed at 4.00 pm
+    ) \s+ (?:(?:it|finally)\s+)? (?:ended|closed|concluded|finished|rose) \s+ at\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _BREAK = regex.compile(  # "The Committee adjourned at 7.30 pm for ten minutes"
     r"\badjourned\b.{0,60}?\b(?:for\s+(?:\w+\s+){0,3}(?:minutes|break|lunch|refreshments)|re-?convened|resumed)\b",
