@@ -47,6 +47,7 @@ _ACTED = regex.compile(
     ) \b"""
 )
 _APOLOGIES_FROM = regex.compile(r"apolog(?![^;]*\blate)", regex.IGNORECASE)
+_LIST_SEPARATORS = ("", ")", "),", ",", ";", "and")  # between two runs of names in one list
 _UNABLE = regex.compile(
     r"""(?x) \s (?: (?:was|were) \s unable \s to \s attend
                   | (?:had\s)? (?:sent|gave|given|tendered|submitted) \s (?:(?:his|her|their)\s)? apologies ) \b"""
@@ -94,7 +95,7 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
     runs = _runs(sentence)
     apologising = False
     for run, following in zip_longest(runs, runs[1:]):
-        continues_list = apologising and run.before.strip() in "),;and"  # a substring test: "", "),", "and" and so on
+        continues_list = apologising and run.before.strip() in _LIST_SEPARATORS
         apologising = continues_list or bool(_APOLOGIES_FROM.search(run.before) or _UNABLE.match(run.after))
         own = run.people
         if following is not None and _is_replaced_by(run, following):

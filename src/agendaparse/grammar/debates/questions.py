@@ -112,13 +112,13 @@ def reference_in(text: str) -> QuestionReference:
         part=part_in(text),
         aim=aim_of(purpose["aim"]) if purpose else None,
         group=group_in(text),
-        every="mendments" in text and _EVERY_AMENDMENT.search(text) is not None,
+        every="amendments" in text.lower() and _EVERY_AMENDMENT.search(text) is not None,
     )
 
 
 def group_in(text: str) -> str | None:
     """Return the political group after which a text names an amendment: "Labour" for "the Labour Group amendment"."""
-    match = _GROUP.search(text) if "mendment" in text else None
+    match = _GROUP.search(text) if "amendment" in text.lower() else None
     return match["group"].strip() if match is not None else None
 
 

@@ -297,7 +297,7 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     if vote is None and "voted" in lower and (body := _BODY_VOTED.match(clause)):
         return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
-    if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
+    if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "substantive" in lower):
         return None
     result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
     result = _with_outcome(result, clause)

@@ -213,7 +213,7 @@ def find_council_name(text: str) -> str | None:
     Returns:
         The first name, or None. "County Council" without a place is no name.
     """
-    if "ouncil" not in text and "OUNCIL" not in text and not contains_any(text, _OTHER_CUES):
+    if "council" not in text.lower() and not contains_any(text, _OTHER_CUES):
         return None
     names = (_name_in(match) for match in _COUNCIL.finditer(text))
     return next(filter(None, names), None) or _whole_text_name(text)

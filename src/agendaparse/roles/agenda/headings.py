@@ -6,13 +6,9 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.agenda_words import (
-    is_agenda_heading,
-)
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.exempt import group_heading
-from agendaparse.roles.agenda.entries import (
-    PAGES,
-)
+from agendaparse.roles.agenda.entries import PAGES
 
 MAX_TITLE_WORDS = 14  # of a title without a number
 MAX_PART_WORDS = 24

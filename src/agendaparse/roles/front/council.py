@@ -153,7 +153,7 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
 
 def _represents(front: FrontMatter, line: Block) -> bool:
     """Whether a line is beside a member, and names the council that they sit for."""
-    before = front.left_of(line) if "ouncil" in line.text else None
+    before = front.left_of(line) if "council" in line.text.lower() else None
     return before is not None and _lists_member(before)
 
 

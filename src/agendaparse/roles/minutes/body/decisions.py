@@ -99,7 +99,7 @@ class Decision:
     def text(self) -> str:
         """The whole decision, without the cue and without a vote or reasons run into its last block."""
         below = text_of_blocks(self.continuation)
-        reasons_started = "eason" in text_of_blocks(self.continuation[:-1])  # "Reason" or "reason"
+        reasons_started = "reason" in text_of_blocks(self.continuation[:-1]).lower()
         if self.continuation and self.continuation[-1].table is None and not reasons_started:
             below = below[: trailer_start(below, len(below) - len(self.continuation[-1].text) + 1)]
         # "It was agreed that;" / "That ..."

@@ -14,9 +14,7 @@ from agendaparse.grammar.names.parse import find_people, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.reports.answers import (
-    ticked_option,
-)
+from agendaparse.grammar.reports.answers import ticked_option
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.label_words import Field

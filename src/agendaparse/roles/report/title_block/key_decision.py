@@ -13,9 +13,7 @@ from agendaparse.grammar.reports.answers import (
     read_key_decision,
     states_key_decision,
 )
-from agendaparse.grammar.reports.labels import (
-    label_field,
-)
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.list_tables import full_rows
 from agendaparse.roles.report.sections import LabelledValue, Segmentation
