@@ -222,3 +222,9 @@ def test_a_label_may_wrap_below_its_numbers():
     rows = [["Fees paid within", "12.5"], ["two weeks", ""], ["Grants", "4.0"], ["Rents", "7.5"]]
     (table,) = tables_in(rows, [60, 300], step=12)
     assert texts_of(table) == [["Fees paid within two weeks", "12.5"], ["Grants", "4.0"], ["Rents", "7.5"]]
+
+
+def test_a_line_with_a_list_marker_is_not_the_rest_of_the_label_above():
+    rows = [["i) Hall hire", "12.50"], ["ii) Grass cutting,", ""], ["Second quarter", "40.00"], ["iii) Rent", "7.50"]]
+    (table,) = tables_in(rows, [60, 300], step=12)
+    assert "Grass" not in texts_of(table)[0][0]

@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.build import build_table
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow, chunk_lines, could_have_number
-from agendaparse.layout.aligned_tables.columns import find_columns
+from agendaparse.layout.aligned_tables.columns import find_columns, is_list_marker
 from agendaparse.layout.aligned_tables.header_lines import MAX_HEADER_WORDS
 from agendaparse.layout.aligned_tables.rows import LineRange
 from agendaparse.layout.aligned_tables.tolerances import (
@@ -229,7 +229,9 @@ def _line_ranges(body: Sequence[ChunkRow]) -> list[LineRange]:
 def _is_same_row(above: ChunkRow, row: ChunkRow) -> bool:
     """Whether a line is a note on the row above, or the rest of a label that wraps before or after its numbers."""
     wraps_below = len(row.chunks) == 1 and not row.numbers and row.y - above.y <= WRAPPED_LINES
-    return _is_note(row) or _continues(above, row) or (wraps_below and row.chunks[0].text[:1].islower())
+    text = row.chunks[0].text
+    is_rest_of_label = wraps_below and text[:1].islower() and not is_list_marker(text.partition(" ")[0])
+    return _is_note(row) or _continues(above, row) or is_rest_of_label
 
 
 def _continues(above: ChunkRow, row: ChunkRow) -> bool:
