@@ -119,6 +119,8 @@ def test_date_time_and_venue(line: str, date: str, time: str | None, venue: str 
     "text",
     [
         "Deadline for questions\n31 May 2024 at 12 noon\nA meeting will be held on 4 June 2024 at 6 pm.",
+        "The meeting postponed from Tuesday 21 May 2024 will now be held on 4 June 2024 at 6 pm.",
+        "The meeting originally scheduled for 21 May 2024 will be held on 4 June 2024 at 6 pm.",
         "The meeting was first planned for 28 May 2024.\nTuesday 4 June 2024 at 6 pm",
         "Tuesday 4 June 2024\n6.00 pm\nA site visit will be held on 31 May 2024 at 10.00 am.",
         "Date: 4 June 2024\nTime: 6.00 pm\nThe Green Group meeting is on 3 June 2024 at 7.00 pm.",

@@ -51,6 +51,15 @@ _OTHER_DATE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NEXT = regex.compile(r"\bdates?\s+of\s+(?:the\s+|our\s+)?next\b", regex.IGNORECASE)  # but "The next meeting is on"
+_REPLACED = regex.compile(
+    r"""
+    \b(?: (?:postponed|adjourned|rearranged|rescheduled|deferred|moved|reconvened) \s+ from
+        | (?:originally|previously) \s+ (?:scheduled|planned|arranged) \s+ for
+        | instead \s+ of
+    ) \s+ (?:the\s+)? (?:\p{L}+day,?\s+)? $
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _PREDICATE = regex.compile(r",?\s+(?:was|were|had|having)\b")  # "The minutes of 8 May were taken as read"
 _NAMES_BODY = regex.compile(rf"\b(?:{'|'.join(BODY_NOUNS)}|agenda)\b", regex.IGNORECASE)
 _TITLED = regex.compile(
@@ -208,13 +217,13 @@ def _is_start_time(text: str) -> bool:
 def _weight(date: DateText, text: str, line: Block) -> float:
     """The evidence that a date in a statement is the meeting's; 0 or less if it is not.
 
-    A date of publication or of the next meeting has none. A date in a title or in a sentence about a meeting has
-    `OF_MEETING`; only elsewhere do words such as "by" or "from" rule it out. Any other date is weighed by its position.
-    A time soon after the date adds to the weight, and long prose reduces it.
+    A date of publication, of the next meeting or from which the meeting was moved has none. A date in a title or in a
+    sentence about a meeting has `OF_MEETING`; only elsewhere do words such as "by" or "from" rule it out. Any other
+    date is weighed by its position. A time soon after the date adds to the weight, and long prose reduces it.
     """
     before, after = text[: date.start], text[date.end :]
     sentence = _SENTENCE_END.split(before)[-1]
-    if PUBLISHED.search(before) or _NEXT.search(sentence):
+    if PUBLISHED.search(before) or _NEXT.search(sentence) or _REPLACED.search(sentence):
         return 0.0
     titled, of_meeting = _TITLED.match(sentence) is not None, MEETING_WORDS.search(sentence) is not None
     if titled and _PREDICATE.match(after):
