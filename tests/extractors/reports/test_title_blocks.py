@@ -125,6 +125,19 @@ def test_a_member_is_the_portfolio_holder_by_the_post_after_the_name() -> None:
     assert [person.name for person in found.portfolio_holders] == ["Ada Brook"]
 
 
+@pytest.mark.parametrize(
+    ("value", "names"),
+    [
+        ("Cllr Ivo Marsh, Transport and Clean Air", ["Ivo Marsh"]),
+        ("Cllrs Ivo Marsh and Ada Brook", ["Ivo Marsh", "Ada Brook"]),
+        ("Cllr Ivo Marsh (Parks) and Cllr Ada Brook (Clean Air)", ["Ivo Marsh", "Ada Brook"]),
+    ],
+)
+def test_a_portfolio_is_not_a_portfolio_holder(value: str, names: list[str]) -> None:
+    found = build.report(f"# Trees\nReport of: Head\nPortfolio Holder: {value}\n# Introduction\nText.")
+    assert [person.name for person in found.portfolio_holders] == names
+
+
 def test_the_item_of_the_paper_overrides_a_printed_one() -> None:
     assert build.report(GRID, item="7a").agenda_item == "7a"
 
