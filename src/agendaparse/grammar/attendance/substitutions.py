@@ -48,6 +48,8 @@ _ACTED = regex.compile(
 )
 _APOLOGIES_FROM = regex.compile(r"apolog(?![^;]*\blate)", regex.IGNORECASE)
 _LIST_SEPARATORS = ("", ")", "),", ",", ";", "and")  # between two runs of names in one list
+_AND_FROM = regex.compile(r"(?:,|\band)\sfrom\s$")
+_FOR_WHOM = regex.compile(r",?\s\(?for\swhom\s")
 _UNABLE = regex.compile(
     r"""(?x) \s (?: (?:was|were) \s unable \s to \s attend
                   | (?:had\s)? (?:sent|gave|given|tendered|submitted) \s (?:(?:his|her|their)\s)? apologies ) \b"""
@@ -96,6 +98,7 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
     apologising = False
     for run, following in zip_longest(runs, runs[1:]):
         continues_list = apologising and run.before.strip() in _LIST_SEPARATORS
+        continues_list = continues_list or (bool(found.apologies) and _resumes_apologies(run))
         apologising = continues_list or bool(_APOLOGIES_FROM.search(run.before) or _UNABLE.match(run.after))
         own = run.people
         if following is not None and _is_replaced_by(run, following):
@@ -116,11 +119,16 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
     return found
 
 
+def _resumes_apologies(run: _NameRun) -> bool:
+    """Whether a list of apologies continues after a clause on a substitute: "... substituted, and from Cllr Fir"."""
+    return bool(_AND_FROM.search(run.before) or _FOR_WHOM.match(run.after))
+
+
 def _is_replaced_by(run: _NameRun, following: _NameRun) -> bool:
     """Whether the people of one run are absent, and those of the next are their substitutes."""
-    return bool(
-        _BY.search(run.after) or (_APPOINTED.fullmatch(run.after) and _AS_OWN_SUBSTITUTE.match(following.after))
-    )
+    appointed = _APPOINTED.fullmatch(run.after) and _AS_OWN_SUBSTITUTE.match(following.after)
+    acted_for = _FOR_WHOM.fullmatch(run.after) and _ACTED.match(following.after)
+    return bool(_BY.search(run.after) or appointed or acted_for)
 
 
 def _pair_count(first: _NameRun, second: _NameRun) -> int:

@@ -78,6 +78,8 @@ def changes(title, *body):
         ("Apologies for absence and substitutions were received as follows:\nCouncillor Oak – substitute Councillor Yew\nCouncillor Box", "apologies: Oak / Box | present: Yew>Oak"),
         ("Apologies were received from Councillor Oak, who had nominated Councillor Yew as her substitute.", "apologies: Oak | present: Yew>Oak"),
         ("Apologies were received from Councillors Oak and Box and their respective substitutes were Councillors Yew and Moss.", "apologies: Oak / Box | present: Yew>Oak / Moss>Box"),
+        ("Apologies were received from Councillor Oak, for whom Councillor Yew was substituting, and from Councillor Fir.", "apologies: Oak / Fir | present: Yew>Oak"),
+        ("Apologies were received from Di Oak, for whom Bo Elm substituted, and Eve Yew, for whom Cy Fir substituted.", "apologies: Di Oak / Eve Yew | present: Bo Elm>Di Oak / Cy Fir>Eve Yew"),
         ("Apologies were received from Councillor Oak, for whom Councillor Yew was substituting.", "apologies: Oak | present: Yew>Oak"),
         ("Apologies for early departure were received from Councillor Elm.", ""),
         ("Apologies were received from Mr Oak and Mrs Yew. Mr Box was present for Mr Oak.", "apologies: Mr Oak / Mrs Yew | present: Mr Box>Mr Oak"),
