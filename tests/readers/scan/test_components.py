@@ -1,8 +1,10 @@
 from __future__ import annotations
 
+import cv2
+import numpy as np
 import pytest
 
-from agendaparse.readers.scan.components import Rect, find_components
+from agendaparse.readers.scan.components import Components, Rect, find_components
 from agendaparse.readers.scan.image import to_grey
 from tests.readers.scan.draw import blank, word, write
 
@@ -33,3 +35,10 @@ def test_words_without_an_underline_keep_their_baseline() -> None:
     underlined = word("Minutes", 60, y=104)
     find_components(to_grey(page)).remove_underlines([underlined], [Rect(500, 106, 800, 108), Rect(50, 300, 400, 302)])
     assert underlined.baseline == 104
+
+
+@pytest.mark.parametrize("ink_share", [0, 0.05, 0.4, 1])
+def test_boxes_and_areas_are_those_of_opencv(ink_share):
+    ink = 255 * (np.random.default_rng(1).random((60, 80)) < ink_share).astype(np.uint8)
+    expected = cv2.connectedComponentsWithStats(ink, connectivity=8)[2][1:]
+    assert Components(ink).boxes.tolist() == expected.tolist()

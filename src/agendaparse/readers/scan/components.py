@@ -62,17 +62,18 @@ class Components:
         self.ink = ink
         count, labels = cv2.connectedComponents(ink, connectivity=8)
         self._labels = np.asarray(labels, np.int32)
-        self._inked = np.flatnonzero(ink.ravel() != 0)
-        self._component_of_pixel = self._labels.ravel()[self._inked] - 1
         self.boxes = self._measure(count - 1)
         self._centres = (self.boxes[:, :2] + self.boxes[:, 2:4] / 2).T
 
     def _measure(self, count: int) -> NDArray[Any]:
-        """Compute the boxes from the inked pixels. OpenCV visits the blank ones too, and is three times slower."""
-        rows, columns = np.divmod(self._inked, self.ink.shape[1])
-        left, right = _ranges(columns, self._component_of_pixel, count)
-        top, bottom = _ranges(rows, self._component_of_pixel, count)
-        areas = np.bincount(self._component_of_pixel, minlength=count)
+        """Compute the boxes from the horizontal runs of ink. OpenCV visits every pixel, and is three times slower."""
+        edges = np.diff(self.ink != 0, axis=1, prepend=False, append=False)
+        rows, columns = np.divmod(np.flatnonzero(edges), edges.shape[1])
+        rows, starts, ends = rows[::2], columns[::2], columns[1::2]
+        components = self._labels[rows, starts] - 1
+        left, right = _extents(starts, ends, components, count)
+        top, bottom = _extents(rows, rows + 1, components, count)
+        areas = np.bincount(components, ends - starts, minlength=count)
         return np.column_stack([left, top, right - left, bottom - top, areas]).astype(np.int32)
 
     def within(self, area: Word | Rect) -> NDArray[Any]:
@@ -107,14 +108,14 @@ class Components:
 
     def select(self, chosen: NDArray[np.bool_]) -> Pixels:
         """Return a mask with 1 for the chosen components."""
-        selected = np.zeros(self.ink.shape, np.uint8)
-        selected.ravel()[self._inked] = chosen[self._component_of_pixel]
-        return selected
+        return np.insert(chosen, 0, False).astype(np.uint8)[self._labels]
 
 
-def _ranges(values: NDArray[Any], groups: NDArray[Any], count: int) -> tuple[NDArray[Any], NDArray[Any]]:
-    """Return the lowest value of each group, and its highest value plus one."""
-    lowest, highest = np.full(count, values.max(initial=0)), np.zeros(count, values.dtype)
-    np.minimum.at(lowest, groups, values)
-    np.maximum.at(highest, groups, values)
-    return lowest, highest + 1
+def _extents(
+    starts: NDArray[Any], ends: NDArray[Any], groups: NDArray[Any], count: int
+) -> tuple[NDArray[Any], NDArray[Any]]:
+    """Return the lowest start and the highest end in each group."""
+    lowest, highest = np.full(count, starts.max(initial=0)), np.zeros(count, ends.dtype)
+    np.minimum.at(lowest, groups, starts)
+    np.maximum.at(highest, groups, ends)
+    return lowest, highest
