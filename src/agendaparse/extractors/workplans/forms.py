@@ -94,7 +94,7 @@ def _complete_forms(rows: Sequence[PlanRow]) -> list[PlanRow]:
     return complete if any({"date", "decision_taker"} & row.cells.keys() for row in complete) else []
 
 
-class _Field(NamedTuple):
+class _FormField(NamedTuple):
     """A label with its value, and the unlabelled blocks between it and the previous field, grouped by table cell."""
 
     label: str
@@ -119,20 +119,20 @@ def labelled_rows(items: Sequence[Item]) -> list[PlanRow]:
     return rows if len(rows) >= MIN_FORMS else []
 
 
-def _is_title_labelled(fields: Sequence[_Field]) -> bool:
+def _is_title_labelled(fields: Sequence[_FormField]) -> bool:
     """Whether a field such as "Subject" gives each title. Under an emphasised title, "Decision" is the summary."""
     above = [_title(field.before) for field in fields if plan_role(field.label) == "title"]
     return len(above) >= MIN_FORMS and 2 * sum(bool(one and _is_emphasised(one)) for one in above) <= len(above)
 
 
-def _fields(items: Sequence[Item]) -> Iterator[_Field]:
+def _fields(items: Sequence[Item]) -> Iterator[_FormField]:
     """The fields of a paper: "Label: value" anywhere, or outside tables a recurring label and the block after it."""
     counts = Counter(item.text for item in items if isinstance(item, Block))
     before: list[list[Block]] = []
     pending: str | None = None  # a label that waits for its value
     for item in items:
         if isinstance(item, Block) and pending is not None:
-            yield _Field(pending, item, before)
+            yield _FormField(pending, item, before)
             pending, before = None, []
         elif isinstance(item, Block) and counts[item.text] >= MIN_FORMS and _is_label(item.text):
             pending = item.text.rstrip(": ")
@@ -142,7 +142,7 @@ def _fields(items: Sequence[Item]) -> Iterator[_Field]:
                 for block in blocks:
                     label, _, value = block.text.partition(":")
                     if value.strip() and plan_role(label) is not None:
-                        yield _Field(label.strip(), block.excerpt(value.strip()), before)
+                        yield _FormField(label.strip(), block.excerpt(value.strip()), before)
                         before = [[]]
                     elif has_words(block.text):
                         before[-1].append(block)
