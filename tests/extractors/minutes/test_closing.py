@@ -6,12 +6,7 @@ import datetime as dt
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
-
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
+from tests.extractors.minutes.samples import FOUR_MEMBERS, TITLE_BLOCK, TOWN_COUNCIL
 
 
 def test_the_time_before_the_words_that_close_a_meeting() -> None:

@@ -4,13 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
-
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
+from tests.extractors.minutes.samples import PREAMBLE, TITLE_BLOCK
 
 
 def items_of(text):

@@ -3,13 +3,9 @@
 from dataclasses import replace
 
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import PREAMBLE
 
 ACTIONS = {"Pond": "Clerk", "Trees": "On-going", "Roads": "None", "Finance": "AA"}
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
 
 
 def test_a_status_in_the_action_column_is_not_an_owner() -> None:

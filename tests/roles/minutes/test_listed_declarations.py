@@ -4,16 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of, table
-
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
+from tests.extractors.minutes.samples import FOUR_MEMBERS, PREAMBLE, TOWN_COUNCIL
 
 
 def items_of(text):

@@ -7,11 +7,11 @@ import pytest
 
 from agendaparse.extractors.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
+from tests.extractors.minutes.samples import TITLE_BLOCK
 
 BUSINESS = "\nPresent: Cllrs Ash and Elm\n**1. Apologies**\nNone.\n**2. Minutes**\nThose of 5 June 2023 were signed."
 AMBRY = "Ambry Community Council"
 BODY = "\nPresent: Councillors Ash and Elm\n**1. Apologies**\nNone.\n**2. Minutes**\nThose of 6 February were signed."
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
 
 
 def title_blocks():

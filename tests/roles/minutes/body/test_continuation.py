@@ -6,13 +6,9 @@ import re
 import pytest
 
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import ATTENDANCE, PREAMBLE
 
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
 NARRATIVE = [
     "The Leader said that the panel had considered Executive\nDecision - 31/0042 on the pier.",
     "RESOLVED <to let the pier.> The Committee also RESOLVED <to paint it.>",
@@ -22,7 +18,6 @@ NARRATIVE = [
     "The Committee received the report of the Director.\nShe spoke.\nMembers asked about rust.\nShe replied.",
     "Councillor Ash moved, seconded by Councillor Elm:\nThis Council resolves to let the pier.\nThe motion was lost.",
 ]
-ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
 
 
 def items_of(text):

@@ -4,20 +4,10 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import ATTENDANCE, FOUR_MEMBERS, PREAMBLE, TITLE_BLOCK, TOWN_COUNCIL
 
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
 TEXT = "The report was introduced by the officer and discussed."
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
-ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
 
 
 def items_of(text):

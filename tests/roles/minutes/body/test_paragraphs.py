@@ -2,12 +2,7 @@
 """The paragraphs of a minute."""
 
 from tests.extractors.minutes.build import minutes_of
-
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
+from tests.extractors.minutes.samples import PREAMBLE
 
 
 def items_of(text):

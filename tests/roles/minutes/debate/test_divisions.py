@@ -4,18 +4,14 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import INITIALS_KNOWN, TITLE_BLOCK, TOWN_COUNCIL
 from tests.roles.minutes.debate.build import AMENDMENT, MOTION, motions_of
 
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
 DIVISIONS = [
     "On a division, there voted:- For the motion (3) - the Convener; and Councillors Beech and Elm; For the amendment (1) - Councillor Oak.",
     "Motion - 3 votes\nAmendment - 1 vote",
     "On a vote being taken, the MOTION received 3 votes and the AMENDMENT received 1 vote, and the MOTION was CARRIED.",
 ]
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-INITIALS_KNOWN = "**PRESENT: Councillors Ann Ash (AA), Ben Elm (BE), Cy Fir (CF) and Di Oak (DO)**\n**1. BUSINESS**\n"
 
 
 def motion_texts(text: str) -> list[tuple[str, str | None, str | None]]:

@@ -6,15 +6,8 @@ import pytest
 from agendaparse.checks.votes import check_votes
 from agendaparse.extractors.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
+from tests.extractors.minutes.samples import INITIALS_KNOWN, PREAMBLE
 from tests.roles.minutes.debate.build import AMENDMENT, CLOSURE, MOTION, OPENING, SECOND_AMENDMENT, motions_of, summary
-
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
-INITIALS_KNOWN = "**PRESENT: Councillors Ann Ash (AA), Ben Elm (BE), Cy Fir (CF) and Di Oak (DO)**\n**1. BUSINESS**\n"
-
 
 DEBATES = [
     # Amendments and the substantive motion

@@ -4,16 +4,10 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import ATTENDANCE, FOUR_MEMBERS, INITIALS_KNOWN, TITLE_BLOCK, TOWN_COUNCIL
 
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
-INITIALS_KNOWN = "**PRESENT: Councillors Ann Ash (AA), Ben Elm (BE), Cy Fir (CF) and Di Oak (DO)**\n**1. BUSINESS**\n"
 SECONDER_FIRST = "Councillor Ash, seconded by Councillor Elm, moved that the fee be waived."
 MOTION_MOVED = "Councillor Ash moved and Councillor Elm seconded the motion."
-ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
 
 
 def movers_and_outcomes(minutes):

@@ -9,23 +9,15 @@ from agendaparse.models import Motion
 from agendaparse.roles.minutes.blocks import working_copy
 from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import FOUR_MEMBERS, PREAMBLE, TOWN_COUNCIL
 from tests.layout.build import run
 from tests.roles.minutes.debate.build import AMENDMENT, MOTION, SECOND_AMENDMENT, motions_of, summary
 
 MARKS = [("✓", ""), ("X", ""), ("✔", "✗"), ("ü", ""), ("\uf0fc", ""), ("√", "-"), ("/", "")]
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
 SIDES = [
     "**There voted for the motion:**\nCouncillors Ash, Beech and Elm ........ 3\n**There voted against the motion:**\nCouncillor Oak ........ 1\n",
     "**YES**\nAsh, Beech, Elm 3\n**NO**\nOak 1\n",
 ]
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
 COMPOUND_NAMES = "**PRESENT: Councillors Ann De Vere, Ben Oak Jr, Kim-su Elm and Gil Fir**\n**1. DUES**\n"
 MOVED = "Councillor Elm moved, seconded by Councillor Fir, that dues be raised."
 

@@ -4,18 +4,8 @@
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
+from tests.extractors.minutes.samples import FOUR_MEMBERS, INITIALS_KNOWN, PREAMBLE, TOWN_COUNCIL
 from tests.roles.minutes.debate.build import MOTION, motions_of
-
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
-INITIALS_KNOWN = "**PRESENT: Councillors Ann Ash (AA), Ben Elm (BE), Cy Fir (CF) and Di Oak (DO)**\n**1. BUSINESS**\n"
 
 
 def motion_texts(text: str) -> list[tuple[str, str | None, str | None]]:

@@ -9,6 +9,7 @@ from agendaparse.models import Minutes
 from agendaparse.roles.minutes.flatten.layout_tables import TableLayout, visual_rows
 from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import FOUR_MEMBERS, TITLES, TOWN_COUNCIL
 from tests.layout.build import run
 
 ROWS = {
@@ -18,14 +19,9 @@ ROWS = {
     "Village pond": "The pond was full again.",
     "Finance": "The balance was £2,400.",
 }
-TITLES = ("Apologies for absence", "Declarations of interest", "Minutes of the last meeting", "Date of next meeting")
 CABINET_TITLES = ["Apologies for Absence", "Declarations of Interest", "Library Hours", "Parking Charges"]
 TEXT = "The report was introduced by the officer and discussed."
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
 
 
 def cell(row: int, column: int, text: str, page: int, top: float) -> Cell:

@@ -6,18 +6,13 @@ from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
+from tests.extractors.minutes.samples import FULL_LINE, PREAMBLE
 from tests.layout.build import layout_pages, lines, page, run
 
-FULL_LINE = "The Cabinet Member introduced the report and then answered many questions"
 LONG_TITLE = "REVENUE BUDGET MONITORING REPORT FOR THE QUARTER ENDING SEPTEMBER"
 CABINET_TITLES = ["Apologies for Absence", "Declarations of Interest", "Library Hours", "Parking Charges"]
 TEXT = "The report was introduced by the officer and discussed."
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
-PREAMBLE = """# Hazelmoor District Council
-# Parks Committee
-Minutes of the meeting held on 3 March 2031 at 7.00 pm
-Present: Cllrs Ash (Chairman), Elm and Oak
-"""
 
 
 def item_at(y, number, title):

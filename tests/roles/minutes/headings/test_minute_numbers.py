@@ -5,27 +5,14 @@ import pytest
 
 from agendaparse.models import Minutes
 from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import FOUR_MEMBERS, ITEMS, TITLE_BLOCK, TITLES, TOWN_COUNCIL
 
 PREAMBLE = (
     "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
 )
-ITEMS = {
-    "Apologies for absence": "Apologies were received from Cllr Fir.",
-    "Declarations of interest": "None were declared.",
-    "Minutes of the last meeting": "These were signed as a true record of the meeting in January.",
-    "Village pond": "The pond had been cleaned by volunteers. The clerk will thank them.",
-    "Finance": "The accounts were noted by all who were there.",
-    "Date of next meeting": "It will be held on Monday 9 April 2018.",
-}
-TITLES = ("Apologies for absence", "Declarations of interest", "Minutes of the last meeting", "Date of next meeting")
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
 TEXT = "The report was introduced by the officer and discussed."
 CABINET_TITLES = ["Apologies for Absence", "Declarations of Interest", "Library Hours", "Parking Charges"]
-TITLE_BLOCK = "Oakham Committee\nMinutes of the meeting held on 4 May 2031 at 7.00 pm\n"
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
 
 
 def headings_of(*parts):

@@ -4,13 +4,12 @@ import pytest
 
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import ATTENDANCE, FULL_LINE
 from tests.layout.build import layout_pages, page, run, width_of
 
 CABINET_TITLES = ["Apologies for Absence", "Declarations of Interest", "Library Hours", "Parking Charges"]
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
 TEXT = "The report was introduced by the officer and discussed."
-FULL_LINE = "The Cabinet Member introduced the report and then answered many questions"
-ATTENDANCE = "**Present**\nCouncillors Ash (Chair), Elm, Fir, Oak, Yew, Box and Ivy"
 
 
 def headings_of(*parts):

@@ -7,23 +7,12 @@ from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.models import Minutes
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
+from tests.extractors.minutes.samples import FOUR_MEMBERS, ITEMS, TOWN_COUNCIL
 
 PREAMBLE = (
     "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
 )
 ROMAN = ("I", "II", "III", "IV", "V", "VI")
-ITEMS = {
-    "Apologies for absence": "Apologies were received from Cllr Fir.",
-    "Declarations of interest": "None were declared.",
-    "Minutes of the last meeting": "These were signed as a true record of the meeting in January.",
-    "Village pond": "The pond had been cleaned by volunteers. The clerk will thank them.",
-    "Finance": "The accounts were noted by all who were there.",
-    "Date of next meeting": "It will be held on Monday 9 April 2018.",
-}
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
-FOUR_MEMBERS = "PRESENT: Councillors Ash (Chairman), Beech, Elm and Oak\n"
 
 
 def items_of(text):

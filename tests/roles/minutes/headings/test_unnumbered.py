@@ -6,24 +6,13 @@ import pytest
 import agendaparse
 from agendaparse.models import Minutes
 from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import ITEMS, TITLES, TOWN_COUNCIL
 
-ITEMS = {
-    "Apologies for absence": "Apologies were received from Cllr Fir.",
-    "Declarations of interest": "None were declared.",
-    "Minutes of the last meeting": "These were signed as a true record of the meeting in January.",
-    "Village pond": "The pond had been cleaned by volunteers. The clerk will thank them.",
-    "Finance": "The accounts were noted by all who were there.",
-    "Date of next meeting": "It will be held on Monday 9 April 2018.",
-}
 PREAMBLE = (
     "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
 )
-TITLES = ("Apologies for absence", "Declarations of interest", "Minutes of the last meeting", "Date of next meeting")
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
 TEXT = "The report was introduced by the officer and discussed."
-TOWN_COUNCIL = (
-    "Minutes of a meeting of Alder Town Council held on Monday 5 March 2018 at 7.00 pm in the Town Hall, Alder\n"
-)
 
 
 def headings_of(*parts):
