@@ -27,6 +27,7 @@ from agendaparse.layout import lay_out, stages
 from agendaparse.layout.decoration import decorate
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
+from tests.invariance.fields import without_fields
 
 WITHOUT_COLOURS = frozenset({"pipes", "tabs", "text", "placed", "placed-xml"})
 WITHOUT_ICON_OUTLINES = frozenset({"html"})
@@ -101,7 +102,7 @@ def comparable(pack: AgendaPack, form: str, not_compared: frozenset[str]) -> Any
         for part in (part for report in plain["reports"] for part in report["content"]):
             if not (part["number"] or "")[:1].isdigit():
                 del part["level"]
-    return _without(plain, not_compared)
+    return without_fields(plain, not_compared)
 
 
 def shared_facts(found: Any, original: Any) -> float:
@@ -119,9 +120,3 @@ def _facts(value: Any, name: str = "") -> Iterator[tuple[str, Any]]:
             yield from _facts(child, name)
     elif value not in (None, ""):
         yield name, value
-
-
-def _without(value: Any, names: frozenset[str]) -> Any:
-    if isinstance(value, dict):
-        return {name: _without(child, names) for name, child in value.items() if name not in names}
-    return [_without(child, names) for child in value] if isinstance(value, list) else value

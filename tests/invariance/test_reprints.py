@@ -6,11 +6,9 @@ and links, so these are removed from the original too.
 
 from __future__ import annotations
 
-import json
 import shutil
 import subprocess
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -18,6 +16,7 @@ from agendaparse.api import assemble
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
 from fixtures.render.manifest import PACKS
+from tests.invariance.fields import plain_values
 
 FILES = sorted(PACKS.glob("*/*-untagged.pdf"))
 # Boxes differ by a fraction of a point, and so do the gaps that decide where a block of section text ends. Word counts
@@ -35,12 +34,6 @@ def parse_without_metadata(file: Path) -> AgendaPack:
     return assemble(document)
 
 
-def comparable(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {name: comparable(child) for name, child in value.items() if name not in NOT_COMPARED}
-    return list(map(comparable, value)) if isinstance(value, list) else value
-
-
 def without_repair_warning(pack: AgendaPack) -> AgendaPack:
     """Remove the warning that cairo causes by defining the same transparency twice."""
     return pack.model_copy(update={"diagnostics": tuple(d for d in pack.diagnostics if d.code != "document-repaired")})
@@ -51,5 +44,5 @@ def test_a_reprint_gives_the_same_facts(file: Path, tmp_path: Path) -> None:
     reprint = tmp_path / file.name
     subprocess.run(["pdftocairo", "-pdf", file, reprint], check=True)
     packs = (without_repair_warning(assemble(read(reprint))), parse_without_metadata(file))
-    found, original = (comparable(json.loads(pack.to_json())) for pack in packs)
+    found, original = (plain_values(pack, NOT_COMPARED) for pack in packs)
     assert found == original

@@ -6,7 +6,6 @@ This needs no gold facts. Where the two differ, one of them is wrong, and the pa
 from __future__ import annotations
 
 import io
-import json
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -16,6 +15,7 @@ import pytest
 import agendaparse
 from agendaparse.models import AgendaPack
 from tests.corpus import fixture_pdfs, has_text, name_of, parsed, shared_pdfs
+from tests.invariance.fields import plain_values
 
 NOT_COMPARED = frozenset({"where", "diagnostics", "quality", "source", "sections", "council"})
 """Boxes, diagnostics, bookmarks and the alternative text of a logo are not printed text."""
@@ -27,16 +27,6 @@ KNOWN_DIFFERENCES = {
     "kent-council-minutes-2025-01-09/minutes.pdf": ".minutes[0].items[3].motions",  # strike-through drawn as lines
 }
 """For each file with a known difference, the part of the result that differs."""
-
-
-def facts(pack: AgendaPack) -> object:
-    return comparable(json.loads(pack.to_json()))
-
-
-def comparable(value: object) -> object:
-    if isinstance(value, dict):
-        return {key: comparable(child) for key, child in value.items() if key not in NOT_COMPARED}
-    return [comparable(child) for child in value] if isinstance(value, list) else value
 
 
 def differences(one: object, other: object, path: str = "") -> Iterator[str]:
@@ -64,7 +54,8 @@ def untagged(path: Path) -> bytes:
 
 def assert_same_facts(tagged: Path, untagged_pack: AgendaPack) -> None:
     known = KNOWN_DIFFERENCES.get(name_of(tagged), "-")
-    found = [line for line in differences(facts(parsed(tagged)), facts(untagged_pack)) if not line.startswith(known)]
+    facts = (plain_values(pack, NOT_COMPARED) for pack in (parsed(tagged), untagged_pack))
+    found = [line for line in differences(*facts) if not line.startswith(known)]
     assert not found, "\n".join(found)
 
 
