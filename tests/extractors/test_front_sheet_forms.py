@@ -143,7 +143,7 @@ def test_the_agenda_beats_a_longer_list_of_guidance_and_keeps_the_runner_up():
         ("2", "Minutes", (1, 4)),
         ("3", "Budget", (5, 9)),
     ]
-    assert len(agenda.choice.runner_up.headings) == len(guidance)
+    assert len(agenda.choice.runner_up.value) == len(guidance)
     assert agenda.choice.margin > 0
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sized
 from typing import TYPE_CHECKING
 
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
-from agendaparse.roles.outlines import OutlineChoice
+from agendaparse.roles.readings import Choice
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:
@@ -15,11 +16,11 @@ NARROW_MARGIN = 0.1  # a lead in outline score; ten numbered bold headings score
 NAMES_SHOWN = 6
 
 
-def check_outline(choice: OutlineChoice | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
+def check_outline(choice: Choice[Sized] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
     """Report `outline-uncertain` if an outline with other items scored nearly as well as the one used."""
     if choice is None or choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
         return []
-    used, other = len(choice.best.headings), len(choice.runner_up.headings)
+    used, other = len(choice.best.value), len(choice.runner_up.value)
     kind = paper.kind.replace("_", " ")
     return [
         Diagnostic(

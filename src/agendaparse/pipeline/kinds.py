@@ -22,6 +22,7 @@ from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
 from agendaparse.roles.papers.first_pages import is_briefing, is_distribution_list, is_interests_guidance, is_slide_deck
+from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:
@@ -43,19 +44,23 @@ class KindEvidence:
     @property
     def likeliest_kind(self) -> SectionKind:
         """The kind with the highest product of the classifier's probability and its support."""
-        return max(self._scores, key=self._scores.__getitem__, default=self.paper.kind)
+        return self.choice.best.value
 
     @property
     def close_runner_up(self) -> SectionKind | None:
         """Another kind whose structure the paper has too, and which scores nearly as high."""
-        best, scores = self.likeliest_kind, self._scores
-        close = (kind for kind in scores if kind != best and scores[kind] >= CLOSE_SCORE_RATIO * scores[best])
+        best = self.choice.best
+        others = (one for one in self.choice.readings if one is not best)
+        close = (one.value for one in others if one.score >= CLOSE_SCORE_RATIO * best.score)
         return next((kind for kind in close if self._support(kind) >= BASE_SUPPORT), None)
 
     @cached_property
-    def _scores(self) -> dict[SectionKind, float]:
-        probabilities = self.paper.kind_probabilities if _is_uncertain(self.paper) else {}
-        return {kind: probability * self._support(kind) for kind, probability in probabilities.items()}
+    def choice(self) -> Choice[SectionKind]:
+        """The kinds that the classifier allows, each scored by its probability times its support."""
+        if not _is_uncertain(self.paper):
+            return choose([Reading(self.paper.kind, self.paper.kind, 1.0)])
+        probabilities = self.paper.kind_probabilities.items()
+        return choose(Reading(kind, kind, probability * self._support(kind)) for kind, probability in probabilities)
 
     @cached_property
     def has_plan(self) -> bool:

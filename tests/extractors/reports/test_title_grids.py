@@ -89,10 +89,10 @@ def test_every_grid_gives_the_same_fields(name):
 
 
 def test_the_runner_up_and_the_margin_are_kept():
-    contest = label_report(items(*GRIDS["labels above their values"])).title_contest
-    assert contest.winner != "layout"
-    assert contest.runner_up is not None
-    assert contest.margin > 0
+    choice = label_report(items(*GRIDS["labels above their values"])).title_choice
+    assert choice.best.name != "layout"
+    assert choice.runner_up is not None
+    assert choice.margin > 0
 
 
 def test_answers_in_adjacent_rows_are_not_joined():

@@ -240,6 +240,6 @@ def test_the_outline_is_compared_with_those_of_the_styles():
     text = (
         f"{HEAD}# 1. Summary\nText.\n# Bins\nText.\n# Salt\nText.\n# 2. Recommendations\nText.\n# 3. Background\nText."
     )
-    contest = label_report(items(text)).outline_contest
-    assert contest.winner == "rules"
-    assert contest.margin > 0
+    choice = label_report(items(text)).outline_choice
+    assert choice.best.name == "rules"
+    assert choice.margin > 0

@@ -34,7 +34,7 @@ from agendaparse.roles.agenda.listing import ListedItem, list_items
 from agendaparse.roles.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.roles.agenda.readings import choose_items
 from agendaparse.roles.agenda.subitems import mark_sub_items
-from agendaparse.roles.outlines import OutlineChoice
+from agendaparse.roles.readings import Choice
 from agendaparse.roles.series import Numbered, missing_between
 
 MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
@@ -60,7 +60,7 @@ class Agenda:
     supplement: bool = False
     printed: Sequence[Item] = ()
     outline: Sequence[ListedItem | Block] = ()
-    choice: OutlineChoice | None = None
+    choice: Choice[Sequence[Numbered]] | None = None
 
     @property
     def listed(self) -> list[ListedItem]:
@@ -104,7 +104,8 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
     breaks = {index for index, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
     breaks |= {index for index in range(len(entries)) if is_lettered_part(entries, index)}
-    series, choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
+    choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
+    series = choice.best.value
     label_unpunctuated_numbers(entries, series)
     supplement = supplement or _lists_only_some(entries, series)
     if series:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from dataclasses import replace
 from itertools import pairwise
 from math import sqrt
 from typing import NamedTuple
@@ -19,8 +18,9 @@ from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.roles.agenda.entries import has_page_range
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
-from agendaparse.roles.outlines import OutlineChoice, Proposal, describe_heading, propose_by_style, score_outline
+from agendaparse.roles.outlines import Proposal, describe_heading, propose_by_style, score_outline
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
+from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.roles.series import Numbered
 
 PAGE_RANGES = 2.0  # the weight of an item that has a page range
@@ -50,7 +50,7 @@ def choose_items(
     names_part: Callable[[Block], bool],
     *,
     supplement: bool,
-) -> tuple[Sequence[Numbered], OutlineChoice]:
+) -> Choice[Sequence[Numbered]]:
     """Choose the entries that are the titles of items.
 
     Args:
@@ -59,9 +59,6 @@ def choose_items(
         breaks: The positions of headings after which the numbers may restart.
         names_part: Whether an entry is the heading of a part.
         supplement: Whether any number may be skipped.
-
-    Returns:
-        The titles, and the outcome of the comparison with the runner-up and the margin.
     """
     start = 0 if heading is None else heading + 1
     candidates = number_candidates(entries, heading or 0, breaks)
@@ -75,21 +72,11 @@ def choose_items(
     readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
     readings += [one for one in _example_readings(by_example, candidates) if one.indices != rules.indices]
     paged = [position for position, entry in enumerate(entries) if has_page_range(entry)]
-    proposals = [_scored(entries, reading, paged) for reading in readings]
-    proposals = [replace(one, score=one.score + example_bonus(one.headings, by_example)) for one in proposals]
-    return _best_reading(readings, proposals)
 
+    def lead_needed(rival: Sequence[Numbered]) -> float:
+        return MIN_LEAD_OF_SUPERSET if series and rules.indices < {one.index for one in rival} else MIN_LEAD
 
-def _best_reading(
-    readings: Sequence[AgendaReading], proposals: Sequence[Proposal]
-) -> tuple[Sequence[Numbered], OutlineChoice]:
-    """Keep the first reading, which is that of the rules, unless another beats it by the required lead."""
-    rules = readings[0]
-    ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
-    lead = MIN_LEAD_OF_SUPERSET if rules.series and rules.indices < readings[ranked[0]].indices else MIN_LEAD
-    best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
-    runner_up = next((proposals[index] for index in ranked if index != best), None)
-    return readings[best].series, OutlineChoice(proposals[best], runner_up, proposals[0])
+    return choose((_scored(entries, one, paged, by_example) for one in readings), lead=lead_needed)
 
 
 def _without_other_lists(
@@ -206,7 +193,9 @@ def _typical_of_items(entries: Sequence[Block], indices: Iterable[int]) -> list[
     ]
 
 
-def _scored(entries: Sequence[Block], reading: AgendaReading, paged: Sequence[int]) -> Proposal:
+def _scored(
+    entries: Sequence[Block], reading: AgendaReading, paged: Sequence[int], by_example: Sequence[Proposal]
+) -> Reading[Sequence[Numbered]]:
     """Score a reading by its numbers, titles and style, and by the page ranges that it accounts for."""
     headings = tuple(describe_heading(entries, one.index, numbered=bool(one.value)) for one in reading.series)
     top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.count.is_integer()]
@@ -220,4 +209,4 @@ def _scored(entries: Sequence[Block], reading: AgendaReading, paged: Sequence[in
     owners = {(position, indices[index - 1]) for position in own if (index := bisect_right(indices, position))}
     with_pages = {owner for position, owner in owners if position - owner <= MAX_PARAGRAPHS_TO_RANGE}
     score += PAGE_RANGES * len(with_pages) / sqrt(len(paged) or 1)
-    return Proposal(reading.source, headings, score)
+    return Reading(reading.source, reading.series, score + example_bonus(headings, by_example))

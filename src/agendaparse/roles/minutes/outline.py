@@ -26,7 +26,8 @@ from agendaparse.roles.minutes.headings.readings import choose_reading
 from agendaparse.roles.minutes.headings.titles import title_end
 from agendaparse.roles.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.title_block import MinutesHeading
-from agendaparse.roles.outlines import OutlineChoice
+from agendaparse.roles.outlines import Headings
+from agendaparse.roles.readings import Choice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
 MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
@@ -87,7 +88,7 @@ class Outline:
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
     meeting: MinutesHeading = field(default_factory=MinutesHeading)
-    choice: OutlineChoice | None = None
+    choice: Choice[Headings] | None = None
     attendance: Roster = field(default_factory=Roster)
 
 

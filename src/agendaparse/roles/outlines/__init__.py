@@ -20,7 +20,7 @@ from agendaparse.roles.outlines.proposals import (
     describe_heading,
     propose_by_style,
 )
-from agendaparse.roles.outlines.scoring import OutlineChoice, choose_outline, score_outline
+from agendaparse.roles.outlines.scoring import Headings, choose_outline, score_outline
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
 
@@ -28,7 +28,7 @@ __all__ = [
     "BlockStyle",
     "HeadingCandidate",
     "HeadingNumber",
-    "OutlineChoice",
+    "Headings",
     "Proposal",
     "attach_numbers",
     "best_sequence",

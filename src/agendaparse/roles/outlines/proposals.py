@@ -56,12 +56,10 @@ class Proposal:
     Attributes:
         source: What proposed it, in a few words.
         headings: Its headings in reading order.
-        score: Its score, once `choose_outline` has compared it with the others.
     """
 
     source: str
     headings: tuple[HeadingCandidate, ...]
-    score: float = 0.0
 
 
 def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = True) -> HeadingCandidate:

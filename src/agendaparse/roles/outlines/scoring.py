@@ -6,7 +6,7 @@ import math
 from bisect import bisect
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import accumulate, pairwise
 
 from agendaparse.document import Block
@@ -21,6 +21,7 @@ from agendaparse.roles.outlines.proposals import (
     continuity,
 )
 from agendaparse.roles.outlines.styles import BlockStyle, body_style
+from agendaparse.roles.readings import Choice, Reading, choose
 
 # The evidence that one heading adds to its outline.
 IN_SEQUENCE = 1.5  # times the continuity of its number
@@ -39,31 +40,7 @@ MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 _FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
 
 TitleTest = Callable[[str], object]
-
-
-@dataclass(frozen=True, slots=True)
-class OutlineChoice:
-    """The outcome of comparing outlines.
-
-    Attributes:
-        best: The outline that is used.
-        runner_up: The best-scoring outline that differs from it, or None.
-        by_rules: The outline of the rules, which may be `best` or `runner_up` too.
-    """
-
-    best: Proposal
-    runner_up: Proposal | None
-    by_rules: Proposal
-
-    @property
-    def margin(self) -> float | None:
-        """The lead of `best` over `runner_up`; slightly negative if the rules were kept against a higher score."""
-        return None if self.runner_up is None else self.best.score - self.runner_up.score
-
-    @property
-    def rules_won(self) -> bool:
-        """Whether the outline of the rules is the one used."""
-        return self.best is self.by_rules
+Headings = tuple[HeadingCandidate, ...]
 
 
 def choose_outline(
@@ -73,7 +50,7 @@ def choose_outline(
     *,
     is_usual_title: TitleTest,
     min_margin: float = MIN_MARGIN,
-) -> OutlineChoice:
+) -> Choice[Headings]:
     """Keep the outline of the rules unless another scores clearly higher.
 
     Args:
@@ -87,17 +64,18 @@ def choose_outline(
     challengers = list(challengers)
     by_example = [one for one in challengers if one.source == BY_EXAMPLE]
 
-    def with_score(one: Proposal) -> Proposal:
-        return replace(one, score=scorer.score(one.headings) + example_bonus(one.headings, by_example))
+    def scored(one: Proposal) -> Reading[Headings]:
+        return Reading(one.source, one.headings, scorer.score(one.headings) + example_bonus(one.headings, by_example))
 
-    by_rules = with_score(by_rules)
-    rivals = (one for one in challengers if not _is_nested(one, by_rules))
-    distinct = {_key(one): one for one in (_completed(one, by_rules) for one in rivals)}
-    distinct.pop(_key(by_rules), None)
-    ranked = sorted(map(with_score, distinct.values()), key=lambda one: -one.score)
-    if not ranked or ranked[0].score < max(MIN_SCORE, by_rules.score + _lead_needed(ranked[0], by_rules, min_margin)):
-        return OutlineChoice(by_rules, next(iter(ranked), None), by_rules)
-    return OutlineChoice(ranked[0], max([by_rules, *ranked[1:2]], key=lambda one: one.score), by_rules)
+    def lead_needed(headings: Headings) -> float:
+        keeps_all = set(_key(rules.value)) <= set(_key(headings))  # which risks little, so any lead is enough
+        return max(MIN_SCORE - rules.score, 0.0 if keeps_all else min_margin)
+
+    rules = scored(by_rules)
+    rivals = (_completed(one, by_rules) for one in challengers if not _is_nested(one, rules))
+    distinct = {_key(one.headings): one for one in rivals}
+    distinct.pop(_key(rules.value), None)
+    return choose([rules, *map(scored, distinct.values())], lead=lead_needed)
 
 
 def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], *, is_usual_title: TitleTest) -> float:
@@ -105,8 +83,8 @@ def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate],
     return _Scorer(blocks, is_usual_title).score(headings)
 
 
-def _key(proposal: Proposal) -> tuple[tuple[int, str | None], ...]:
-    return tuple((one.index, one.number.value if one.number else None) for one in proposal.headings)
+def _key(headings: Headings) -> tuple[tuple[int, str | None], ...]:
+    return tuple((one.index, one.number.value if one.number else None) for one in headings)
 
 
 def _mostly_agree(challenger: Proposal, by_rules: Proposal) -> bool:
@@ -115,21 +93,15 @@ def _mostly_agree(challenger: Proposal, by_rules: Proposal) -> bool:
     return 2 * sum(one.index in found for one in challenger.headings) >= len(challenger.headings)
 
 
-def _lead_needed(challenger: Proposal, by_rules: Proposal, min_margin: float) -> float:
-    """A challenger that keeps every heading of the rules risks little, so any lead is enough."""
-    keeps_all = set(_key(by_rules)) <= set(_key(challenger))
-    return 0.0 if keeps_all else min_margin
-
-
-def _is_nested(challenger: Proposal, by_rules: Proposal) -> bool:
+def _is_nested(challenger: Proposal, by_rules: Reading[Headings]) -> bool:
     """Whether a challenger is a list within one section of a credible outline.
 
     The last section only counts if the outline is numbered: unnumbered headings above a list may be a title block.
     """
-    before = sum(one.index < challenger.headings[0].index for one in by_rules.headings)
-    after = sum(one.index > challenger.headings[-1].index for one in by_rules.headings)
-    enclosed = before > 1 and before + after == len(by_rules.headings)
-    return enclosed and by_rules.score >= MIN_SCORE and (after > 0 or by_rules.headings[-1].number is not None)
+    before = sum(one.index < challenger.headings[0].index for one in by_rules.value)
+    after = sum(one.index > challenger.headings[-1].index for one in by_rules.value)
+    enclosed = before > 1 and before + after == len(by_rules.value)
+    return enclosed and by_rules.score >= MIN_SCORE and (after > 0 or by_rules.value[-1].number is not None)
 
 
 def _completed(challenger: Proposal, by_rules: Proposal) -> Proposal:

@@ -8,15 +8,22 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
-from agendaparse.roles.outlines import HeadingCandidate, Proposal, choose_outline, describe_heading, propose_by_style
+from agendaparse.roles.outlines import (
+    HeadingCandidate,
+    Headings,
+    Proposal,
+    choose_outline,
+    describe_heading,
+    propose_by_style,
+)
+from agendaparse.roles.readings import Choice
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, number_stem
-from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
 
 _MAX_TITLE_WORDS = 20
 
 
-def choose_main_headings(flow: Flow) -> tuple[set[int], Contest]:
+def choose_main_headings(flow: Flow) -> tuple[set[int], Choice[Headings]]:
     """Compare the headings that the rules find with the outlines that the report's own styles propose.
 
     Blocks of the best outline that the rules missed become headings.
@@ -31,12 +38,11 @@ def choose_main_headings(flow: Flow) -> tuple[set[int], Contest]:
     by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in _top_level(blocks)))
     challengers = propose_by_style(blocks, lambda candidate: _is_not_heading(candidate, blocks[candidate.index]))
     choice = choose_outline(blocks, by_rules, challengers, is_usual_title=_is_usual_title)
-    main = [blocks[candidate.index] for candidate in choice.best.headings]
+    main = [blocks[candidate.index] for candidate in choice.best.value]
     for block in main:
         if not is_heading(block):
             block.kind = "heading"
-    contest = Contest(choice.best.source, choice.runner_up.source if choice.runner_up else None, choice.margin)
-    return {id(block) for block in main if is_numbered(block)}, contest
+    return {id(block) for block in main if is_numbered(block)}, choice
 
 
 def _top_level(blocks: Sequence[Block]) -> list[int]:

@@ -38,12 +38,12 @@ def label_report(
         running_heads: The headers and footers of its first page, which may name the committee and the date.
         listed_title: Its title in the bookmarks or on the agenda. It helps to choose between printed lines.
     """
-    flow, title_contest = choose_reading(flow_of(items), listed_title)
+    flow, title_choice = choose_reading(flow_of(items), listed_title)
     captions = find_captions(flow)
     signatures = take_signatures(flow)
     explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
     text = [item for item in flow if id(item) not in explicit]
-    main_headings, outline_contest = choose_main_headings(text)
+    main_headings, outline_choice = choose_main_headings(text)
     segments = segment(text, main_headings)
     sections = segments.sections
     title_block = read_fields(segments, running_heads, listed_title)
@@ -55,8 +55,8 @@ def label_report(
     advice = [one.text for one in recommendations]
     return ReportStructure(
         title_block=title_block,
-        title_contest=title_contest,
-        outline_contest=outline_contest,
+        title_choice=title_choice,
+        outline_choice=outline_choice,
         summary=_first_text(sections, "summary"),
         supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
         purpose=_first_text(sections, "purpose") or title_block.purpose,

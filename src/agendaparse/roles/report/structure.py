@@ -10,6 +10,8 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.roles.applications import ApplicationText
+from agendaparse.roles.outlines import Headings
+from agendaparse.roles.readings import Choice
 
 _MIN_EVIDENCE = 2  # labels or headings that are evidence of a report
 
@@ -124,29 +126,21 @@ class TitleBlock:
     portfolio_holders: Sequence[TextLine] = ()
 
 
-class Contest(NamedTuple):
-    """The outcome of comparing readings: the winner, the best one that differs from it, and the winner's lead."""
-
-    winner: str
-    runner_up: str | None = None
-    margin: float | None = None
-
-
 @dataclass(frozen=True)
 class ReportStructure:
     """Everything that is needed to build a `models.Report`.
 
     Attributes:
-        title_contest: Which reading of the title block was chosen.
-        outline_contest: Which outline of the main headings was chosen.
+        title_choice: Which reading of the title block was chosen.
+        outline_choice: Which outline of the main headings was chosen.
         contacts: Groups of lines that name contact officers; each group is read on its own.
         closing_lines: The last paragraphs, which may say in a sentence whom to ask.
         tables: The data tables that no other field holds.
     """
 
     title_block: TitleBlock
-    title_contest: Contest
-    outline_contest: Contest
+    title_choice: Choice[object]
+    outline_choice: Choice[Headings]
     summary: str | None
     supports: str | None
     purpose: str | None

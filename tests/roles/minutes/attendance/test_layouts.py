@@ -66,7 +66,7 @@ def test_names_without_a_status_are_kept_as_unaccounted():
 
 def test_a_reading_that_accounts_for_every_name_has_no_runner_up():
     roster = label_minutes(paper_from_diagram(CASES["lists side by side"].split("--> ")[0]).items).attendance
-    assert (roster.reading, roster.margin, roster.unaccounted) == ("rows", None, [])
+    assert (roster.choice.best.name, roster.choice.margin, roster.unaccounted) == ("rows", None, [])
 
 
 def test_a_label_that_wraps_in_running_text_is_no_part_of_the_post_before_it():

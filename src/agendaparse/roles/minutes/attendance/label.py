@@ -34,7 +34,7 @@ from agendaparse.roles.minutes.attendance.elections import Election, elections_i
 from agendaparse.roles.minutes.attendance.list_lines import classify_lines, has_verb, record_name_roles
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
-from agendaparse.roles.minutes.attendance.readings import all_readings
+from agendaparse.roles.minutes.attendance.readings import choose_attendance
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
@@ -117,16 +117,15 @@ def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster)
         (at for at, one in enumerate(ending) if starts_present_list(one.text) and attendance_label(one.text)), None
     )
     if start is not None:
-        read_lists(all_readings(ending[start:], _tables_of(ending[start:], tables))[0].lines, roster)
+        read_lists(choose_attendance(ending[start:], _tables_of(ending[start:], tables)).best.value.lines, roster)
 
 
 def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
     """The roster of the best reading of the block before the first item."""
-    best, *others = all_readings(blocks, _tables_of(blocks, tables))
-    record_name_roles(best.lines)
-    roster = best.roster
-    roster.reading = best.name
-    roster.margin = best.score - others[0].score if others else None
+    choice = choose_attendance(blocks, _tables_of(blocks, tables))
+    record_name_roles(choice.best.value.lines)
+    roster = choice.best.value.roster
+    roster.choice = choice
     return roster
 
 
@@ -201,7 +200,7 @@ def _read_lists_in_item(
     """Read the body of an item as an attendance block. Competing readings are made only if it has columns."""
     tables = _tables_of(body, tables)
     if _has_columns(body, tables, heading):
-        lines = all_readings(body, tables, kind)[0].lines
+        lines = choose_attendance(body, tables, kind).best.value.lines
     else:
         lines = classify_lines(paragraph_lines(body))
     record_name_roles(lines)

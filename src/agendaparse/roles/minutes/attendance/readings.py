@@ -34,6 +34,7 @@ from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.score import is_conclusive, score_reading, unaccounted_names
 from agendaparse.roles.minutes.attendance.sections import ListSection, sections_of
 from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan, cell_rows, printed_rows
+from agendaparse.roles.readings import Choice, Reading, choose
 
 MAX_BLOCKS = 250  # a longer preamble is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
@@ -56,20 +57,18 @@ class AttendanceReading:
         lines: The labels, names and sentences in reading order.
         non_names: Texts that the layout shows to be headings or posts.
         roster: The people that the lines give.
-        score: How well the roster accounts for the names; comparable only among readings of one block.
     """
 
     name: str
     lines: list[ListLine]
     non_names: set[str] = field(default_factory=set)
     roster: Roster = field(default_factory=Roster)
-    score: float = 0.0
 
 
-def all_readings(
+def choose_attendance(
     blocks: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None
-) -> list[AttendanceReading]:
-    """Read an attendance block in competing ways, best first. Of equal readings the earlier one is preferred.
+) -> Choice[AttendanceReading]:
+    """Read an attendance block in competing ways, and score how well each accounts for the names.
 
     A reading that accounts for every name needs no competitor, so the later ones are not made.
 
@@ -86,9 +85,7 @@ def all_readings(
         if is_conclusive(reading.roster):
             break
     non_names = {text for reading in readings for text in reading.non_names}
-    for reading in readings:
-        reading.score = score_reading(reading.lines, reading.roster, non_names)
-    return sorted(readings, key=lambda reading: -reading.score)
+    return choose(Reading(one.name, one, score_reading(one.lines, one.roster, non_names)) for one in readings)
 
 
 def _candidates(blocks: Sequence[Block], tables: Sequence[Table]) -> Iterator[AttendanceReading]:

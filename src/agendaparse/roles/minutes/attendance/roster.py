@@ -9,6 +9,7 @@ from agendaparse.grammar.names.known import find_known, find_same
 from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.status import status_of
+from agendaparse.roles.readings import Choice
 
 MAX_INITIALS = 4  # letters that stand for a name
 
@@ -48,15 +49,13 @@ class Roster:
 
     Attributes:
         entries: The people in printed order. Contradictory statements about one person are two entries.
-        reading: The reading of the attendance block that won: "rows", "cells" or "paragraphs".
-        margin: Its score less that of the runner-up; about 1 for each person more. None if it was unopposed.
+        choice: The readings of the attendance block that were compared, or None.
         unaccounted: Name-like words in the attendance block that are no attendee's name, post or note.
         failure: The exception that stopped the labelling, or None.
     """
 
     entries: list[Attendee] = field(default_factory=list)
-    reading: str = ""
-    margin: float | None = None
+    choice: Choice[object] | None = field(default=None, compare=False, repr=False)
     unaccounted: list[str] = field(default_factory=list)
     failure: Exception | None = None
 

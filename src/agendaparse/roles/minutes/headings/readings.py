@@ -21,7 +21,7 @@ from agendaparse.roles.minutes.headings.unnumbered import find_unnumbered_items
 from agendaparse.roles.outlines import (
     HeadingCandidate,
     HeadingNumber,
-    OutlineChoice,
+    Headings,
     Proposal,
     choose_outline,
     describe_heading,
@@ -29,13 +29,14 @@ from agendaparse.roles.outlines import (
     propose_by_style,
 )
 from agendaparse.roles.outlines.examples import propose_by_example
+from agendaparse.roles.readings import Choice
 
 AssignRoles = Callable[[list[Block]], None]
 
 _values_of = attrgetter(*(one.name for one in fields(Block)))
 
 
-def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[list[Block], OutlineChoice]:
+def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[list[Block], Choice[Headings]]:
     """Label the blocks of minutes according to the best outline.
 
     Args:
@@ -52,9 +53,10 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     if subjects := _proposal_of(blocks).headings:
         challengers = _around_forms(blocks, subjects, challengers, assign_roles)
     choice = choose_outline(blocks, _proposal_of(by_rules), challengers, is_usual_title=STANDING_ITEMS.search)
-    unnumbered = find_unnumbered_items(blocks, choice.best.headings, _after_attendance(by_rules, choice.best))
-    if not choice.rules_won:
-        return _labelled(blocks, [choice.best, unnumbered], assign_roles), choice
+    best = Proposal(choice.best.name, choice.best.value)
+    unnumbered = find_unnumbered_items(blocks, best.headings, _after_attendance(by_rules, best))
+    if not choice.default_won:
+        return _labelled(blocks, [best, unnumbered], assign_roles), choice
     for heading in unnumbered.headings:
         _mark_heading(by_rules[heading.index], heading, unnumbered.source)
     return by_rules, choice

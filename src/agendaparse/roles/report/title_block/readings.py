@@ -10,10 +10,10 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.answers import read_key_decision
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind, read_decision_maker
+from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.roles.report.flow_blocks import Flow
 from agendaparse.roles.report.sections import LabelledValue
 from agendaparse.roles.report.segmenter import segment
-from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
 from agendaparse.roles.report.title_block.fields import read_identity, site_of
 from agendaparse.roles.report.title_block.fragments import fragments_of
@@ -36,17 +36,15 @@ _CONTEXT_ITEMS = 2  # of the body, which show whether the last heading is a titl
 
 
 @dataclass(frozen=True)
-class _TitleBlockReading:
-    """One way to read the head of a report; `values` identifies readings that agree."""
+class ReportHead:
+    """The head of a report as one reading has it; `values` identifies readings that agree."""
 
-    name: str
-    head: Flow
-    score: float
+    flow: Flow
     flawless: bool
     values: tuple[object, ...]
 
 
-def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Contest]:
+def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Choice[ReportHead]]:
     """Replace the head of a report with its best reading.
 
     Args:
@@ -56,13 +54,10 @@ def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Contest]
     _, end = find_extent(flow)
     context = flow[end : end + _CONTEXT_ITEMS]
     layout = _score(LAYOUT, flow[:end], context, listed_title)
-    if layout.flawless:
-        return flow, Contest(LAYOUT)
-    readings = [layout, *(_score(name, head, context, listed_title) for name, head in _by_position(flow[:end]))]
-    best = max(readings, key=lambda reading: reading.score + _REQUIRED_LEAD * (reading is layout))
-    rival = max((one for one in readings if one.values != best.values), key=lambda one: one.score, default=None)
-    contest = Contest(best.name, rival.name, best.score - rival.score) if rival else Contest(best.name)
-    return [*best.head, *flow[end:]], contest
+    by_position = () if layout.value.flawless else _by_position(flow[:end])
+    readings = [layout, *(_score(name, head, context, listed_title) for name, head in by_position)]
+    choice = choose(readings, lead=_REQUIRED_LEAD, key=lambda head: head.values)
+    return [*choice.best.value.flow, *flow[end:]], choice
 
 
 def _by_position(head: Flow) -> Iterator[tuple[str, Flow]]:
@@ -72,7 +67,7 @@ def _by_position(head: Flow) -> Iterator[tuple[str, Flow]]:
         yield f"labels by {style}", list(pair_by_position(fragments, style))
 
 
-def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _TitleBlockReading:
+def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> Reading[ReportHead]:
     """Score a reading by the fields it finds and the text it cannot explain."""
     segments = segment([*head, *context])
     identity = read_identity(segments, listed_title)
@@ -89,7 +84,7 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _T
         + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
-    return _TitleBlockReading(name, head, score, flawless=all(main) and not penalty, values=main)
+    return Reading(name, ReportHead(head, flawless=all(main) and not penalty, values=main), score)
 
 
 def _count_unexplained(head: Flow, entries: Sequence[LabelledValue], used_lines: Iterable[Block | None]) -> int:

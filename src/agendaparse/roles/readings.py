@@ -1,0 +1,81 @@
+"""Choose between competing readings: propose several, score each as a whole, and keep the best and its margin.
+
+Outlines, agendas, attendance lists, title blocks and the kinds of papers are all decided this way:
+
+    choice = choose([Reading(name, value, score(value)) for name, value in proposals], lead=0.5)
+    choice.best.value  # the result
+    choice.margin  # how clearly it won
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from operator import attrgetter
+from typing import Generic, TypeVar
+
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+
+_by_score = attrgetter("score")
+
+
+@dataclass(frozen=True, slots=True)
+class Reading(Generic[T_co]):
+    """One interpretation of part of a paper.
+
+    Attributes:
+        name: What proposed it, in a few words.
+        value: What it found.
+        score: Higher is better. Only the scores of one choice can be compared.
+    """
+
+    name: str
+    value: T_co
+    score: float
+
+
+@dataclass(frozen=True, slots=True)
+class Choice(Generic[T_co]):
+    """The outcome of comparing readings.
+
+    Attributes:
+        best: The reading that is used.
+        runner_up: The highest-scoring reading with another result, or None.
+        readings: Every reading, in the order proposed.
+    """
+
+    best: Reading[T_co]
+    runner_up: Reading[T_co] | None
+    readings: tuple[Reading[T_co], ...]
+
+    @property
+    def margin(self) -> float | None:
+        """The lead of `best` over `runner_up`. It is negative if the default was kept against a higher score."""
+        return None if self.runner_up is None else self.best.score - self.runner_up.score
+
+    @property
+    def default_won(self) -> bool:
+        """Whether the first reading proposed is the one used."""
+        return self.best is self.readings[0]
+
+
+def choose(
+    readings: Iterable[Reading[T]],
+    *,
+    lead: float | Callable[[T], float] = 0.0,
+    key: Callable[[T], object] = lambda value: value,
+) -> Choice[T]:
+    """Choose the reading with the highest score. Of equal readings the earlier one wins.
+
+    Args:
+        readings: At least one reading. The first is the default.
+        lead: By how much another reading must beat the default, or a function that gives this for its value.
+        key: The result of a value. Readings with equal results agree, so one is not the runner-up of the other.
+    """
+    readings = tuple(readings)
+    default, best = readings[0], max(readings, key=_by_score)
+    if best is not default and best.score - default.score < (lead(best.value) if callable(lead) else lead):
+        best = default
+    rivals = (one for one in readings if one is not best and key(one.value) != key(best.value))
+    return Choice(best, max(rivals, key=_by_score, default=None), readings)
