@@ -10,10 +10,11 @@ from agendaparse.grammar.text import JOINING_WORDS
 
 ENDING_CHARS = 16  # at the end of a text, which the patterns for its last word need
 
+_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|Nos?|St|Rev|Esq|Ltd|Co|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh|\p{{Lu}})"
 _SENTENCE_END = regex.compile(
     rf"""
     (?=[.!?])
-    (?<!\b(?:{SHORT_TITLE}|Nos?|St|Rev|Esq|Ltd|Co|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh|\p{{Lu}}))
+    (?<!{_ABBREVIATION})
     [.!?]["”’)]*
     (?= \s+[\p{{Lu}}“"]           # "... was lost. The Chair"
       | \s*$
@@ -24,6 +25,8 @@ _SENTENCE_END = regex.compile(
 
 _OPEN_END = regex.compile(rf"(?:[,&/(\-–—]|\b(?!A$)(?i:{JOINING_WORDS}))$")  # "Appendix A" is complete
 _LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
+_CLAUSE_END = regex.compile(r"[.:;?!…][\"'”’)\]]*[-–—]?$")
+_ABBREVIATION_END = regex.compile(rf"{_ABBREVIATION}\.$")
 _FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
 
 
@@ -40,6 +43,16 @@ def is_unfinished(text: str) -> bool:
 def is_finished(text: str) -> bool:
     """Return whether a text ends in a full stop."""
     return _FULL_STOP_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+
+
+def ends_clause(text: str) -> bool:
+    """Return whether a text ends in a full stop, a colon or a semicolon."""
+    return _CLAUSE_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+
+
+def ends_in_abbreviation(text: str) -> bool:
+    """Return whether the full stop at the end of a text is that of an abbreviation or an initial."""
+    return _ABBREVIATION_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
 
 
 def continues_sentence(above: str, below: str) -> bool:

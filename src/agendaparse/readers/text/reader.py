@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Box, Document, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import is_ragged, ragged_paragraphs
 from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
@@ -45,7 +46,9 @@ def read_text(text: str) -> Document:
     """
     text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
     if lacks_layout(text):
-        if has_printed_lines(text):
+        if is_ragged(text):
+            text = "\f".join("\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
+        elif has_printed_lines(text):
             text = "\f".join(map(_rejoined, text.split("\f")))
         text = with_side_labels(_SPACES.sub(" ", text))
     page_texts = text.split("\f")
