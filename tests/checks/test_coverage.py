@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.checks.coverage import _is_boilerplate, check_coverage
-from agendaparse.document import Block, PageLayout, Role
+from agendaparse.document import Block, PageLayout, Role, RoleName
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaItem, AgendaPack, Source
 from agendaparse.split import Paper
@@ -65,9 +65,11 @@ def test_an_empty_paper_is_not_reported() -> None:
 
 
 def test_boilerplate_is_not_lost() -> None:
-    closing = Block("paragraph", "There being no further business the meeting closed", pages=(1,), role=Role("closing"))
-    label = Block("paragraph", "In Attendance", pages=(1,), role=Role("attendance label"))
-    visitor = Block("paragraph", "In Attendance Ivor Dunmore", pages=(1,), role=Role("attendance label"))
+    closing = Block(
+        "paragraph", "There being no further business the meeting closed", pages=(1,), role=Role(RoleName.CLOSING)
+    )
+    label = Block("paragraph", "In Attendance", pages=(1,), role=Role(RoleName.ATTENDANCE_LABEL))
+    visitor = Block("paragraph", "In Attendance Ivor Dunmore", pages=(1,), role=Role(RoleName.ATTENDANCE_LABEL))
     assert [_is_boilerplate(block) for block in (closing, label, visitor)] == [True, True, False]
 
 

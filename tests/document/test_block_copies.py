@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from agendaparse.document import Block, Box, Cell, Position, Role, Table
+from agendaparse.document import Block, Box, Cell, Position, Role, RoleName, Table
 from agendaparse.document.texts import sources_of
 
 
 def test_a_copy_starts_without_a_role_and_records_its_role_on_its_sources() -> None:
-    number, title = Block(text="4."), Block(text="Trees", bold=True, role=Role("recommendations"))
+    number, title = Block(text="4."), Block(text="Trees", bold=True, role=Role(RoleName.TITLE))
     copy = title.copy()
     assert (copy.text, copy.bold, copy.role) == ("Trees", True, None)
     copy.text, copy.sources = "4. Trees", (number, *copy.sources)
-    copy.set_role(Role("item heading", runner_up="paragraph"))
-    assert number.has_role("item heading")
-    assert title.may_have_role("paragraph")
-    assert not title.has_role("paragraph")
+    copy.set_role(Role(RoleName.ITEM, runner_up=RoleName.PARAGRAPH))
+    assert number.has_role(RoleName.ITEM)
+    assert title.may_have_role(RoleName.PARAGRAPH)
+    assert not title.has_role(RoleName.PARAGRAPH)
     assert title.text == "Trees"
 
 
@@ -26,9 +26,9 @@ def test_sources_are_deduplicated_by_identity() -> None:
 def test_attached_blocks_are_found_by_role() -> None:
     title, pages = Block(text="Trees").copy(), Block(text="3 - 8")
     part = title.excerpt("Trees")
-    title.attach("pages", pages)
-    assert [one.text for one in title.attached("pages")] == ["3 - 8"]
-    assert title.attached("contact") == part.attached("pages") == []
+    title.attach(RoleName.PAGES, pages)
+    assert [one.text for one in title.attached(RoleName.PAGES)] == ["3 - 8"]
+    assert title.attached(RoleName.CONTACT) == part.attached(RoleName.PAGES) == []
     assert pages.role is None
 
 

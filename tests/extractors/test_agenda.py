@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from agendaparse.document import Block, Box, Line, Run, Segment, Style
+from agendaparse.document import Block, Box, Line, RoleName, Run, Segment, Style
 from agendaparse.models import AgendaItem
 from agendaparse.models.agenda import full_numbers
 from agendaparse.roles.agenda.entries import entries_of
@@ -371,7 +371,7 @@ def test_pages_in_the_margin_belong_to_the_title_beside_them() -> None:
 
     roads, pages, about = block("Roads", 120, 100, "3"), block("7 - 24", 52, 112), block("Report", 150, 124)
     found = entries_of([roads, pages, about])
-    assert [(entry.text, [one.text for one in entry.attached("pages")]) for entry in found] == [
+    assert [(entry.text, [one.text for one in entry.attached(RoleName.PAGES)]) for entry in found] == [
         ("Roads", ["7 - 24"]),
         ("Report", []),
     ]

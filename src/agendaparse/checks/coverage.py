@@ -11,7 +11,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
@@ -48,7 +48,7 @@ _DATE_AND_TIME_WORDS = frozenset(
     words_in(" ".join((*MONTHS, *WEEKDAYS)).casefold())
     + "a am ask by day dial direct dydd e h hanner hours hrs m mail midday midnight noon nos o p pm s y".split()
 )
-_BOILERPLATE_ROLES = frozenset(("closing", "heading of the agenda", "column heading"))
+_BOILERPLATE_ROLES = (RoleName.CLOSING, RoleName.AGENDA_HEADING, RoleName.COLUMN_HEADING)
 
 
 class Coverage(NamedTuple):
@@ -86,9 +86,8 @@ def _check_paper(paper: Paper, index: RecordIndex, ctx: Context) -> Coverage:
 
 def _is_boilerplate(block: Block) -> bool:
     """Whether a block says no more than the name of a field does: "In attendance", "The meeting closed"."""
-    role = block.role.name if block.role else ""
-    is_label = role == "attendance label" or block.text.endswith(":")
-    return role in _BOILERPLATE_ROLES or (is_label and len(words_in(block.text)) <= MAX_LABEL_WORDS)
+    is_label = block.has_role(RoleName.ATTENDANCE_LABEL) or block.text.endswith(":")
+    return block.has_role(*_BOILERPLATE_ROLES) or (is_label and len(words_in(block.text)) <= MAX_LABEL_WORDS)
 
 
 class RecordIndex:

@@ -50,7 +50,7 @@ class ExplainedBlock(NamedTuple):
     def name(self) -> str:
         """Its role, or else the field that matches it best."""
         role = self.block.role
-        return role.name if role is not None else _INDEX.sub("", self.fields[0]) if self.fields else UNCLAIMED
+        return role.term if role is not None else _INDEX.sub("", self.fields[0]) if self.fields else UNCLAIMED
 
 
 class Roles:
@@ -86,7 +86,7 @@ class Roles:
         for explained in self.on(page):
             role, block = explained.block.role, explained.block
             lines.append(
-                f"{explained.number:>4}  {role.name if role else _kind(block):<16} {_text(block, LINE_WIDTH - 24)}"
+                f"{explained.number:>4}  {role.term if role else _kind(block):<16} {_text(block, LINE_WIDTH - 24)}"
             )
             if role is not None:
                 lines.append(f"{'':6}why   {_reason(explained)}")
@@ -134,7 +134,7 @@ class Roles:
         block = explained.block
         yield "block", f"{explained.number}{f' on PDF page {explained.page}' if explained.page else ''}"
         yield "text", _text(block)
-        yield "role", f"{block.role.name}: {_reason(explained)}" if block.role else "none (running text)"
+        yield "role", f"{block.role.term}: {_reason(explained)}" if block.role else "none (running text)"
         yield from (("field", field) for field in _collapsed(explained.fields) or [UNCLAIMED])
         yield "style", _style(block)
         yield "matches", "; ".join(_vocabulary_matches(block)) or "no vocabulary"

@@ -20,7 +20,7 @@ from agendaparse.document.geometry import Box
 from agendaparse.document.layout import DocumentLayout, PageLayout
 from agendaparse.document.notice import Notice
 from agendaparse.document.position import Position
-from agendaparse.document.role import Role
+from agendaparse.document.role import Role, RoleName
 from agendaparse.document.source import Document, OutlineEntry, Page
 from agendaparse.document.spans import Spans
 from agendaparse.document.tags import Tag
@@ -44,6 +44,7 @@ __all__ = [
     "PageLayout",
     "Position",
     "Role",
+    "RoleName",
     "Run",
     "Segment",
     "Shape",

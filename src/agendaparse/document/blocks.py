@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Literal
 from agendaparse.document.content import Run, Shape, Style
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
-from agendaparse.document.role import Role
+from agendaparse.document.role import Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 
@@ -214,19 +214,19 @@ class Block:
         for source in self.sources:
             source.role = role
 
-    def has_role(self, *roles: str) -> bool:
+    def has_role(self, *roles: RoleName) -> bool:
         """Whether it has one of these roles."""
         return self.role is not None and self.role.name in roles
 
-    def may_have_role(self, role: str) -> bool:
+    def may_have_role(self, role: RoleName) -> bool:
         """Whether this is its role or the runner-up."""
         return self.role is not None and role in (self.role.name, self.role.runner_up)
 
-    def attach(self, role: str, *blocks: Block) -> None:
+    def attach(self, role: RoleName, *blocks: Block) -> None:
         """Attach blocks from another column of its row, such as page ranges or actions."""
         self.side_blocks += tuple(replace(block, role=Role(role)) for block in blocks)
 
-    def attached(self, role: str) -> list[Block]:
+    def attached(self, role: RoleName) -> list[Block]:
         """The attached blocks that have this role."""
         return [block for block in self.side_blocks if block.has_role(role)]
 

@@ -8,6 +8,7 @@ from itertools import islice
 from agendaparse.document import Role
 from agendaparse.document.blocks import Block, Item, Table
 from agendaparse.document.layout import PageLayout
+from agendaparse.document.role import RoleName
 
 OPENING_BLOCKS = 45  # blocks at the top of a page that are used to classify it
 
@@ -39,5 +40,5 @@ def sources_of(blocks: Iterable[Block]) -> tuple[Block, ...]:
 def set_source_roles(blocks: Iterable[Block], role: Role) -> None:
     """Set a role on the originals of these blocks, unless they already have a more specific one."""
     for source in sources_of(blocks):
-        if source.role is None or source.has_role("paragraph", "value"):
+        if source.role is None or source.has_role(RoleName.PARAGRAPH, RoleName.VALUE):
             source.role = role

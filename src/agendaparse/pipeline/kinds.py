@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Table
+from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import has_rag_table
@@ -19,7 +19,6 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
 from agendaparse.roles.papers.first_pages import is_briefing, is_distribution_list, is_interests_guidance, is_slide_deck
 from agendaparse.roles.readings import Choice, Reading, choose
@@ -123,7 +122,7 @@ class KindEvidence:
     def _front_sheet_support(self) -> float:
         meeting = self._front_sheet.announcement
         details = (meeting.date, meeting.time, meeting.venue) if meeting else ()
-        items = sum(entry.has_role(ITEM, SUB_ITEM) for entry in self._front_sheet.agenda.entries)
+        items = sum(entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM) for entry in self._front_sheet.agenda.entries)
         return (sum(map(bool, details)) + 2 * (items > MIN_LIST_LENGTH)) / 5
 
 

@@ -108,7 +108,7 @@ def test_a_job_title_before_a_colon_is_not_a_label() -> None:
 def test_each_block_records_its_role() -> None:
     blocks = build.items(f"{HEAD}# Recommendation\nThat it be agreed.\n# Contact officer\nAda Brook, Engineer")
     build.report_of(blocks)
-    roles = [block.role.name for block in blocks]
+    roles = [block.role.term for block in blocks]
     assert roles == ["title", "report label", "heading of recommendations", "recommendations",
                      "heading of contacts", "contacts"]  # fmt: skip
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.extractors.contacts import read_contacts
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
@@ -24,8 +24,7 @@ from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.contact_labels import is_contact_line, names_contact
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.common import Contact, PageRange
-from agendaparse.roles.agenda import PART, Agenda, ListedItem
-from agendaparse.roles.agenda.entries import CONTACT
+from agendaparse.roles.agenda import Agenda, ListedItem
 
 _WITHDRAWN = regex.compile(
     r"\b(?:WITHDRAWN|withdrawn(?=\s*[)\]])|(?<=(?:has\s+been|was)\s)withdrawn|Withdrawn(?=\s*$|\s*[)\]]))"
@@ -64,7 +63,7 @@ def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
     exclusion: _Closure | None = None
     for listed in agenda.outline:
         if isinstance(listed, Block):
-            if listed.has_role(PART):
+            if listed.has_role(RoleName.PART):
                 group, closed_part = _group(listed, closed_part)
             else:
                 exclusion = exclusion or _closure(listed.text, [listed])
@@ -135,7 +134,7 @@ def _read_details(listed: ListedItem, ctx: Context) -> _Details:
             _read_paragraph(under[0], details, ctx)
         under = under[used or 1 :]
     for entry in listed.entries:
-        if contacts := entry.attached(CONTACT):
+        if contacts := entry.attached(RoleName.CONTACT):
             details.contacts.extend(read_contacts(contacts, ctx))
     return details
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.closing_words import (
     NEXT_LABEL,
@@ -44,7 +44,11 @@ def read_closing(outline: Outline, date: dt.date | None) -> Closing:
         date: The date of the meeting; the next meeting is after it.
     """
     body = [block for item in outline.items[-2:] for block in item.body]
-    last = [block for index, block in enumerate(body) if index >= len(body) - LAST_BLOCKS or block.has_role("closing")]
+    last = [
+        block
+        for index, block in enumerate(body)
+        if index >= len(body) - LAST_BLOCKS or block.has_role(RoleName.CLOSING)
+    ]
     found = _times([*outline.closing, *last, *_titled(outline, NEXT_MEETING), *_titled(outline, _CLOSING_TITLE)])
     ending = [block.text for block in (*last, *outline.closing)]
     found.concluded = found.concluded or time_above_signature(ending)

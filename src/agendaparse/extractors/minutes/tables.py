@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.document import Table as SourceTable
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
@@ -13,13 +13,14 @@ from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.grammar.debates.actions import ActionText, actions_in, column_actions, column_owners, owner_below
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.models import Action, Table
-from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 
 
 def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
     """Build the data tables of a minute."""
     found = (
-        table_record(one.table, next(iter(one.attached(CAPTION)), None), ctx) for one in body if one.table is not None
+        table_record(one.table, next(iter(one.attached(RoleName.CAPTION)), None), ctx)
+        for one in body
+        if one.table is not None
     )
     return tuple(record for record in found if record is not None)
 
@@ -46,7 +47,7 @@ def read_actions(body: Sequence[Block], ctx: Context) -> tuple[Action, ...]:
         if above is not None and (owner := owner_below(block.text)) is not None:
             found.append(Action(text=above.text, owner=owner, where=cite([above, block], ctx)))
             continue
-        if column := block.attached(ACTION):
+        if column := block.attached(RoleName.ACTION):
             found.extend(_column_actions(block, column, ctx))
         found.extend(_record(one, [block], ctx) for one in actions_in(block.text, above.text if above else ""))
         above = block

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from agendaparse.document import Item, Table
-from agendaparse.document.role import Role
+from agendaparse.document import Item, Role, RoleName, Table
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag.build import build_table
 from agendaparse.extractors.rag.legend import read_key
@@ -41,7 +40,7 @@ def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
             header = structure.header.columns[column]
             reason = f"its column is headed “{header}”" if header else "the position and content of its column"
             blocks = (block for row in structure.rows if column in row.cells for block in row.cells[column].blocks)
-            roles |= dict.fromkeys(map(id, blocks), Role(name.replace("_", " "), reason))
+            roles |= dict.fromkeys(map(id, blocks), Role(RoleName.RAG_CELL, reason, detail=name.replace("_", " ")))
     return roles
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import dropwhile
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
 from agendaparse.grammar.meetings.agenda_words import (
@@ -31,17 +31,7 @@ from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
-from agendaparse.roles.agenda.entries import (
-    COLUMN_HEADING,
-    CONTACT,
-    DESCRIPTION,
-    EXCLUSION,
-    ITEM,
-    PAGES,
-    PART,
-    has_page_range,
-    item_number,
-)
+from agendaparse.roles.agenda.entries import has_page_range, item_number
 from agendaparse.roles.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
 from agendaparse.roles.agenda.numbers import read_number
 from agendaparse.roles.agenda.title_style import TitleStyle
@@ -134,31 +124,31 @@ class EntryClassifier:
     def _role(self, index: int) -> Role | None:
         entry = self.entries[index]
         if number := self.numbers.get(index):
-            return Role(ITEM, "its number continues the series" if number.value else "is in a list of titles")
+            return Role(RoleName.ITEM, "its number continues the series" if number.value else "is in a list of titles")
         if self._is_listed_row(index):
-            return Role(ITEM, "is a row of the meeting page's list of items", PART)
+            return Role(RoleName.ITEM, "is a row of the meeting page's list of items", RoleName.PART)
         if self._is_exclusion_item(index):
-            return Role(ITEM, "has the style of the titles, with its motion below", PART)
+            return Role(RoleName.ITEM, "has the style of the titles, with its motion below", RoleName.PART)
         if reason := self._part_reason(index):
-            return Role(PART, reason, ITEM if entry.label else DESCRIPTION)
+            return Role(RoleName.PART, reason, RoleName.ITEM if entry.label else RoleName.DESCRIPTION)
         if self._is_column_heading(entry):
-            return Role(COLUMN_HEADING, "names a column")
+            return Role(RoleName.COLUMN_HEADING, "names a column")
         if self._is_unnumbered_item(index):
-            return Role(ITEM, "has the style of the numbered titles", DESCRIPTION)
+            return Role(RoleName.ITEM, "has the style of the numbered titles", RoleName.DESCRIPTION)
         if index < self.last and self._is_exclusion_motion(entry):
-            return Role(EXCLUSION, "excludes the public from the items after it", DESCRIPTION)
+            return Role(RoleName.EXCLUSION, "excludes the public from the items after it", RoleName.DESCRIPTION)
         if self.item is not None and (any(map(str.isalnum, entry.text)) or entry.struck):
-            return Role(DESCRIPTION, "is under an item")
+            return Role(RoleName.DESCRIPTION, "is under an item")
         return None
 
     def _advance(self, entry: Block) -> None:
         """Update the state after an entry."""
-        self.after_heading = self.after_heading or entry.has_role(PART, COLUMN_HEADING)
-        self.item_has_pages = has_page_range(entry) or (self.item_has_pages and not entry.has_role(ITEM))
+        self.after_heading = self.after_heading or entry.has_role(RoleName.PART, RoleName.COLUMN_HEADING)
+        self.item_has_pages = has_page_range(entry) or (self.item_has_pages and not entry.has_role(RoleName.ITEM))
         lettered = (entry.label or "").strip("().").isalpha()
-        self.in_points = entry.has_role(DESCRIPTION) and (lettered or self.in_points)
-        if entry.has_role(ITEM, PART, EXCLUSION):
-            self.item = entry if entry.has_role(ITEM) else None
+        self.in_points = entry.has_role(RoleName.DESCRIPTION) and (lettered or self.in_points)
+        if entry.has_role(RoleName.ITEM, RoleName.PART, RoleName.EXCLUSION):
+            self.item = entry if entry.has_role(RoleName.ITEM) else None
 
     def _mastheads(self) -> Iterator[int]:
         """The indices of the masthead of a second meeting whose agenda follows that of the first."""
@@ -205,7 +195,7 @@ class EntryClassifier:
         return has_motion and self._has_title_style(entry) and self.titles.aligned(entry) is not False
 
     def _is_column_heading(self, entry: Block) -> bool:
-        if entry.label or entry.attached(CONTACT) or entry.text.endswith(":"):
+        if entry.label or entry.attached(RoleName.CONTACT) or entry.text.endswith(":"):
             return False
         column = is_column_heading(entry.text)
         return column is not None and (column != "other" or entry.position.table is not None)
@@ -267,7 +257,7 @@ class EntryClassifier:
         if entry.position.follows_in_row or not self.in_table:
             return False
         needs_own_item = self.item is None or self.item_has_pages or not self.titles.strong
-        return styled or (bool(entry.attached(PAGES)) and needs_own_item)
+        return styled or (bool(entry.attached(RoleName.PAGES)) and needs_own_item)
 
     def _may_be_new_business(self, index: int) -> bool:
         """Whether an unnumbered title that most agendas do not have can still be an item."""

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
 
-from agendaparse.document import Block, Box, Cell, Item, Position, Table
+from agendaparse.document import Block, Box, Cell, Item, Position, RoleName, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.meetings.venues import is_place
@@ -37,16 +37,10 @@ SAME_ROW_PT = 7.0  # tops that differ by less are in one row
 SAME_TOP_PT = 2.0  # and by less than this, on one line
 
 
-ITEM, SUB_ITEM, DESCRIPTION = "item heading", "sub-item heading", "description"
-PART, COLUMN_HEADING = "heading of a part", "column heading"
-EXCLUSION = "exclusion of the public"
-PAGES, CONTACT = "pages", "contact"  # columns attached to an entry
-
-
 def has_page_range(entry: Block) -> bool:
     """Whether a page range is printed in or beside an entry."""
     found = find_page_range(entry.text)
-    return bool(entry.attached(PAGES)) or (found is not None and found.first is not None)
+    return bool(entry.attached(RoleName.PAGES)) or (found is not None and found.first is not None)
 
 
 def item_number(value: str, level: int) -> Label:
@@ -100,11 +94,11 @@ def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int,
 def _without_leader(entry: Block) -> Block:
     """An entry without the dots that lead to its page number; a number after them becomes its pages."""
     leader = _LEADER.search(entry.text) if ".." in entry.text or "…" in entry.text or ". ." in entry.text else None
-    if leader is None or not (leader["pages"] or entry.attached(PAGES)):
+    if leader is None or not (leader["pages"] or entry.attached(RoleName.PAGES)):
         return entry
     title = replace(entry, text=entry.text[: leader.start()], lead="", bold=entry.bold or bool(entry.lead))
     if leader["pages"]:
-        title.attach(PAGES, entry.excerpt(leader["pages"]))
+        title.attach(RoleName.PAGES, entry.excerpt(leader["pages"]))
     return title
 
 
@@ -142,13 +136,12 @@ def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
     kept: list[Block] = []
     for entry in entries:
         span = _RANGE_ONLY.fullmatch(entry.full_text)
-        if kept and not entry.full_text and entry.attached(PAGES) and not entry.struck:  # all that a leader has left
-            kept[-1].attach(PAGES, *entry.attached(PAGES))
+        pages = entry.attached(RoleName.PAGES)
+        if kept and not entry.full_text and pages and not entry.struck:  # all that a leader has left
+            kept[-1].attach(RoleName.PAGES, *pages)
             kept[-1].sources += entry.sources
-        elif (
-            kept and span and int(span[1]) <= int(span[2]) and not any(one.attached(PAGES) for one in (entry, kept[-1]))
-        ):
-            kept[-1].attach(PAGES, entry)
+        elif kept and span and int(span[1]) <= int(span[2]) and not pages and not kept[-1].attached(RoleName.PAGES):
+            kept[-1].attach(RoleName.PAGES, entry)
             kept[-1].sources += entry.sources
         else:
             kept.append(entry)
@@ -218,7 +211,7 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Positio
         entries.insert(0, replace(number.copy(position._replace(wide=False)), label=_number_text(number), text=""))
         for below in entries[1:2]:  # a lettered sub-item begins in the row of its number
             below.sources, below.position = (*below.sources, number), position._replace(row_index=1)
-    for role in (PAGES, CONTACT) if entries else ():
+    for role in (RoleName.PAGES, RoleName.CONTACT) if entries else ():
         entries[0].attach(role, *(block.copy() for block in by_role[role]))
         entries[0].sources += tuple(by_role[role])
     return entries
@@ -264,7 +257,7 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
         for role, part, origin in column:
             owner = _owner(found, part)
             if owner is not None and role != "other" and is_column_heading(part.text) != "pages":
-                owner.attach(role, part)
+                owner.attach(RoleName(role), part)
                 owner.sources += (origin,)
     entries.extend(found)
     return columns

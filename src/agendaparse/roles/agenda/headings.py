@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.exempt import group_heading
-from agendaparse.roles.agenda.entries import PAGES
 
 MAX_TITLE_WORDS = 14  # of a title without a number
 MAX_PART_WORDS = 24
@@ -51,7 +50,7 @@ def is_lettered_part(entries: Sequence[Block], index: int) -> bool:
     """Whether a lettered heading is followed by numbered items: "A. Formal Matters" / "1. Apologies"."""
     entry, letter = entries[index], _PART_LETTER.match(entries[index].full_text)
     below = (entries[index + 1].label or "") if index + 1 < len(entries) else ""
-    if letter is None or entry.attached(PAGES) or not below[:1].isdecimal():
+    if letter is None or entry.attached(RoleName.PAGES) or not below[:1].isdecimal():
         return False
     starts_list = letter.group()[1] in ".)" and below.rstrip(".)") == "1"
     return starts_list or entry.bold or entry.kind == "heading"

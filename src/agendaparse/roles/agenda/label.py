@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise, takewhile
 
-from agendaparse.document import Block, Item, Role
+from agendaparse.document import Block, Item, Role, RoleName
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar.meetings.agenda_words import (
     is_agenda_heading,
@@ -16,15 +16,7 @@ from agendaparse.grammar.meetings.agenda_words import (
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.text import fold, welsh_words
 from agendaparse.roles.agenda.classify import EntryClassifier
-from agendaparse.roles.agenda.entries import (
-    CONTACT,
-    DESCRIPTION,
-    ITEM,
-    PAGES,
-    SUB_ITEM,
-    entries_of,
-    has_page_range,
-)
+from agendaparse.roles.agenda.entries import entries_of, has_page_range
 from agendaparse.roles.agenda.headings import (
     is_lettered_part,
     is_plain_heading,
@@ -85,7 +77,9 @@ class Agenda:
     @property
     def item_blocks(self) -> list[Block]:
         """The blocks of its items, in printed order."""
-        items = (entry for entry in self.entries if entry.has_role(ITEM, SUB_ITEM, DESCRIPTION))
+        items = (
+            entry for entry in self.entries if entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM, RoleName.DESCRIPTION)
+        )
         return [block for entry in items for block in entry.sources]
 
 
@@ -99,7 +93,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     entries = _in_one_language(_without_repeat(with_running_numbers(entries_of(items))))
     heading = _find_heading(entries)
     for block in entries[heading].sources if heading is not None else ():
-        block.role = Role("heading of the agenda", "is worded as one")
+        block.role = Role(RoleName.AGENDA_HEADING, "is worded as one")
     masthead = takewhile(lambda entry: entry.label is None, entries[:MASTHEAD_ENTRIES])  # "2. Late items" is an item
     supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
     breaks = {index for index, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
@@ -123,9 +117,9 @@ def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bo
 def _copy_roles(entries: Sequence[Block]) -> None:
     """Copy roles to the printed blocks. A block with a title and its description counts as the title."""
     for entry in entries:
-        if entry.role is not None and entry.has_role(ITEM, SUB_ITEM):
+        if entry.role is not None and entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM):
             entry.set_role(entry.role)
-    for column in (PAGES, CONTACT):
+    for column in (RoleName.PAGES, RoleName.CONTACT):
         for block in sources_of(one for entry in entries if entry.role for one in entry.attached(column)):
             block.role = Role(column, "is in that column beside an item")
 

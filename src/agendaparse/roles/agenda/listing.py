@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_exclusion, without_ground
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
 from agendaparse.grammar.sentences import ends_mid_phrase
-from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PAGES, PART, SUB_ITEM, level_of
+from agendaparse.roles.agenda.entries import level_of
 from agendaparse.roles.series import integers_in
 
 MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
@@ -59,14 +59,19 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
         groups, ranges = _with_trailing_ranges(groups)
     starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
     return [
-        group[0] if group[0].has_role(PART, EXCLUSION) else _item(group, _first_and_last(found, starts))
+        group[0]
+        if group[0].has_role(RoleName.PART, RoleName.EXCLUSION)
+        else _item(group, _first_and_last(found, starts))
         for group, found in zip(groups, ranges, strict=True)
     ]
 
 
 def _with_trailing_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRangeText | None]]:
     """Split off the pages that a converter ran into the titles, "Skate Park 21 - 40", if they follow each other."""
-    matches = [_TRAILING_RANGE.search(group[0].text) if group[0].has_role(ITEM, SUB_ITEM) else None for group in groups]
+    matches = [
+        _TRAILING_RANGE.search(group[0].text) if group[0].has_role(RoleName.ITEM, RoleName.SUB_ITEM) else None
+        for group in groups
+    ]
     spans = [integers_in(match.group()) for match in matches if match is not None]
     in_order = all(first <= last for first, last in spans)
     if len(spans) < 2 or not in_order or not all(0 < b[0] - a[1] <= MAX_PAGE_GAP for a, b in pairwise(spans)):
@@ -82,9 +87,9 @@ def _with_trailing_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Bloc
 def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
     group: list[Block] = []
     for entry in entries:
-        if entry.has_role(DESCRIPTION):
+        if entry.has_role(RoleName.DESCRIPTION):
             group.append(entry)
-        elif entry.has_role(ITEM, SUB_ITEM, PART, EXCLUSION):
+        elif entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM, RoleName.PART, RoleName.EXCLUSION):
             if group:
                 yield group
             group = [entry]
@@ -103,14 +108,14 @@ def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
         else:
             title = rest or title
     number = heading.number.value if heading.number is not None else None
-    level = level_of(heading) or int(heading.has_role(SUB_ITEM))
+    level = level_of(heading) or int(heading.has_role(RoleName.SUB_ITEM))
     return ListedItem(group, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
 
 
 def _page_range(group: Sequence[Block]) -> PageRangeText | None:
     """The first range in the heading, else beside the item, else in the text under it."""
     heading, *under = group
-    beside = [block.full_text for entry in group for block in entry.attached(PAGES)]
+    beside = [block.full_text for entry in group for block in entry.attached(RoleName.PAGES)]
     found = (
         find_page_range(heading.text or " ".join(heading.struck)),
         *map(parse_pages_cell, [" ".join(beside), *beside]),  # a narrow column wraps "(Pages 5 -" / "24)"

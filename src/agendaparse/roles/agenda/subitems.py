@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.numbers.labels import Label, follows, parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, has_page_range, item_number, level_of
+from agendaparse.roles.agenda.entries import has_page_range, item_number, level_of
 
 MAX_TITLE_WORDS = 14
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
@@ -37,15 +37,17 @@ def mark_sub_items(entries: Sequence[Block], *, partial: bool = False) -> None:
     """
     items: list[list[Block]] = []
     for entry in entries:
-        if entry.has_role(ITEM):
+        if entry.has_role(RoleName.ITEM):
             items.append([entry])
-        elif entry.has_role(DESCRIPTION):
+        elif entry.has_role(RoleName.DESCRIPTION):
             items[-1].append(entry)
     for item in items:
         series = _lettered(item, partial=partial)
         for index in series if series and _are_items(item, series) else ():
             label = _label(item[index])
-            item[index].set_role(Role(SUB_ITEM, "is lettered, and could be an item of its own", DESCRIPTION))
+            item[index].set_role(
+                Role(RoleName.SUB_ITEM, "is lettered, and could be an item of its own", RoleName.DESCRIPTION)
+            )
             item[index].number = replace(label, depth=level_of(item[0]) + 1) if label else None
         _mark_by_number(item)
         _mark_by_pages(item)
@@ -56,7 +58,7 @@ def _mark_by_number(item: Sequence[Block]) -> None:
     prefix = f"{item[0].numeral}."
     for entry in item[1:]:
         if "." in prefix[:-1] and (entry.numeral or "").startswith(prefix) and not _is_note(entry):
-            entry.set_role(Role(SUB_ITEM, "its number extends that of the item", DESCRIPTION))
+            entry.set_role(Role(RoleName.SUB_ITEM, "its number extends that of the item", RoleName.DESCRIPTION))
             entry.number = item_number(entry.numeral or "", level_of(item[0]) + 1)
 
 
@@ -68,7 +70,7 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
     paged = False
     title: Block | None = None
     for entry in item:
-        if not entry.has_role(DESCRIPTION):
+        if not entry.has_role(RoleName.DESCRIPTION):
             paged, title = False, None
         elif title is None and entry.bold and not _is_only_pages(entry):
             title = entry
@@ -76,7 +78,7 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
             continue
         title = title or entry
         if paged and not _is_only_pages(title):
-            title.set_role(Role(SUB_ITEM, "has pages of its own", DESCRIPTION))
+            title.set_role(Role(RoleName.SUB_ITEM, "has pages of its own", RoleName.DESCRIPTION))
             title.number = item_number(title.numeral, level_of(item[0]) + 1) if title.numeral else None
         paged, title = True, None
 
@@ -113,7 +115,9 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
 def _are_items(entries: list[Block], series: list[int]) -> bool:
     """Whether the points at the indices in `series` are sub-items, and not clauses or notes."""
     points = [entries[index] for index in series]
-    if any(entry.attached(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
+    if any(
+        entry.attached(RoleName.PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points
+    ):
         return True
     if series[0] > 1 and is_interests_title(entries[0].text):
         return False

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block
-from agendaparse.roles.agenda.entries import DESCRIPTION
+from agendaparse.document import Block, RoleName
 from agendaparse.roles.agenda.paragraphs import ALIGNED_PT, text_left
 
 MAX_GAP_RATIO = 1.15  # to the widest gap inside an item
@@ -53,7 +52,7 @@ class TitleStyle:
         own_left, edge = text_left(entry), text_left(title)
         if own_left is None or edge is None or own_left >= edge - ALIGNED_PT:
             return False
-        described = (text_left(one) for one in self._listed if one.has_role(DESCRIPTION))
+        described = (text_left(one) for one in self._listed if one.has_role(RoleName.DESCRIPTION))
         return round(own_left) not in {round(left) for left in described if left is not None}
 
     def is_at_right(self, entry: Block) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DateText, TimeText
 from agendaparse.grammar.meetings.bodies import PackTitle, parse_pack_title
@@ -74,14 +74,14 @@ class Announcement:
     contact_lines: Sequence[ContactLine[Block]]
     pack_title: PackTitle | None
 
-    def evidence(self) -> Iterator[tuple[str, Sequence[Block]]]:
+    def evidence(self) -> Iterator[tuple[RoleName, Sequence[Block]]]:
         """The name of each value that is printed, with its lines."""
-        yield "date of the meeting", [self.date.line] if self.date else []
-        yield "council", self.council.lines if self.council else []
-        yield "committee", self.committee.lines if self.committee else []
-        yield "time of the meeting", [self.time[1]] if self.time else []
-        yield "place of the meeting", self.venue[1] if self.venue else []
-        yield "date of publication", [self.published[1]] if self.published else []
+        yield RoleName.MEETING_DATE, [self.date.line] if self.date else []
+        yield RoleName.COUNCIL, self.council.lines if self.council else []
+        yield RoleName.COMMITTEE, self.committee.lines if self.committee else []
+        yield RoleName.MEETING_TIME, [self.time[1]] if self.time else []
+        yield RoleName.VENUE, self.venue[1] if self.venue else []
+        yield RoleName.PUBLICATION_DATE, [self.published[1]] if self.published else []
 
 
 def find_announcement(
@@ -131,11 +131,11 @@ def pack_title_of(properties: Mapping[str, str]) -> PackTitle | None:
 
 def _assign_roles(found: Announcement) -> None:
     """Record on the blocks what they were read as, for `agendaparse inspect`."""
-    for name, lines in (*found.evidence(), *(("signature", one.lines) for one in found.signatures)):
+    for name, lines in (*found.evidence(), *((RoleName.SIGNATURE, one.lines) for one in found.signatures)):
         for line in lines:
             set_role(line, name)
     for _, block in found.notices:
-        block.role = Role("notice", "information for people who attend")
+        block.role = Role(RoleName.NOTICE, "information for people who attend")
 
 
 def _kind(front: FrontMatter) -> MeetingKind | None:

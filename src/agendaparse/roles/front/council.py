@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from agendaparse.document import Block, Box
+from agendaparse.document import Block, Box, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
@@ -126,7 +126,7 @@ def _respaced(body: NamedBody, front: FrontMatter) -> NamedBody:
 
 def _lists_member(line: Block) -> bool:
     """Whether a line is in the membership, where other councils are named beside their representatives."""
-    return any(block.has_role("member") for block in (line, *line.sources))
+    return any(block.has_role(RoleName.MEMBER) for block in (line, *line.sources))
 
 
 def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:

@@ -17,6 +17,7 @@ from agendaparse.document import (
     PageLayout,
     Position,
     Role,
+    RoleName,
     Run,
     Segment,
     Table,
@@ -41,7 +42,10 @@ ESTIMATED_CENTRE_PT = 24.0  # the same for centres in plain text, where widths a
 ROW_WINDOW = 8  # lines before and after a line that may be in its row
 
 
-BEFORE_ITEMS, AFTER_ITEMS = Role("front matter", "is before the items"), Role("back matter", "is after the items")
+BEFORE_ITEMS, AFTER_ITEMS = (
+    Role(RoleName.FRONT_MATTER, "is before the items"),
+    Role(RoleName.BACK_MATTER, "is after the items"),
+)
 
 
 def is_before_items(line: Block) -> bool:
@@ -49,7 +53,7 @@ def is_before_items(line: Block) -> bool:
     return line.role is BEFORE_ITEMS
 
 
-def set_role(line: Block, name: str) -> None:
+def set_role(line: Block, name: RoleName) -> None:
     """Give a role to the block that a line is from, unless it already has one."""
     set_source_roles([line], Role(name, "read on the front sheet"))
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.document.printed import PrintedSegment
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
 from agendaparse.grammar.names.members import (
@@ -108,7 +108,7 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
         members = _members(found)
         if len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING):
             for member in members:
-                set_role(member.line, "member")
+                set_role(member.line, RoleName.MEMBER)
             return members
     return []
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence, Set
 from itertools import pairwise
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label
@@ -29,16 +29,15 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import contains_any
-from agendaparse.roles.minutes.blocks import ACTION, LABEL, NAMES, VALUE, cues_in, is_standalone_cue
+from agendaparse.roles.minutes.blocks import cues_in, is_standalone_cue
 from agendaparse.roles.minutes.headings.rules import mark_headings
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 
-ITEM_HEADING = "item heading"
-SUBJECT = Role(ITEM_HEADING, "the subject of a form")
-DECIDED = Role("decision", "the decision of a form")
+SUBJECT = Role(RoleName.ITEM, "the subject of a form")
+DECIDED = Role(RoleName.DECISION, "the decision of a form")
 MAX_HEADING_CHARS = 260  # of a heading, or of the words that close a meeting
 RIGHT_MARGIN_START = 400.0  # points from the left edge: body text never starts this far right
-PROVISIONAL_ROLES = ("paragraph", "clause")
+PROVISIONAL_ROLES = (RoleName.PARAGRAPH, RoleName.CLAUSE)
 MAX_OWNER_CHARS = 24
 
 OWNER: regex.Pattern[str] = regex.compile(
@@ -68,14 +67,14 @@ def assign_roles(blocks: Sequence[Block], listed: Set[int] = frozenset()) -> Non
         blocks: The blocks in reading order.
         listed: The positions of the blocks that are in attendance lists.
     """
-    has_headings = any(block.has_role(ITEM_HEADING) for block in blocks)
+    has_headings = any(block.has_role(RoleName.ITEM) for block in blocks)
     after_label = _assign_own_roles(blocks, listed)
     if not has_headings:
         known = _headings_by_reference(blocks)
         mark_headings(blocks, after_label, known)
         for index in known:
             if blocks[index].role is None:
-                blocks[index].set_role(Role(ITEM_HEADING, "names an item of the agenda"))
+                blocks[index].set_role(Role(RoleName.ITEM, "names an item of the agenda"))
     _assign_remaining_roles(blocks)
 
 
@@ -87,10 +86,10 @@ def _assign_own_roles(blocks: Sequence[Block], listed: Set[int]) -> int:
             continue
         role = _own_role(blocks, index, labelled=after_label > 0)
         if role is None and index in listed:
-            role = Role(NAMES, "in a list of names")
+            role = Role(RoleName.ATTENDANCE, "in a list of names")
         if role is not None:
             block.set_role(role)
-        if not after_label and block.has_role(LABEL):
+        if not after_label and block.has_role(RoleName.ATTENDANCE_LABEL):
             after_label = index + 1
     return after_label
 
@@ -100,7 +99,7 @@ def _headings_by_reference(blocks: Sequence[Block]) -> set[int]:
     known = {
         index
         for index, (block, below) in enumerate(pairwise(blocks))
-        if below.has_role("item reference") and _may_be_heading(block)
+        if below.has_role(RoleName.ITEM_REFERENCE) and _may_be_heading(block)
     }
     named = [index for index, block in enumerate(blocks) if _names_item(block)]
     if len(named) == 1 and not any(
@@ -112,14 +111,14 @@ def _headings_by_reference(blocks: Sequence[Block]) -> set[int]:
 
 def _assign_remaining_roles(blocks: Sequence[Block]) -> None:
     """Assign the roles of group headings and of body text."""
-    first_heading = next((index for index, block in enumerate(blocks) if block.has_role(ITEM_HEADING)), len(blocks))
+    first_heading = next((index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)), len(blocks))
     for index, block in enumerate(blocks):
         if block.role is not None and block.role.name not in PROVISIONAL_ROLES:
             continue
         if block.role is None and _is_group_heading(blocks, index, started=first_heading < index):
-            block.set_role(Role("group heading", "above the headings of items"))
-        elif index and blocks[index - 1].has_role("group heading") and block.text[:1] + block.text[-1:] == "()":
-            block.set_role(Role("group note", "under the heading of a group"))
+            block.set_role(Role(RoleName.GROUP_HEADING, "above the headings of items"))
+        elif index and blocks[index - 1].has_role(RoleName.GROUP_HEADING) and block.text[:1] + block.text[-1:] == "()":
+            block.set_role(Role(RoleName.GROUP_NOTE, "under the heading of a group"))
         else:
             block.set_role(business_role(block))
 
@@ -134,37 +133,37 @@ def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | 
     """The role that a block has whatever the headings are; None for possible headings and body text."""
     block = blocks[index]
     if block.table is not None:
-        return Role("table")
+        return Role(RoleName.TABLE)
     if block.number is not None:
         return _numbered_role(block, block.number, blocks[index - 1] if index else None)
     if (role := _role_from_position(block)) is not None:
         return role
     if is_closing(block.text):
-        return Role("closing")
+        return Role(RoleName.CLOSING)
     if _is_attendance_label(blocks, index, labelled=labelled):
-        return Role(LABEL, "introduces a list of attendees")
+        return Role(RoleName.ATTENDANCE_LABEL, "introduces a list of attendees")
     if ACTION_LINE.match(block.text):
-        return Role(ACTION)
+        return Role(RoleName.ACTION)
     if not labelled and _TITLE.match(block.text):
-        return Role("title")
+        return Role(RoleName.TITLE)
     title = block.text if block.emphasised else block.lead  # "COUNCILLORS' REPORTS: none"
     if len(block.text) <= MAX_HEADING_CHARS and starts_with_person(block.text) and not STANDING_ITEMS.search(title):
-        return Role("paragraph", "starts with a person's name")
+        return Role(RoleName.PARAGRAPH, "starts with a person's name")
     return None
 
 
 def _numbered_role(block: Block, number: Label, above: Block | None) -> Role | None:
     """The role of a numbered block that cannot be a heading; None if it can."""
     if above is not None and above.table is None and is_standalone_cue(above):
-        return Role("clause", "a numbered block under a decision cue")
+        return Role(RoleName.CLAUSE, "a numbered block under a decision cue")
     declares = number.raw[:1].isalpha() and starts_with_person(block.text)  # "Item 6 - Councillor Ash"
-    return Role("paragraph", "names an item and a person") if declares else None
+    return Role(RoleName.PARAGRAPH, "names an item and a person") if declares else None
 
 
 def _role_from_position(block: Block) -> Role | None:
     """The role of a block that only refers to an agenda item, is at the right margin or is beside a label."""
     if item_reference(block.text) is not None and not ITEM_REFERENCE.sub("", block.text).strip(" ."):
-        return Role("item reference")
+        return Role(RoleName.ITEM_REFERENCE)
     at_margin = (
         block.label is None
         and not block.centred
@@ -172,8 +171,8 @@ def _role_from_position(block: Block) -> Role | None:
         and len(block.text) <= MAX_OWNER_CHARS
     )
     if at_margin and OWNER.fullmatch(block.text) and not block.text.lower().startswith(("annex", "appendix")):
-        return Role(ACTION, "a name at the right margin")
-    return Role(VALUE, "beside its label") if block.position.follows_in_row else None
+        return Role(RoleName.ACTION, "a name at the right margin")
+    return Role(RoleName.VALUE, "beside its label") if block.position.follows_in_row else None
 
 
 def _is_attendance_label(blocks: Sequence[Block], index: int, *, labelled: bool) -> bool:
@@ -188,15 +187,15 @@ def business_role(block: Block) -> Role:
     """Classify body text as a decision, a motion, a vote, a declaration of interest or a plain paragraph."""
     moves = mentions_move(block.text)
     if cues_in(block):
-        return Role("decision", "has a decision cue", "motion" if moves else None)
+        return Role(RoleName.DECISION, "has a decision cue", RoleName.MOTION if moves else None)
     votes = "vote" in block.text.lower() or bool(find_results(block.text)) or parse_side(block.text) is not None
     if moves:
-        return Role("motion", "says who moved or seconded", "vote" if votes else None)
+        return Role(RoleName.MOTION, "says who moved or seconded", RoleName.VOTE if votes else None)
     if votes:
-        return Role("vote", "reports a vote or its outcome")
+        return Role(RoleName.VOTE, "reports a vote or its outcome")
     if has_formal_declaration(block.text):
-        return Role("declaration", "somebody declares an interest")
-    return Role("paragraph", "running text")
+        return Role(RoleName.DECLARATION, "somebody declares an interest")
+    return Role(RoleName.PARAGRAPH, "running text")
 
 
 def is_closing(text: str) -> bool:
@@ -239,7 +238,7 @@ def _is_group_heading(blocks: Sequence[Block], index: int, *, started: bool) -> 
         or not (block.emphasised or block.lead[:5].isupper())
     ):
         return False
-    is_above_item = any(below.has_role("item heading") for below in blocks[index + 1 : index + 2])
+    is_above_item = any(below.has_role(RoleName.ITEM) for below in blocks[index + 1 : index + 2])
     if GROUP_HEADING.match(block.text.strip(" :")):
         return is_above_item or (
             not is_standalone_cue(block) and (not started or block.capitals or block.kind == "heading")

@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from agendaparse.document import Block, Table
+from agendaparse.document import Block, RoleName, Table
 from agendaparse.document.position import HANGING
 from agendaparse.grammar.debates.decisions import Cue, find_cues, opening_cue
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.vocabulary import cached
-
-LABEL, NAMES = "attendance label", "attendance"
-ACTION, VALUE, CAPTION = "action", "value", "table caption"  # roles of blocks attached to another
 
 
 def working_copy(block: Block) -> Block:
@@ -41,7 +38,7 @@ def unlabel_title(block: Block) -> None:
 
 def pair(first: Block, second: Block) -> None:
     """Record that two blocks share a row, as a name and a job title do."""
-    first.attach(VALUE, second)
+    first.attach(RoleName.VALUE, second)
     second.position = second.position._replace(row_index=1)
 
 

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Line, Position
+from agendaparse.document import Block, Line, Position, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
@@ -18,7 +18,7 @@ from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import is_manual_break, is_on_grid
-from agendaparse.roles.minutes.blocks import VALUE, pair, working_copy
+from agendaparse.roles.minutes.blocks import pair, working_copy
 
 _NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
     rf"(?:;|\b(?:{ANY_TITLE}|held|county|district|borough|city|town|parish|ward|community|unitary))\s*\.?$",
@@ -68,7 +68,7 @@ def note_rows(blocks: Sequence[Block]) -> None:
     blocks = [block for block in blocks if any(map(str.isalnum, block.text))]  # brackets join two names
     for before, first, second, after in zip([None, *blocks], blocks, blocks[1:], [*blocks[2:], None], strict=False):
         three = (before and _on_one_line(before, first)) or (after and _on_one_line(second, after))
-        if not first.attached(VALUE) and not three and _on_one_line(first, second):
+        if not first.attached(RoleName.VALUE) and not three and _on_one_line(first, second):
             pair(first, second)
 
 

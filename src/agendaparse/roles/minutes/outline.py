@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from agendaparse.document import Block, Item, Role
+from agendaparse.document import Block, Item, Role, RoleName
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
 from agendaparse.grammar.reports.labels import label_field
@@ -14,7 +14,6 @@ from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import attendance_list_indexes
 from agendaparse.roles.minutes.block_roles import assign_roles, business_role
-from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 from agendaparse.roles.minutes.body.action_owners import attach_owners
 from agendaparse.roles.minutes.body.decisions import Decision
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph
@@ -121,15 +120,15 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
     group: str | None = None
     for block in blocks:
         last = outline.items[-1] if outline.items else None
-        if block.has_role("item heading"):
+        if block.has_role(RoleName.ITEM):
             outline.items.append(_start_item(block, group))
-        elif block.has_role("group note"):
+        elif block.has_role(RoleName.GROUP_NOTE):
             outline.groups.append(block)
-        elif block.has_role("group heading"):
+        elif block.has_role(RoleName.GROUP_HEADING):
             group = block.text.strip(" :")
             outline.groups.append(block)
         elif (
-            block.has_role("item reference")
+            block.has_role(RoleName.ITEM_REFERENCE)
             and last is not None
             and last.reference is None
             and len(last.body) <= MAX_BLOCKS_BEFORE_REFERENCE
@@ -155,7 +154,7 @@ def _start_item(block: Block, group: str | None) -> OutlineItem:
     )
     if rest:
         run_in = Block(text=rest, sources=block.sources, struck=block.struck, indent=block.indent)
-        run_in.attach(ACTION, *block.attached(ACTION))
+        run_in.attach(RoleName.ACTION, *block.attached(RoleName.ACTION))
         run_in.role = business_role(run_in)
         heading.body.append(run_in)
     return heading
@@ -166,7 +165,9 @@ def _add_untitled_item(outline: Outline) -> None:
     business = (
         index
         for index, block in enumerate(outline.preamble)
-        if block.label or block.has_role("decision") or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
+        if block.label
+        or block.has_role(RoleName.DECISION)
+        or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
     )
     start = next(business, len(outline.preamble))
     if outline.preamble[start:]:
@@ -180,7 +181,7 @@ def _split_off_closing(outline: Outline) -> None:
     start = len(body)
     for index in range(len(body) - 1, max(-1, len(body) - MAX_CLOSING_BLOCKS), -1):
         block = body[index]
-        closes = block.has_role("closing")
+        closes = block.has_role(RoleName.CLOSING)
         if block.table is not None or (block.bullet and not closes):
             break
         if closes or (
@@ -198,6 +199,6 @@ def _attach_captions(body: Sequence[Block]) -> None:
     for above, block in pairwise(body):
         short = above.table is None and len(above.text) < MAX_CAPTION_CHARS and not above.bullet
         if block.table is not None and short and (above.emphasised or above.text.rstrip().endswith(":")):
-            block.attach(CAPTION, above)
-            if above.has_role("paragraph"):
-                above.set_role(Role(CAPTION, "above a table", "paragraph"))
+            block.attach(RoleName.CAPTION, above)
+            if above.has_role(RoleName.PARAGRAPH):
+                above.set_role(Role(RoleName.CAPTION, "above a table", RoleName.PARAGRAPH))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.recommendations import read_lead_in
 from agendaparse.grammar.tables.columns import names_unit
@@ -54,7 +54,9 @@ def _caption(flow: Flow, index: int, heading: Block | None, body_size: float) ->
         caption.title = above
         caption.explicit = _CAPTION.fullmatch(above.text) is not None or above.tag == "Caption"
         if caption.explicit:
-            above.set_role(Role("table caption", "is above a table and is worded or tagged as a caption", "heading"))
+            above.set_role(
+                Role(RoleName.CAPTION, "is above a table and is worded or tagged as a caption", RoleName.HEADING)
+            )
     for below in flow[index + 1 : index + 1 + _MAX_NOTES]:
         if not isinstance(below, Block) or not _is_note(below, body_size):
             break

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from itertools import zip_longest
 
-from agendaparse.document import Block, Position, Role, Table
+from agendaparse.document import Block, Position, Role, RoleName, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.numbers.labels import is_next_label
@@ -64,7 +64,9 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
     found = segmenter.found
     letterhead = _letterhead_length(flow)
     for block in (item for item in flow[:letterhead] if isinstance(item, Block)):
-        block.set_role(Role("title block", "is in the letterhead", "heading" if is_heading(block) else None))
+        block.set_role(
+            Role(RoleName.TITLE_BLOCK, "is in the letterhead", RoleName.HEADING if is_heading(block) else None)
+        )
         found.unlabelled.append(block)
     page: int | None = None
     for index, item in enumerate(flow[letterhead:], letterhead):
@@ -73,7 +75,7 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
         elif segmenter.is_repeated_title(index, item, page):
             continue
         elif is_footnote(item):
-            item.set_role(Role("footnote", "starts with a superscript number"))
+            item.set_role(Role(RoleName.FOOTNOTE, "starts with a superscript number"))
             found.footnotes.append(item)
         else:
             segmenter.read_block(index, item)
@@ -125,22 +127,24 @@ class _Segmenter(LabelReader):
     def read_block(self, index: int, block: Block) -> None:
         """Give a block to the first step that consumes it, and record its role."""
         reason = next(reason for step, reason in _STEPS if step(self, index, block))
-        role = self._role_of(block)
-        runner_up = "heading" if is_heading(block) and "heading" not in role else None
-        block.set_role(Role(role, "has no label" if role == "title block" else reason, runner_up))
+        role = self._role_of(block, reason)
+        is_other_heading = is_heading(block) and role.name is not RoleName.SECTION_HEADING
+        block.set_role(role._replace(runner_up=RoleName.HEADING) if is_other_heading else role)
 
-    def _role_of(self, block: Block) -> str:
+    def _role_of(self, block: Block, reason: str) -> Role:
         """The role of the block that was consumed last."""
         if self.found.labels and self.found.labels[-1].label_block is block:
-            return "report label"
+            return Role(RoleName.REPORT_LABEL, reason)
         if self.found.unlabelled and self.found.unlabelled[-1] is block:
-            return "title block"
+            return Role(RoleName.TITLE_BLOCK, "has no label")
         if block.value_of is not None:
-            return "value"
+            return Role(RoleName.VALUE, reason)
         if self.section is None:
-            return "release status"
+            return Role(RoleName.RELEASE_STATUS, reason)
         kind = self.section.kind.replace("_", " ")
-        return f"heading of {kind}" if self.section.heading is block else kind
+        if self.section.heading is block:
+            return Role(RoleName.SECTION_HEADING, reason, detail=f"heading of {kind}")
+        return Role(RoleName.SECTION_TEXT, reason, detail=kind)
 
     def is_repeated_title(self, index: int, block: Block, previous_page: int | None) -> bool:
         """Whether a block repeats a line of the title block, at the top of a page or as a stray running head."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.blocks import Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
@@ -35,7 +35,7 @@ def take_signatures(flow: Flow) -> list[ReportSignature]:
         used = [*lines, *below]
     used = [*used, *(block for one in found for block in one.blocks)]
     for block in used:
-        block.set_role(Role("signature", "names a signatory or their job title"))
+        block.set_role(Role(RoleName.SIGNATURE, "names a signatory or their job title"))
     flow[:] = [item for item in flow if not any(item is block for block in used)]
     return found
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.roles.minutes.block_roles import assign_roles
 from agendaparse.roles.minutes.body.action_owners import attach_owners
 
@@ -18,7 +18,7 @@ def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None
     ]
     assign_roles(body)
     found = attach_owners(body)
-    assert [(block.text, [one.text for one in block.attached("action")]) for block in found] == [
+    assert [(block.text, [one.text for one in block.attached(RoleName.ACTION)]) for block in found] == [
         ("The ditches have not been dug.", ["RB/IL"]),
         ("The bill is paid.", []),
         ("Tree works", ["Ned"]),

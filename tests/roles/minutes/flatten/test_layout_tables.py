@@ -3,7 +3,7 @@
 
 import pytest
 
-from agendaparse.document import Block, Box, Cell, Table
+from agendaparse.document import Block, Box, Cell, RoleName, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Minutes
 from agendaparse.roles.minutes.flatten.layout_tables import TableLayout, visual_rows
@@ -101,7 +101,7 @@ def test_initials_belong_to_the_action_level_with_them() -> None:
     actions = Cell(0, 2, [block("AA", 400, 140), block("BE", 400, 180)], page=1, box=box)
     number = Cell(0, 0, [block("1.", 40, 100)], page=1, box=box)
     found = blocks_of_table(Table([number, text, actions], "ruled"), TableLayout(actions=2))
-    assert [[one.text for one in paragraph.attached("action")] for paragraph in found] == [[], ["AA"], ["BE"]]
+    assert [[one.text for one in paragraph.attached(RoleName.ACTION)] for paragraph in found] == [[], ["AA"], ["BE"]]
 
 
 def test_a_number_with_two_stops_in_a_cell_of_its_own() -> None:

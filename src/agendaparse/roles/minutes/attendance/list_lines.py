@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import dropwhile, zip_longest
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.position import SECOND_IN_ROW
 from agendaparse.document.texts import set_source_roles
 from agendaparse.grammar import lazy_regex as regex
@@ -27,7 +27,6 @@ from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.status import is_paid_post
-from agendaparse.roles.minutes.blocks import NAMES
 
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
@@ -184,7 +183,9 @@ def has_verb(text: str) -> bool:
 def record_name_roles(lines: Sequence[ListLine]) -> None:
     """Record on the page's blocks which of them are names under a label, for `agendaparse inspect`."""
     labelled = dropwhile(lambda one: one.label is None, lines)
-    set_source_roles((one.block for one in labelled if one.is_names), Role(NAMES, "names under a label of attendance"))
+    set_source_roles(
+        (one.block for one in labelled if one.is_names), Role(RoleName.ATTENDANCE, "names under a label of attendance")
+    )
 
 
 def names_councillors(text: str) -> bool:

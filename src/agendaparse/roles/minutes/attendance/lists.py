@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from agendaparse.document import RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.names.attendees import is_formal, people_listed
@@ -29,7 +30,6 @@ from agendaparse.roles.minutes.attendance.list_lines import (
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
 from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
-from agendaparse.roles.minutes.blocks import VALUE
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
 MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
@@ -265,7 +265,7 @@ def _holds_office(person: PersonText) -> bool:
 
 
 def _has_names_beside(line: ListLine) -> bool:
-    return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(VALUE))
+    return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(RoleName.VALUE))
 
 
 def _completes_line(line: ListLine, above: ListLine, *, has_office: bool) -> bool:

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar.sentences import continues_sentence
 from agendaparse.roles.minutes.block_roles import OWNER, RIGHT_MARGIN_START
-from agendaparse.roles.minutes.blocks import ACTION
 
 
 def attach_owners(body: Sequence[Block]) -> list[Block]:
@@ -20,12 +19,16 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
             interrupted.sources += block.sources
             continue
         interrupted = None
-        match = OWNER.fullmatch(block.text) if block.has_role(ACTION) and block.indent > RIGHT_MARGIN_START else None
+        match = (
+            OWNER.fullmatch(block.text)
+            if block.has_role(RoleName.ACTION) and block.indent > RIGHT_MARGIN_START
+            else None
+        )
         above = found[-1] if found else None
         if match is None or above is None or above.table is not None or above.indent > RIGHT_MARGIN_START:
             found.append(block)
         else:
-            above.attach(ACTION, Block(text=match["owner"]))
+            above.attach(RoleName.ACTION, Block(text=match["owner"]))
             above.sources += block.sources
             interrupted = above
     return found

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence, Set
 from dataclasses import dataclass, field
 from enum import Enum, auto
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import labels_in
 from agendaparse.grammar.debates.narrative import (
@@ -101,7 +101,7 @@ class Continuation:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
             return _Judgement.UNSURE
-        if block.has_role("closing") or self._is_next_field(block):
+        if block.has_role(RoleName.CLOSING) or self._is_next_field(block):
             return _Judgement.STOP
         if is_action(block.text):  # each clause may have its own
             return _Judgement.UNSURE if self._labels else _Judgement.STOP

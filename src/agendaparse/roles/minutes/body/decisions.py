@@ -6,7 +6,7 @@ from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
 from itertools import takewhile, zip_longest
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.advice import (
@@ -359,7 +359,7 @@ def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
     """Record on the source blocks which of them belong to a decision, for `inspect --roles`."""
     included = {id(block) for one in decisions for block in sources_of([one.first, *one.continuation])}
     for block in sources_of(body):
-        if id(block) in included and not block.has_role("decision", "item heading"):
-            block.role = Role("decision", "introduces or continues a decision", "paragraph")
-        elif id(block) not in included and block.has_role("decision"):
-            block.role = Role("paragraph", "its cue is narrative or quoted", "decision")
+        if id(block) in included and not block.has_role(RoleName.DECISION, RoleName.ITEM):
+            block.role = Role(RoleName.DECISION, "introduces or continues a decision", RoleName.PARAGRAPH)
+        elif id(block) not in included and block.has_role(RoleName.DECISION):
+            block.role = Role(RoleName.PARAGRAPH, "its cue is narrative or quoted", RoleName.DECISION)

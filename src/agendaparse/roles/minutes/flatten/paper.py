@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document import Block, Cell, Item, RoleName, Table
 from agendaparse.document.position import HANGING
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 from agendaparse.roles.body_emphasis import clear_body_emphasis
-from agendaparse.roles.minutes.blocks import ACTION, pair, table_block, unlabel_title, working_copy
+from agendaparse.roles.minutes.blocks import pair, table_block, unlabel_title, working_copy
 from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
@@ -149,11 +149,11 @@ def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     """Attach the contents of an action cell to the blocks beside it, each name to the block level with it."""
     owners = owners_by_height(cell) if len(blocks) > 1 else []
     if not owners:
-        blocks[-1].attach(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
+        blocks[-1].attach(RoleName.ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
     tops = [(block.first_line_box.top, block) for block in blocks if block.first_line_box is not None]
     for top, owner in owners:
         beside = next((p for at, p in reversed(tops) if at <= top + ROW_TOLERANCE), blocks[0])
-        beside.attach(ACTION, Block(text=owner, sources=tuple(cell.blocks)))
+        beside.attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))
 
 
 def _is_number(text: str) -> bool:

@@ -5,16 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import zip_longest
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.sentences import is_finished
-from agendaparse.roles.minutes.block_roles import ITEM_HEADING
 
 ITEM_TAG = "Item"  # the HTML reader's tag for the title in a row of the table of items
-LISTED_ITEM = Role(ITEM_HEADING, "a row in the page's table of items")
+LISTED_ITEM = Role(RoleName.ITEM, "a row in the page's table of items")
 
 _NOTICE = regex.compile(  # the title of a row that advises the reader
     r"(?:please\s+|important\s+|clerk['’]?s\s+)?not(?:e|ice)s?:?|(?:link\s+to\s+)?(?:the\s+)?(?:live\s?stream|webcast)(?:\s+link)?",
@@ -30,7 +29,7 @@ def mark_listed_items(blocks: Sequence[Block]) -> None:
             continue
         is_empty = below is None or below.tag == ITEM_TAG
         if not block.label and is_empty and (has_numbers or GROUP_HEADING.match(block.text)):
-            block.set_role(Role("group heading", "an empty row without a number in the table of items"))
+            block.set_role(Role(RoleName.GROUP_HEADING, "an empty row without a number in the table of items"))
             continue
         if block.label and block.number is None:
             block.number = Label("reference", block.label.strip(" .:"), block.label, len(block.label), 0)

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
@@ -108,7 +108,7 @@ def number_items_from_text(blocks: Sequence[Block]) -> None:
     Args:
         blocks: The blocks of minutes, with their item headings marked.
     """
-    starts = [index for index, block in enumerate(blocks) if block.has_role("item heading")]
+    starts = [index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)]
     if any(blocks[index].number is not None for index in starts):
         return
     found = [

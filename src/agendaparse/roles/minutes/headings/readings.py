@@ -6,14 +6,14 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import fields, replace
 from operator import attrgetter
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.roles.minutes.block_roles import ACTION_LINE, ITEM_HEADING, is_closing
-from agendaparse.roles.minutes.blocks import LABEL, is_standalone_cue
+from agendaparse.roles.minutes.block_roles import ACTION_LINE, is_closing
+from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
@@ -65,7 +65,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
 def _after_attendance(labelled: Sequence[Block], outline: Proposal) -> int:
     """The index after the last attendance label above the first item; 0 if there is none."""
     first = outline.headings[0].index if outline.headings else 0
-    return max((index + 1 for index in range(first) if labelled[index].has_role(LABEL)), default=0)
+    return max((index + 1 for index in range(first) if labelled[index].has_role(RoleName.ATTENDANCE_LABEL)), default=0)
 
 
 def _copy(block: Block) -> Block:
@@ -78,7 +78,7 @@ def _labelled(blocks: Sequence[Block], outlines: Iterable[Proposal], assign_role
     copies = [_copy(block) for block in blocks]
     for outline in outlines:
         for heading in outline.headings:
-            if not copies[heading.index].has_role(ITEM_HEADING):
+            if not copies[heading.index].has_role(RoleName.ITEM):
                 _mark_heading(copies[heading.index], heading, outline.source)
     assign_roles(copies)
     return copies
@@ -91,7 +91,7 @@ def _around_forms(
     assign_roles: AssignRoles,
 ) -> list[Proposal]:
     """Outlines that add other headings to the subjects of forms, because only some items may be set as forms."""
-    unmarked = [replace(block, role=None) if block.has_role(ITEM_HEADING) else _copy(block) for block in blocks]
+    unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
     assign_roles(unmarked)
     numbered = subjects[0].number is not None
     proposals = []
@@ -110,14 +110,14 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
             title=block.text[: title_end(block)] or block.text,
         )
         for index, block in enumerate(labelled)
-        if block.has_role(ITEM_HEADING)
+        if block.has_role(RoleName.ITEM)
     )
     return Proposal("rules", tuple(headings))
 
 
 def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Proposal]:
     """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
-    attendance = next((index for index, block in enumerate(labelled) if block.has_role(LABEL)), -1)
+    attendance = next((index for index, block in enumerate(labelled) if block.has_role(RoleName.ATTENDANCE_LABEL)), -1)
     within_items = blocks_within_items(blocks)
 
     def is_excluded(candidate: HeadingCandidate) -> bool:
@@ -127,7 +127,9 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
         follows_cue = index > 0 and blocks[index - 1].table is None and is_standalone_cue(blocks[index - 1])
         if candidate.number is not None:
             return follows_cue and candidate.number.parts[-1] == 1  # the first clause of a decision
-        lists_people = labelled[index].has_role(LABEL) and not _has_sentence(blocks[index : index + 2])
+        lists_people = labelled[index].has_role(RoleName.ATTENDANCE_LABEL) and not _has_sentence(
+            blocks[index : index + 2]
+        )
         return index <= attendance or lists_people or _needs_number(candidate.title)
 
     return [*propose_by_style(blocks, is_excluded), *propose_by_example(blocks, is_excluded)]
@@ -161,7 +163,7 @@ def _mark_heading(block: Block, heading: HeadingCandidate, source: str) -> None:
     block.kind = block.kind if block.lead else "heading"
     block.label = printed[:start].strip() or None
     block.number = _as_label(heading.number, block.label or "") if heading.number else None
-    block.set_role(Role(ITEM_HEADING, f"one of the {source}", "paragraph"))
+    block.set_role(Role(RoleName.ITEM, f"one of the {source}", RoleName.PARAGRAPH))
 
 
 def _as_label(number: HeadingNumber, printed: str) -> Label:

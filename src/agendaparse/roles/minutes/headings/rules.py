@@ -12,14 +12,13 @@ from dataclasses import replace
 from itertools import takewhile
 from operator import itemgetter
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, REGULATORY_BODY
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.roles.minutes.blocks import LABEL
 from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
 from agendaparse.roles.series import (
@@ -87,7 +86,7 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int]) -> None:
         chain = _with_subdivisions(chain, numbered, blocks)
     for before, title in zip([None, *chain], chain, strict=False):
         block = blocks[title.index]
-        block.set_role(Role("item heading", _explanation(title, before), "paragraph"))
+        block.set_role(Role(RoleName.ITEM, _explanation(title, before), RoleName.PARAGRAPH))
         if not title.value and block.number is not None:
             block.text, block.label, block.number = block.full_text, None, None
 
@@ -241,7 +240,9 @@ def _leading_items(first: Numbered, unnumbered: Sequence[Numbered], blocks: Sequ
         has_text = any(SENTENCE_WORD.search(block.text) for block in under)  # wards above names have none
         if len(above) >= MIN_CERTAIN_LENGTH and has_text:
             return above
-    start = max((index for index in range(first.index) if blocks[index].has_role(LABEL)), default=-1)
+    start = max(
+        (index for index in range(first.index) if blocks[index].has_role(RoleName.ATTENDANCE_LABEL)), default=-1
+    )
     has_own_text = first.index > 0 and bool(blocks[first.index - 1].lead)
     end = first.index if has_own_text else first.index - 1  # "MINUTES" directly above item 1 is not an item
     return [

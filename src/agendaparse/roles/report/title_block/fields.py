@@ -6,7 +6,7 @@ import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
@@ -125,7 +125,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
     segments = replace(segments, labels=not_title)
     labels = segments.head_labels
     for line in identity.title_blocks:
-        line.set_role(Role("title", "follows its label" if line.value_of else "is set as the title"))
+        line.set_role(Role(RoleName.TITLE, "follows its label" if line.value_of else "is set as the title"))
     prefix, title = split_item_prefix(without_form_name(_with_item_word(identity)))
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     status, release = _status(labels, identity.committee)
@@ -162,7 +162,7 @@ def unused_lines(segments: Segmentation, block: TitleBlock) -> list[Block]:
 
 def _is_used(line: Block, block: TitleBlock) -> bool:
     text = line.text
-    if line.has_role("title") or text == block.title or (block.author is not None and block.author in text):
+    if line.has_role(RoleName.TITLE) or text == block.title or (block.author is not None and block.author in text):
         return True
     if line_kind(text) in ("council", "form", "release") or is_date_line(text) or item_stamp(text):
         return True
@@ -235,7 +235,7 @@ def _with_fallbacks(identity: Identity, segments: Segmentation, running_heads: S
     date = identity.date or end_date or _signing_date(segments.sections)
     committee = identity.committee or end_committee
     if committee is None and date is None:
-        titles = (meeting_in_title(line.text) for line in segments.unlabelled if line.may_have_role("heading"))
+        titles = (meeting_in_title(line.text) for line in segments.unlabelled if line.may_have_role(RoleName.HEADING))
         committee, date = next(filter(None, titles), (None, None))
     if committee is None:
         meetings = [read_meeting_line(text) for text in running_heads]
@@ -312,7 +312,11 @@ def _author(segments: Segmentation, title: str | None) -> str | None:
         author, subject = split_subject(full_text)
         return author if subject == title else full_text
     people = (line.text for line in segments.unlabelled if not labels and starts_with_person(line.text))
-    posts = (line.text for line in segments.unlabelled if line_kind(line.text) == "post" and not line.has_role("title"))
+    posts = (
+        line.text
+        for line in segments.unlabelled
+        if line_kind(line.text) == "post" and not line.has_role(RoleName.TITLE)
+    )
     return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
 
 
