@@ -93,6 +93,7 @@ def minutes() -> m.Minutes:
         agenda_item="5a",
         group="EXEMPT ITEMS",
         exempt=True,
+        level=1,
         paragraphs=(m.MinuteParagraph(label="18.1", text="The Clerk spoke – at length.", where=HERE),),
         declarations=(
             m.Declaration(person=person("Hale"), who="Cllr. Hale", interest="a member of the band", where=HERE),
@@ -238,6 +239,7 @@ def pack() -> m.AgendaPack:
             producer="Typesetter 1",
             text_layer="mixed",
             language="en",
+            url="https://example.org/pack.pdf",
             files=(m.Source(name="front.pdf", sha256="0123456789abcdef" * 4),),
         ),
         meeting=m.Meeting(
@@ -262,6 +264,7 @@ def pack() -> m.AgendaPack:
                 title="Budget",
                 reference="31/00007",
                 description="To set it.",
+                documents=(m.ItemDocument(title="Budget report", url="https://example.org/budget.pdf", where=HERE),),
                 pages=m.PageRange(first=7, last=36),
                 contacts=(contact(),),
                 group="UNRESTRICTED ITEMS",
@@ -309,6 +312,7 @@ def pack() -> m.AgendaPack:
                 last_page=38,
                 blocks=BLOCKS,
                 quality=m.Quality(needs_review=False, coverage=1.0),
+                model=m.ModelUse(name="manual", parts=("heading",)),
                 where=HERE,
             ),
         ),

@@ -24,7 +24,7 @@ MODELS = [
     for name in m.__all__
     if inspect.isclass(value := getattr(m, name)) and issubclass(value, m.Model) and value not in (m.Model, m.Record)
 ]
-WITHOUT_EVIDENCE = {m.Quality, m.AgendaPack, m.Source, m.Where, m.PageRange}
+WITHOUT_EVIDENCE = {m.ModelUse, m.Quality, m.AgendaPack, m.Source, m.Where, m.PageRange}
 
 
 def walk(value: Any) -> Iterator[BaseModel]:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from agendaparse.diagnostics import Severity
-from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.agenda import AgendaItem, ItemDocument
 from agendaparse.models.application import Application, ApplicationOutcome
 from agendaparse.models.chunk import TextChunk
 from agendaparse.models.common import (
@@ -60,7 +60,7 @@ from agendaparse.models.report import (
     Report,
     ReportParagraph,
 )
-from agendaparse.models.section import Section, SectionBlock, SectionBlockKind, SectionKind
+from agendaparse.models.section import ModelUse, Section, SectionBlock, SectionBlockKind, SectionKind
 from agendaparse.models.table import Table
 from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 
@@ -90,6 +90,7 @@ __all__ = [
     "Evidence",
     "FrozenMap",
     "Implication",
+    "ItemDocument",
     "ItemPapers",
     "Meeting",
     "MeetingKind",
@@ -99,6 +100,7 @@ __all__ = [
     "MinuteParagraph",
     "Minutes",
     "Model",
+    "ModelUse",
     "Motion",
     "MotionKind",
     "MotionOutcome",

@@ -10,6 +10,14 @@ from pydantic import Field
 from agendaparse.models.common import Contact, Evidence, MarkdownMixin, PageRange, Record
 
 
+class ItemDocument(Record):
+    """A link to a document under an item of a saved meeting page."""
+
+    title: str = Field(description="Text of the link, without the file's format and size.")
+    url: str = Field(description="Target of the link; relative if the page does not give its own address.")
+    where: Evidence = ()
+
+
 class AgendaItem(MarkdownMixin, Record):
     """One item of the agenda, numbered or not."""
 
@@ -33,6 +41,9 @@ class AgendaItem(MarkdownMixin, Record):
     )
     withdrawn: bool = Field(default=False, description="True when struck through or marked as withdrawn.")
     level: int = Field(default=0, ge=0, description="0 for a top-level item, 1 for a sub-item.")
+    documents: tuple[ItemDocument, ...] = Field(
+        default=(), description="On a saved meeting page, the documents linked under the item; else empty."
+    )
     where: Evidence = ()
 
 

@@ -131,6 +131,9 @@ class MinuteItem(MarkdownMixin, Record):
     agenda_item: str | None = Field(default=None, description="Agenda item it names ('(Item 3)'), or null.")
     group: str | None = Field(default=None, description="Heading of its group of items, or null.")
     exempt: bool = Field(default=False, description="True if the press and public were excluded.")
+    level: int = Field(
+        default=0, ge=0, description="0 for an item, 1 for a sub-item. Sub-items keep their printed numbers."
+    )
     paragraphs: tuple[MinuteParagraph, ...] = Field(default=(), description="Its top-level paragraphs.")
     declarations: tuple[Declaration, ...] = Field(default=(), description="Interests declared under it.")
     motions: tuple[Motion, ...] = Field(default=(), description="Motions put under it.")

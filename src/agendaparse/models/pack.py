@@ -24,7 +24,7 @@ from agendaparse.models.workplan import WorkPlan
 if TYPE_CHECKING:
     import pandas as pd
 
-SCHEMA_VERSION: Final = "1.2"
+SCHEMA_VERSION: Final = "1.3"
 """Version of the data model. JSON of any version `1.x` can be read; fields that a later one added are ignored."""
 
 
@@ -55,6 +55,7 @@ class Source(Model):
     producer: str | None = Field(default=None, description="Program that made the file, or null.")
     text_layer: TextLayer = Field(default="native", description="Where the text comes from.")
     language: str | None = Field(default=None, description="Language of the text ('en', 'cy'), or null.")
+    url: str | None = Field(default=None, description="Where the file came from, or null if that is not known.")
     files: tuple[Source, ...] = Field(
         default=(), description="For a merged pack, its files with the front sheet first; else empty."
     )

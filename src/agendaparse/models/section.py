@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import Field, model_validator
 
-from agendaparse.models.common import Evidence, MarkdownMixin, PdfPage, Record
+from agendaparse.models.common import Evidence, MarkdownMixin, Model, PdfPage, Record
 from agendaparse.models.quality import Quality
 from agendaparse.models.table import Table
 
@@ -50,6 +50,20 @@ class SectionBlock(Record):
         return "\n".join(filter(None, (self.table.title, self.table.notes, *rows)))
 
 
+class ModelUse(Model):
+    """The language model that was asked about a section, and the parts that were taken from its answer."""
+
+    name: str = Field(description="The model's name; 'manual' for answers given through request files.")
+    parts: tuple[str, ...] = Field(
+        default=(),
+        description=(
+            "The parts that the model chose: any of 'start' (the first page of the paper), 'kind', 'heading', "
+            "'membership', 'agenda', 'attendance', 'items', 'recommendations', 'contacts' and 'applications'. "
+            "The rules chose the others."
+        ),
+    )
+
+
 class Section(MarkdownMixin, Record):
     """A run of pages that is one document of the pack. Every page is in exactly one section."""
 
@@ -75,6 +89,9 @@ class Section(MarkdownMixin, Record):
     quality: Quality | None = Field(
         default=None,
         description="Whether a person should check it. Null in results stored before version 1.2: not assessed.",
+    )
+    model: ModelUse | None = Field(
+        default=None, description="The language model that read it, or null if only the rules did."
     )
     where: Evidence = ()
 
