@@ -271,3 +271,60 @@ def test_only_text_that_is_in_no_field_is_shaded() -> None:
     assert "(The public may attend while these items are considered)" in lost
     assert not lost & {"Membership:", "Pages", "(Pages 1 - 2)", "Answer", "THE MEETING WAS CONCLUDED AT 8.47 PM"}
     assert not any("ready for floods" in text for text in lost)
+
+
+VOTED = b"""Minutes of the meeting of the Parks Committee held on 4 March 2031
+
+1. APOLOGIES
+
+There were none.
+
+2. RENTS
+
+Councillor Ash moved that rents be frozen. Councillor Elm seconded. The motion was carried by 4 votes to 1.
+"""
+MOTION = "minutes[0].items[1].motions[0]"
+
+
+def start_correcting(browser: Any, folder: Path, **options: Any) -> None:
+    (folder / "review.html").write_text(agendaparse.review(VOTED, **options), "utf-8")
+    browser.get("about:blank")
+    browser.get((folder / "review.html").as_uri())
+    browser.find_element("id", "edit").click()
+
+
+def press(browser: Any, path: str, caption: str) -> None:
+    browser.execute_script("reveal(parsePath(arguments[0])).open = true", path)
+    (button,) = fact(browser, path).find_elements("xpath", f"./div/button[. = '{caption}']")
+    button.click()
+
+
+def saved_from(browser: Any, folder: Path) -> Path:
+    (folder / "saved.json").write_text(json.dumps(browser.execute_script("return correctionsFile()")), "utf-8")
+    return folder / "saved.json"
+
+
+def test_a_vote_is_deleted_without_its_motion(browser: Any, tmp_path: Path) -> None:
+    start_correcting(browser, tmp_path)
+    browser.execute_script("correct(parsePath(arguments[0]), 5)", f"{MOTION}.vote.ayes.count")
+    press(browser, f"{MOTION}.vote", "Delete vote")
+    saved = saved_from(browser, tmp_path)
+    pack = agendaparse.parse(VOTED, corrections=saved)
+    assert [(one.outcome, one.vote) for one in pack.minutes[0].items[1].motions] == [("carried", None)]
+    assert [one.path for one in pack.corrections] == [f"{MOTION}.vote"]
+    start_correcting(browser, tmp_path, corrections=saved)
+    press(browser, f"{MOTION}.vote", "Restore vote")
+    assert browser.execute_script("return correctionsFile()")["changes"] == []
+
+
+def test_records_inside_an_added_record_are_saved_with_it(browser: Any, tmp_path: Path) -> None:
+    start_correcting(browser, tmp_path)
+    added = "minutes[0].items[2]"
+    press(browser, "minutes[0].items", "Add")
+    for _ in range(2):
+        press(browser, f"{added}.motions", "Add")
+    press(browser, f"{added}.motions[0]", "Undo")
+    press(browser, f"{added}.motions[1]", "Add vote")
+    press(browser, f"{added}.motions[1].vote", "Undo")
+    pack = agendaparse.parse(VOTED, corrections=saved_from(browser, tmp_path))
+    assert [motion.vote for motion in pack.minutes[0].items[2].motions] == [None]

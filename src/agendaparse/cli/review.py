@@ -85,14 +85,14 @@ def score(
     """Compare the parser's output with saved corrections.
 
     Prints one line per correction: right (the parser now gives the corrected value), wrong (the same value as
-    before), otherwise (a third value) or lost (the record is not in the result).
+    before), otherwise (a third value) or lost (the record cannot be identified).
 
     \b
     Example:
       agendaparse score pack.pdf pack-corrections.json
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
-        from agendaparse.corrections import judge, load_corrections
+        from agendaparse.corrections import judge_all, load_corrections
         from agendaparse.corrections.score import as_text
 
         by_hash = load_corrections(corrections)
@@ -103,8 +103,7 @@ def score(
                 f"{str(corrections)!r} has no corrections for {file!r}.",
                 remedy="Corrections apply only to a file with identical content. Review this file again.",
             )
-        result = pack.model_dump(mode="json")
-        verdicts = [judge(result, change) for change in saved.changes]
+        verdicts = judge_all(pack.model_dump(mode="json"), saved.changes)
         for verdict in verdicts:
             typer.echo(escape_controls(f"{verdict.state:<10} {verdict.change.action:<8} {verdict.change.path}"))
             if verdict.change.action == "correct" and verdict.state in ("wrong", "otherwise"):

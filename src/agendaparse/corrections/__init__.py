@@ -4,6 +4,6 @@ from __future__ import annotations
 
 from agendaparse.corrections.apply import correct, with_corrections
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
-from agendaparse.corrections.score import Verdict, judge
+from agendaparse.corrections.score import Verdict, judge, judge_all
 
-__all__ = ["Change", "Corrections", "Verdict", "correct", "judge", "load_corrections", "with_corrections"]
+__all__ = ["Change", "Corrections", "Verdict", "correct", "judge", "judge_all", "load_corrections", "with_corrections"]

@@ -14,7 +14,7 @@ from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import reassessed
 from agendaparse.corrections.find import Json, path_of, records_like, split_path, steps_of, value_at
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
-from agendaparse.corrections.score import Verdict, as_text, judge
+from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Correction, Diagnostic
 
@@ -55,12 +55,8 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         UsageError: A value is not valid for its field.
     """
     result = pack.model_dump(mode="json")
-    verdicts = [judge(result, change) for change in changes]  # before any of them is applied
-    applied = []
-    for verdict in verdicts:
-        if verdict.state in ("wrong", "otherwise") and not _is_added(result, verdict.change):
-            _apply_change(result, verdict)
-            applied.append(verdict)
+    verdicts = judge_all(result, changes)  # before any of them is applied
+    applied = _apply_all(result, [verdict for verdict in verdicts if verdict.state in ("wrong", "otherwise")])
     notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
     try:
         corrected = AgendaPack.model_validate(result)
@@ -83,23 +79,36 @@ def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
     return {(one.code, one.message) for one in (*check_completeness(pack), *check_minutes(pack.minutes, pack.sections))}
 
 
+def _apply_all(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
+    """Change the result in place, and return the verdicts that changed it."""
+    strikes = [one.found for one in verdicts if one.change.action == "strike" and one.found]
+    for found in sorted(strikes, key=lambda found: len(found.steps), reverse=True):  # inner lists first, so paths hold
+        rows = value_at(result, found.steps[:-1])
+        rows[:] = [row for row in rows if row is not found.record]
+    applied = []
+    for verdict in verdicts:
+        if not _is_added(result, verdict.change):
+            _apply_change(verdict)
+            applied.append(verdict)
+    return applied
+
+
 def _is_added(result: Json, change: Change) -> bool:
     """Whether an earlier correction has already added the same record."""
     return change.action == "add" and judge(result, change).state == "right"
 
 
-def _apply_change(result: Json, verdict: Verdict) -> None:
+def _apply_change(verdict: Verdict) -> None:
+    """Correct a field or add a record."""
     assert verdict.found is not None
     record, change = verdict.found.record, verdict.change
     if change.action == "correct":
         field = split_path(change.path)[1]
-        value_at(record, field[:-1])[field[-1]] = change.value
+        if (holder := value_at(record, field[:-1])) is not None:  # another correction may have deleted it
+            holder[field[-1]] = change.value
     elif change.action == "add":
         rows = value_at(record, steps_of(change.path)[-1:])
         rows.insert(_insertion_index(rows, change.value), change.value)
-    else:
-        rows = value_at(result, verdict.found.steps[:-1])
-        rows[:] = [row for row in rows if row is not record]
 
 
 def _insertion_index(rows: list[Json], added: Any) -> int:
@@ -125,7 +134,7 @@ def _correction_record(result: Json, verdict: Verdict) -> Correction:
     else:
         target = found.record if change.action == "correct" else change.value
         kind = found.steps if change.action == "correct" else (*steps_of(change.path), 0)
-        now = next(one.steps for one in records_like(result, kind) if one.record is target)
+        now = next((one.steps for one in records_like(result, kind) if one.record is target), kind)  # else struck
         path = path_of((*now, *(split_path(change.path)[1] if change.action == "correct" else ())))
     return Correction(action=change.action, path=path, read=None if read is None else as_text(read), where=change.where)
 
@@ -134,6 +143,11 @@ def _diagnostic(verdict: Verdict) -> Diagnostic:
     change = verdict.change
     if verdict.state == "right":
         code, finding = "correction-agreed", "is now parsed as it was corrected"
+    elif change.action == "strike" and verdict.found is None:
+        code, finding = "correction-unplaced", "was deleted, but a similar record is in the result and was kept"
+    elif change.action == "strike" and verdict.found is not None:
+        code = "correction-outdated"
+        finding = f"was deleted, although it is now parsed differently: {as_text(verdict.found.record)}"
     elif verdict.state == "lost":
         code, finding = "correction-unplaced", "was corrected, but its record was not found"
     else:

@@ -32,6 +32,11 @@ class Found:
         """Its `where`."""
         return self.record.get("where") or []
 
+    @property
+    def is_positioned(self) -> bool:
+        """Whether it has a box on a page."""
+        return any(place.get("bbox") for place in self.where)
+
 
 def steps_of(path: str) -> Steps:
     """Split a path into steps: "minutes[0].date" → ("minutes", 0, "date")."""
@@ -110,7 +115,7 @@ def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> 
     similar = [one for one in known if similarity(rest, one.record) == 1.0 and _may_overlap(one, sought)]
     overlapping = [one for one in known if overlap(one.where, sought.where) >= MIN_OVERLAP]
     overlapping = [
-        one for one in overlapping if not any(_words_of_value(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
+        one for one in overlapping if not any(words_of(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
     ]
     return next((found[0] for found in (similar, overlapping) if len(found) == 1), None)
 
@@ -121,8 +126,8 @@ def similarity(record: Json, other: Mapping[str, Any]) -> float:
     theirs: Counter[str] = Counter()
     for name, value in record.items():
         if not is_empty(value) and not _PROVENANCE_FIELD.search(name):
-            ours.update(_words_of_value(value))
-            theirs.update(_words_of_value(other.get(name), value))
+            ours.update(words_of(value))
+            theirs.update(words_of(other.get(name), value))
     both = (ours | theirs).total()
     return (ours & theirs).total() / both if both else 0.0
 
@@ -132,23 +137,22 @@ def is_empty(value: Any) -> bool:
     return value is None or value is False or value in ("", [], {})
 
 
-def _words_of_value(value: Any, like: Any = None) -> Iterator[str]:
+def words_of(value: Any, like: Any = None) -> Iterator[str]:
     """The words of a value. For a nested record, only those of the fields that `like` fills."""
     if isinstance(value, dict):
         for name, child in value.items():
             if not _PROVENANCE_FIELD.search(name) and (not isinstance(like, dict) or like.get(name)):
-                yield from _words_of_value(child, like.get(name) if isinstance(like, dict) else None)
+                yield from words_of(child, like.get(name) if isinstance(like, dict) else None)
     elif isinstance(value, list):
         for child in value:
-            yield from _words_of_value(child)
+            yield from words_of(child)
     elif value is not None:
         yield from words_in(str(value).casefold())
 
 
 def _may_overlap(one: Found, other: Found) -> bool:
     """Whether two records overlap, or one of them has no position."""
-    positioned = all(any(place["bbox"] for place in found.where) for found in (one, other))
-    return not positioned or overlap(one.where, other.where) > 0
+    return not (one.is_positioned and other.is_positioned) or overlap(one.where, other.where) > 0
 
 
 def overlap(where: list[Json], other: list[Json]) -> float:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Final, Literal
 
 from agendaparse.corrections.find import (
     Found,
@@ -18,9 +19,14 @@ from agendaparse.corrections.find import (
     value_at,
 )
 from agendaparse.corrections.saved import Change
+from agendaparse.corrections.struck import Match, find_struck
 
 State = Literal["right", "wrong", "otherwise", "lost"]
-"""The value is the corrected one, the one from before, a third one, or its record is not in the result."""
+"""The value is the corrected one, the one from before, a third one, or its record cannot be identified."""
+
+_STATE_OF_STRIKE: Final[dict[Match, State]] = {
+    "same": "wrong", "changed": "otherwise", "uncertain": "lost", "gone": "right",
+}  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +46,22 @@ class Verdict:
     now: Any = None
 
 
+def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
+    """Compare a result with all the corrections of its paper.
+
+    A record that is struck out does not count as one that was added, however alike they are.
+    """
+    verdicts = [judge(result, change) for change in changes]
+    struck = [one.found.steps for one in verdicts if one.change.action == "strike" and one.found]
+
+    def is_struck(found: Found | None) -> bool:
+        return found is not None and any(found.steps[: len(steps)] == steps for steps in struck)
+
+    return [
+        _missing(result, one.change) if one.change.action == "add" and is_struck(one.found) else one for one in verdicts
+    ]
+
+
 def judge(result: Json, change: Change) -> Verdict:
     """Compare a result with one correction.
 
@@ -47,8 +69,7 @@ def judge(result: Json, change: Change) -> Verdict:
         result: A pack as plain JSON data.
         change: The correction.
     """
-    where = [place.model_dump(mode="json") for place in change.where]
-    record = {**change.record, "where": where}
+    record = _saved_record(change)
     if change.action == "correct":
         steps, field = split_path(change.path)
         found = find_record(records_like(result, steps), Found(steps, record), field, change.value) if field else None
@@ -59,15 +80,23 @@ def judge(result: Json, change: Change) -> Verdict:
         return Verdict(change, _state(now, change), found, now)
     steps = steps_of(change.path)
     if change.action == "strike":
-        found = find_same(records_like(result, steps), Found(steps, record))
-        return Verdict(change, "wrong" if found else "right", found)
+        match, found = find_struck(records_like(result, steps), Found(steps, record))
+        return Verdict(change, _STATE_OF_STRIKE[match], found)
     if not isinstance(change.value, dict):
         return Verdict(change, "lost")
     found = find_same(records_like(result, (*steps, 0)), Found(steps, change.value))
-    if found is not None:
-        return Verdict(change, "right", found)
-    found = find_record(records_like(result, steps[:-1]), Found(steps[:-1], record), steps[-1:], None)
+    return Verdict(change, "right", found) if found else _missing(result, change)
+
+
+def _missing(result: Json, change: Change) -> Verdict:
+    """The verdict on an added record that the result lacks, with the record that it belongs in."""
+    steps = steps_of(change.path)
+    found = find_record(records_like(result, steps[:-1]), Found(steps[:-1], _saved_record(change)), steps[-1:], None)
     return Verdict(change, "wrong" if found else "lost", found)
+
+
+def _saved_record(change: Change) -> Json:
+    return {**change.record, "where": [place.model_dump(mode="json") for place in change.where]}
 
 
 def _state(now: Any, change: Change) -> State:

@@ -19,7 +19,7 @@ ENTRIES = (
     CatalogueEntry(
         "correction-unplaced",
         "warning",
-        "The record that a saved correction refers to is not in the result, so the correction was not applied.",
+        "The record that a saved correction refers to cannot be identified, so the correction was not applied.",
         "Run `agendaparse review` on the paper with these corrections, and correct the fact again.",
     ),
 )

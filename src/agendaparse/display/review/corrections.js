@@ -12,6 +12,12 @@ function canEdit(path) {
   return editing && !READ_ONLY.has(path[0]);
 }
 
+// Whether a record is in a list, or is an optional part of another record, such as the vote on a motion.
+function canDelete(path) {
+  if (typeof path.at(-1) === "number") return true;
+  return path.length > 1 && Boolean(shapeAt(path.slice(0, -1)).fields[path.at(-1)].anyOf);
+}
+
 function originalValue(path) {
   return original ? valueAt(path, original) : valueAt(path);
 }
@@ -75,15 +81,27 @@ function emptyRecord({ fields }) {
   );
 }
 
+// The changes, without those inside a record that is itself added or deleted.
+function savedChanges() {
+  const isChanged = (path) => CHANGES.has(formatPath(path));
+  return [...CHANGES.values()].filter(({ path }) => !path.some((_, end) => isChanged(path.slice(0, end))));
+}
+
+// A value without the gaps that undone additions leave in its lists.
+function savedValue(path) {
+  const withoutGaps = (_, value) => (Array.isArray(value) ? value.filter((one) => one !== null) : value);
+  return JSON.parse(JSON.stringify(valueAt(path), withoutGaps));
+}
+
 // The corrections file. It has enough of each record to find it again in a later version's result.
 function correctionsFile() {
-  const changes = [...CHANGES.values()].map(({ action, path }) => {
+  const changes = savedChanges().map(({ action, path }) => {
     if (action === "add") {
       const parent = path.slice(0, -2);
       return {
         action,
         path: formatPath(path.slice(0, -1)),
-        value: valueAt(path),
+        value: savedValue(path),
         record: scalarFields(originalValue(parent)),
         where: locationsOf(parent),
       };
@@ -95,7 +113,9 @@ function correctionsFile() {
       record: scalarFields(originalValue(owner)),
       where: locationsOf(owner),
     };
-    return action === "strike" ? known : { ...known, read: originalValue(path), value: valueAt(path) };
+    if (action === "strike" && typeof path.at(-1) === "number") return known;
+    const value = action === "strike" ? null : savedValue(path); // a deleted field is saved as corrected to null
+    return { ...known, action: "correct", read: originalValue(path), value };
   });
   const { sha256, name } = DATA.pack.source;
   return { sha256, name, agendaparse: DATA.version, changes: [...DATA.settled, ...changes], follows: DATA.follows };
@@ -104,8 +124,9 @@ function correctionsFile() {
 // Applies the changes that were saved earlier, as if they had just been made.
 function restoreChanges() {
   for (const { action, steps, value } of DATA.changes) {
-    if (action === "correct") correct(steps, value);
-    else if (action === "strike") strike(steps);
+    const deleted = action === "correct" && value === null && isShownAsRecord(shapeAt(steps));
+    if (action === "strike" || deleted) strike(steps);
+    else if (action === "correct") correct(steps, value);
     else addRecord([...steps, valueAt(steps).length], value);
   }
   unsaved = false;
@@ -148,10 +169,11 @@ function save() {
 }
 
 function showCount() {
-  unsaved = CHANGES.size > 0;
+  const count = savedChanges().length;
+  unsaved = count > 0;
   const button = document.getElementById("save");
-  button.hidden = !CHANGES.size;
-  button.textContent = CHANGES.size === 1 ? "Save 1 correction" : `Save ${CHANGES.size} corrections`;
+  button.hidden = !count;
+  button.textContent = count === 1 ? "Save 1 correction" : `Save ${count} corrections`;
 }
 
 // Shows a fact's change: its original value, or that it is deleted or added.
@@ -276,21 +298,23 @@ function createButton(path, kind) {
 
 function strikeButton(path) {
   const key = formatPath(path);
-  const struck = () => CHANGES.get(key)?.action === "strike";
-  const button = make("button", { className: "act", type: "button" }, struck() ? "Restore" : "Delete");
-  if (CHANGES.get(key)?.action === "add") {
+  const name = typeof path.at(-1) === "string" ? ` ${spaced(path.at(-1))}` : "";
+  const caption = () => (CHANGES.get(key)?.action === "strike" ? "Restore" : "Delete") + name;
+  const button = make("button", { className: "act", type: "button" }, caption());
+  if (!originalValue(path)) {
     button.textContent = "Undo";
     button.addEventListener("click", () => {
       setValue(path, null);
+      for (const [inner, change] of CHANGES) if (valueAt(change.path) === undefined) CHANGES.delete(inner);
       CHANGES.delete(key);
       showCount();
-      elementAt(path).remove();
+      elementAt(path).replaceWith(...(name ? [createButton(path, shapeAt(path))] : []));
     });
     return button;
   }
   button.addEventListener("click", () => {
     strike(path);
-    button.textContent = struck() ? "Restore" : "Delete";
+    button.textContent = caption();
     showChange(elementAt(path), path);
   });
   return button;

@@ -196,7 +196,7 @@ function fieldViews(path) {
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
   if (record.code)
     shown.push(...(DATA.codes[record.code] || []).map((text) => make("p", { className: "explanation" }, text)));
-  return editing && typeof path.at(-1) === "number" ? [...shown, strikeButton(path)] : shown;
+  return editing && canDelete(path) ? [...shown, strikeButton(path)] : shown;
 }
 
 // Whether a `_raw` field only repeats its normalised value.
@@ -209,11 +209,16 @@ function rank(name, value) {
   return SECONDARY_FIELDS.has(name) ? 2 : Array.isArray(value) ? 1 : 0;
 }
 
+// A person or a page range is shown as one value.
+function isShownAsRecord(kind) {
+  return kind.kind === "record" && kind.name !== "Person" && kind.name !== "PageRange";
+}
+
 function fieldView(path, node) {
   const name = path.at(-1);
   const value = valueAt(path);
   const kind = shape(node);
-  if (kind.kind === "record" && value && kind.name !== "Person" && kind.name !== "PageRange") return recordView(path);
+  if (value && isShownAsRecord(kind)) return recordView(path);
   if (kind.kind === "list" && shape(kind.of).kind === "record") return listView(path);
   if (canEdit(path)) {
     if (editorFor(path, kind)) return editedField(path, node, kind);

@@ -15,7 +15,7 @@ from typing import Any, cast
 
 from agendaparse import __version__
 from agendaparse.api import gather
-from agendaparse.corrections import judge, load_corrections
+from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.parts import describe_quality
@@ -94,8 +94,7 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
     """Sort saved corrections into those that still change something, at their current paths, and the rest."""
     by_hash = {} if corrections is None else load_corrections(corrections)
     saved = by_hash.get(pack.source.sha256)
-    result = pack.model_dump(mode="json") if saved else {}
-    verdicts = [judge(result, change) for change in saved.changes] if saved else []
+    verdicts = judge_all(pack.model_dump(mode="json"), saved.changes) if saved else []
     resolved = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
     changes = []
     for verdict in verdicts:

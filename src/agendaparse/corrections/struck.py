@@ -1,0 +1,94 @@
+"""Find a record that the user struck out, in a result that may have parsed it differently.
+
+A missing record usually means that the parser no longer makes the mistake, so the search must tell a changed record
+from its neighbours. It compares positions and printed words, and ignores how the parser classified the record.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final, Literal
+
+from agendaparse.corrections.find import (
+    MIN_OVERLAP,
+    MIN_SIMILARITY,
+    Found,
+    Json,
+    find_same,
+    overlap,
+    similarity,
+    words_of,
+)
+
+Match = Literal["same", "changed", "uncertain", "gone"]
+"""The record is unchanged, is parsed differently, may be one of those in the result, or is not in the result."""
+
+MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a related record has too
+
+_CLASSIFICATIONS: Final = frozenset({"kind", "outcome", "status", "previous_status", "role", "direction"})
+
+
+def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]:
+    """Return how the struck record matches, and the record to delete if exactly one can be identified.
+
+    Args:
+        known: All records of its type.
+        sought: Its saved fields, `where` and path.
+    """
+    known = [one for one in known if not _names_another_person(one, sought)]
+    nearby = [one for one in known if _is_nearby(one, sought)]
+    if same := find_same(nearby, sought):
+        return "same", same
+    changed = [one for one in nearby if _is_changed(one, sought)]
+    moved = [one for one in known if _has_moved(one, sought)]
+    candidates = changed or [one for one in moved if not _are_positioned(one, sought)]
+    if len(candidates) == 1:
+        return "changed", candidates[0]
+    return "uncertain" if candidates or moved or any(_is_related(one, sought) for one in nearby) else "gone", None
+
+
+def _names_another_person(one: Found, sought: Found) -> bool:
+    """Whether two records are about different people. The people of one list share a position and most fields."""
+    ours, theirs = _name(one), _name(sought)
+    return not (ours <= theirs or theirs <= ours)
+
+
+def _is_nearby(one: Found, sought: Found) -> bool:
+    """Whether the records overlap or, in a format without positions, are in the same list."""
+    if _are_positioned(one, sought):
+        return overlap(one.where, sought.where) > 0
+    return one.steps[:-1] == sought.steps[:-1]
+
+
+def _is_changed(one: Found, sought: Found) -> bool:
+    """Whether a nearby record has the same printed words, or related ones in the same box."""
+    if similarity(_printed(sought), one.record) >= MIN_SIMILARITY:
+        return True
+    same_box = overlap(one.where, sought.where) >= MIN_OVERLAP
+    return same_box and _name(one) == _name(sought) and _is_related(one, sought)
+
+
+def _has_moved(one: Found, sought: Found) -> bool:
+    """Whether a record elsewhere has the same printed words. Positions rule out those in other lists."""
+    if _are_positioned(one, sought) and one.steps[:-1] != sought.steps[:-1]:
+        return False
+    return similarity(_printed(sought) or sought.record, one.record) >= MIN_SIMILARITY
+
+
+def _is_related(one: Found, sought: Found) -> bool:
+    """Whether one record could be a part of the other. Without words to compare, it could."""
+    saved = _printed(sought)
+    ours, theirs = set(words_of(saved)), set(words_of(one.record, saved))
+    return len(ours & theirs) >= MIN_SHARED_WORDS * min(len(ours), len(theirs))
+
+
+def _are_positioned(*records: Found) -> bool:
+    return all(found.is_positioned for found in records)
+
+
+def _printed(found: Found) -> Json:
+    return {name: value for name, value in found.record.items() if name not in _CLASSIFICATIONS}
+
+
+def _name(found: Found) -> set[str]:
+    person: Any = found.record.get("person")
+    return set(words_of(person.get("name"))) if isinstance(person, dict) else set()
