@@ -86,7 +86,7 @@ ENTRIES = (
     CatalogueEntry(
         "invisible-text-removed",
         "info",
-        "Invisible text (in the background colour, or covered by a box) was left out.",
+        "Invisible text (blacked out, in the background colour, or covered by a box) was left out.",
         "Nothing, if you want what is printed. A PDF viewer can still select the text in the area given in `where`.",
     ),
     CatalogueEntry(

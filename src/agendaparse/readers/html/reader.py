@@ -11,12 +11,14 @@ from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
+from agendaparse.readers.html.blackouts import remove_blackouts
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
 from agendaparse.readers.html.item_page import as_meeting_page
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
+from agendaparse.readers.invisible import invisible_words
 from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
@@ -55,6 +57,8 @@ def read_html(text: str) -> Document:
         document.paged, document.drawn, document.page_count = True, False, len(document.pages)
         return document
     inline_class_styles(root)
+    if blacked_out := remove_blackouts(root):
+        document.notes.append(invisible_words(blacked_out))
     flow = HtmlFlow(as_meeting_page(_content(root)))
     document.items = flow.items
     document.notes += flow.meeting.notices()

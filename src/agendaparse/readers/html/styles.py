@@ -20,6 +20,7 @@ STYLE_PROPERTIES = (
     "font-style",
     "text-decoration",
     "vertical-align",
+    "color",
     "background",
     "border",
 )

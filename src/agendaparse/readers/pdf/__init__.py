@@ -19,7 +19,9 @@ from agendaparse.document import Box, Document, Notice, Page, Tag
 from agendaparse.document.source import TextLayer
 from agendaparse.errors import DamagedError, UsageError
 from agendaparse.limits import MAX_PAGES
+from agendaparse.readers.invisible import count_words, invisible_words
 from agendaparse.readers.pdf.alt_text import attach_alt_texts
+from agendaparse.readers.pdf.blackouts import close_gaps
 from agendaparse.readers.pdf.compiled_scanner import scanner_for
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
@@ -75,6 +77,8 @@ def read_pdf(
         if all(page.problem and not page.runs for page in read):
             raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
+        for page in read:
+            close_gaps(page)
         notes += _invisible_text(read)
         notes += _attachments(structure)
 
@@ -196,12 +200,10 @@ def _unmapped_text(pages: list[Page]) -> Iterator[Notice]:
 
 
 def _invisible_text(pages: list[Page]) -> Iterator[Notice]:
-    """A note for each page with words that were left out. It does not quote them: they may have been redacted."""
+    """A note for each page with words that were left out."""
     for page in pages:
-        words = sum(any(map(str.isalnum, word)) for run in page.invisible for word in run.text.split())
-        if words:
-            message = f"PDF page {page.number} has {words} invisible or covered word{'s' * (words > 1)}, left out."
-            yield Notice("invisible-text-removed", message, page.number, Box.around(run.box for run in page.invisible))
+        if words := sum(count_words(run.text) for run in page.invisible):
+            yield invisible_words(words, page.number, Box.around(run.box for run in page.invisible))
 
 
 def _attachments(structure: pikepdf.Pdf | None) -> Iterator[Notice]:

@@ -25,22 +25,39 @@ MAX_ANNOTATIONS = 5_000  # on one page
 MAX_TEXT_BYTES = 40_000  # of one text
 
 _HIDDEN = 2 | 32  # the annotation flags Hidden and NoView
+_COVERING = (
+    *(c.FPDF_ANNOT_SQUARE, c.FPDF_ANNOT_CIRCLE, c.FPDF_ANNOT_POLYGON, c.FPDF_ANNOT_LINE, c.FPDF_ANNOT_POLYLINE),
+    *(c.FPDF_ANNOT_INK, c.FPDF_ANNOT_HIGHLIGHT, c.FPDF_ANNOT_FREETEXT, c.FPDF_ANNOT_STAMP, c.FPDF_ANNOT_REDACT),
+)
 _FONT_SIZE = re.compile(r"(?<![\d.])(\d+\.?\d*|\.\d+)\s+Tf")
 
 
 def add_annotations(page: c.FPDF_PAGE, to_page: Matrix, result: Page, forms: c.FPDF_FORMHANDLE | None) -> None:
     """Add the visible annotations of an open page to `result`. `forms` is the document's form environment, if any."""
+    for annotation, kind in _visible(page):
+        if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT):
+            result.runs.extend(_text_runs(annotation, kind, to_page, forms))
+        elif kind == c.FPDF_ANNOT_STRIKEOUT:
+            result.shapes.extend(_strike_rules(annotation, to_page))
+
+
+def covering_boxes(page: c.FPDF_PAGE, to_page: Matrix) -> Iterator[Box]:
+    """The boxes of the annotations that may be painted over the text of an open page."""
+    rect = c.FS_RECTF()
+    for annotation, kind in _visible(page):
+        if kind in _COVERING and c.FPDFAnnot_GetRect(annotation, rect):
+            yield box_of(to_page, rect.left, rect.bottom, rect.right, rect.top)
+
+
+def _visible(page: c.FPDF_PAGE) -> Iterator[tuple[c.FPDF_ANNOTATION, int]]:
+    """Yield each visible annotation and its subtype. It is open until the next is yielded."""
     for i in range(min(c.FPDFPage_GetAnnotCount(page), MAX_ANNOTATIONS)):
-        annotation = c.FPDFPage_GetAnnot(page, i)
-        if not annotation:
-            continue
-        kind = c.FPDFAnnot_GetSubtype(annotation)
-        if kind != c.FPDF_ANNOT_LINK and not c.FPDFAnnot_GetFlags(annotation) & _HIDDEN:
-            if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT):
-                result.runs.extend(_text_runs(annotation, kind, to_page, forms))
-            elif kind == c.FPDF_ANNOT_STRIKEOUT:
-                result.shapes.extend(_strike_rules(annotation, to_page))
-        c.FPDFPage_CloseAnnot(annotation)
+        if annotation := c.FPDFPage_GetAnnot(page, i):
+            try:
+                if not c.FPDFAnnot_GetFlags(annotation) & _HIDDEN:
+                    yield annotation, c.FPDFAnnot_GetSubtype(annotation)
+            finally:
+                c.FPDFPage_CloseAnnot(annotation)
 
 
 def _text_runs(

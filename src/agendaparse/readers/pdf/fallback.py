@@ -6,7 +6,7 @@ from collections.abc import Container, Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from agendaparse.document import Notice, Page, Run
+from agendaparse.document import Notice, Page
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import TOO_LARGE
 from agendaparse.readers.scan.selection import is_garbled
@@ -44,16 +44,8 @@ def reread_with_pdfplumber(
                 reader.read(page)
             except ValueError as error:
                 page.problem = str(error)
-            page.runs = [run for run in page.runs if not _is_invisible(run, page)]
             if all_pages:
                 pages[index] = page
             elif page.runs and not is_garbled(page):
                 pages[index] = page
                 yield Notice("second-engine-used", "PDFium could not read this page; pdfplumber did.", page.number)
-
-
-def _is_invisible(run: Run, page: Page) -> bool:
-    """Whether pdfplumber's run is text that PDFium found to be invisible."""
-    return any(
-        other.box.contains(run.box.mid_x, run.box.mid_y) and run.text.strip() in other.text for other in page.invisible
-    )

@@ -7,7 +7,8 @@ see the text rendering mode, clipping paths or the marked-content id of a form X
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterable, Iterator
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Self
 
 import pdfplumber
@@ -69,7 +70,7 @@ class PlumberReader:
         self._stream.close()
 
     def read(self, page: Page) -> None:
-        """Replace the runs of a page by those that pdfplumber reads.
+        """Replace the runs of a page by those that pdfplumber reads, without the text that is known to be `invisible`.
 
         Raises:
             ValueError: pdfplumber cannot read the page.
@@ -78,7 +79,7 @@ class PlumberReader:
             plumber_page = self._pages[page.number - 1]
         except IndexError:
             raise ValueError(f"pdfplumber finds no page {page.number}.") from None
-        runs: list[Run] = []
+        letters: list[Run] = []
         problem: str | None = None
         try:
             frame = _PageTransform(plumber_page.page_obj)
@@ -86,13 +87,16 @@ class PlumberReader:
                 if count >= MAX_CHARACTERS:
                     problem = f"The page has more than {MAX_CHARACTERS} characters; the rest was not read."
                     break
-                run = self._run(letter, frame, form)
-                if run and not (runs and _append(runs[-1], run)):
-                    runs.append(run)
+                if run := self._run(letter, frame, form):
+                    letters.append(run)
         except Exception as error:  # see above
             raise ValueError(f"pdfplumber cannot read the page: {error or type(error).__name__}.") from error
         finally:
             plumber_page.close()  # otherwise its characters stay in memory until the document is closed
+        runs: list[Run] = []
+        for run in _without_invisible(letters, page.invisible):
+            if not (runs and _append(runs[-1], run)):
+                runs.append(run)
         page.runs, page.problem = [run for run in runs if run.text.strip()], problem
         page.width, page.height = frame.width, frame.height
 
@@ -171,6 +175,24 @@ def _characters(container: Iterable[Any], depth: int) -> Iterator[tuple[LTChar, 
             yield item, depth > 0
         elif isinstance(item, LTContainer) and depth < _MAX_DEPTH:
             yield from _characters(item, depth + 1)
+
+
+def _without_invisible(letters: list[Run], invisible: Sequence[Run]) -> list[Run]:
+    """Drop the characters of the runs that PDFium found to be invisible.
+
+    Other text may be printed over such a run, so only the characters that spell it are dropped. If none do, because the
+    engines decode its font differently, all in its box are.
+    """
+    order = sorted((run.box.mid_y, index) for index, run in enumerate(letters)) if invisible else []
+    dropped: set[int] = set()
+    for run in invisible:
+        level = order[bisect_left(order, (run.box.top,)) : bisect_right(order, (run.box.bottom,))]
+        inside = sorted(index for _, index in level if run.box.x0 <= letters[index].box.mid_x <= run.box.x1)
+        owners = [index for index in inside for letter in letters[index].text if not letter.isspace()]
+        text = "".join(run.text.split())
+        start = "".join("".join(letters[index].text for index in inside).split()).find(text)
+        dropped.update(inside if start < 0 else owners[start : start + len(text)])
+    return [run for index, run in enumerate(letters) if index not in dropped]
 
 
 def _append(last: Run, run: Run) -> bool:

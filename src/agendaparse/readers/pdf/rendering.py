@@ -1,18 +1,25 @@
-"""Pictures of PDF pages. Every function is safe to call from any thread."""
+"""Pictures of PDF pages. Every function is safe to call from any thread; `Raster` needs the lock to be held."""
 
 from __future__ import annotations
 
+import ctypes
+from collections.abc import Iterator
 from contextlib import closing
-from math import sqrt
+from math import ceil, floor, sqrt
 from typing import TYPE_CHECKING
 
 import pypdfium2
+import pypdfium2.raw as c
 
-from agendaparse.document import Box
+from agendaparse.document import Box, Page
+from agendaparse.readers.invisible import MAX_BLACK_CHANNEL
 from agendaparse.readers.pdf.lock import using_pdfium
 
 if TYPE_CHECKING:
     from PIL.Image import Image
+
+MAX_SIDE_PX = 2000
+PIXELS_PER_POINT = 1.5
 
 
 def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, region: Box | None = None) -> Image:
@@ -44,3 +51,47 @@ def has_text(document: pypdfium2.PdfDocument, number: int) -> bool:
     """Whether a PDF page (from 1) has any characters."""
     with using_pdfium(), closing(document[number - 1]) as page, closing(page.get_textpage()) as characters:
         return bool(characters.count_chars())
+
+
+class Raster:
+    """A region of an open page, rendered with its annotations, to test what a reader sees.
+
+    Attributes:
+        pixels: Blue, green, red and an unused byte for each pixel; empty if PDFium cannot allocate them.
+    """
+
+    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box) -> None:
+        """Render the region."""
+        self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
+        self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
+        self._left, self._top, right, bottom = self._in_pixels(region)
+        self._width, self._height = right - self._left, bottom - self._top
+        self.pixels = self._render(handle)
+
+    def rows(self, box: Box) -> Iterator[bytes]:
+        """The rows of the pixels that a box touches."""
+        left, top, right, bottom = self._in_pixels(box)
+        first, last = max(left - self._left, 0), min(right - self._left, self._width)
+        for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)) if first < last else ():
+            yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
+
+    def is_black(self, box: Box) -> bool:
+        """Whether a box is on the page and all its pixels are black."""
+        channels = [row[channel::4] for row in self.rows(box) for channel in range(3) if row]
+        return bool(channels) and max(map(max, channels)) <= MAX_BLACK_CHANNEL
+
+    def _in_pixels(self, box: Box) -> tuple[int, int, int, int]:
+        x0, top, x1, bottom = (edge * self._scale for edge in box)
+        width, height = self._page_size
+        return max(floor(x0), 0), max(floor(top), 0), min(ceil(x1), width), min(ceil(bottom), height)
+
+    def _render(self, handle: c.FPDF_PAGE) -> bytes:
+        bitmap = c.FPDFBitmap_Create(self._width, self._height, 0) if min(self._width, self._height) > 0 else None
+        if not bitmap:
+            return b""
+        try:
+            c.FPDFBitmap_FillRect(bitmap, 0, 0, self._width, self._height, 0xFFFFFFFF)
+            c.FPDF_RenderPageBitmap(bitmap, handle, -self._left, -self._top, *self._page_size, 0, c.FPDF_ANNOT)
+            return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self._width * self._height)
+        finally:
+            c.FPDFBitmap_Destroy(bitmap)

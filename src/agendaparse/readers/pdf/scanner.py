@@ -18,10 +18,11 @@ import pypdfium2.raw as c
 from pypdfium2 import PdfDocument
 
 from agendaparse import limits
-from agendaparse.document import Image, Page, Run, Style
+from agendaparse.document import Box, Image, Page, Run, Style
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
-from agendaparse.readers.pdf.annotations import add_annotations
+from agendaparse.readers.pdf.annotations import add_annotations, covering_boxes
+from agendaparse.readers.pdf.blackouts import find_barred, split_at_blackouts
 from agendaparse.readers.pdf.fonts import Widths, descriptive_name, is_bold, is_italic, plain_name
 from agendaparse.readers.pdf.gaps import Part, is_loose, split_at_gaps, split_at_reversals, trimmed_box
 from agendaparse.readers.pdf.geometry import (
@@ -39,10 +40,11 @@ from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
 from agendaparse.readers.pdf.links import read_links
 from agendaparse.readers.pdf.matrix import Matrix, page_matrix
 from agendaparse.readers.pdf.objects import ObjectReader, marked_content_id
+from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
 from agendaparse.readers.pdf.superscripts import split_superscripts
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
-from agendaparse.readers.pdf.visibility import WHITE, find_suspects, split_by_visibility
+from agendaparse.readers.pdf.visibility import WHITE, Stretches, find_suspects, split_by_visibility
 
 MAX_FORM_DEPTH = 8
 MAX_FONT_NAME_BYTES = 256
@@ -279,13 +281,23 @@ class PageScanner:
 
 def _without_invisible(texts: list[DrawnText], page: OpenPage) -> list[DrawnText]:
     """Move the text that nobody can see to the page's `invisible`."""
-    suspects = find_suspects([part[0] for part, _ in texts], page.shapes_before, page.result)
-    if not suspects:
-        return texts
-    parts = [texts[index][0] for index in suspects]
-    split = split_by_visibility(parts, page.handle, page.result, page.characters, page.to_page)
+    annotations = list(covering_boxes(page.handle, page.to_page))
+    if suspects := find_suspects([part[0] for part, _ in texts], page.shapes_before, page.result, annotations):
+        parts = [texts[index][0] for index in suspects]
+        split = split_by_visibility(parts, page.handle, page.result, page.characters, page.to_page)
+        texts = _keep_visible(texts, zip(suspects, split, strict=True), page.result)
+    if barred := find_barred([part[0] for part, _ in texts], page.result, annotations):
+        parts = [texts[index][0] for index in barred]
+        raster = Raster(page.handle, page.result, Box.around(run.box for run, _, _ in parts))
+        split = (split_at_blackouts(part, raster, page.characters, page.to_page) for part in parts)
+        texts = _keep_visible(texts, zip(barred, split, strict=True), page.result)
+    return texts
+
+
+def _keep_visible(texts: list[DrawnText], split: Iterable[tuple[int, Stretches]], page: Page) -> list[DrawnText]:
+    """Replace the texts at some indices by their visible stretches."""
     kept = [[text] for text in texts]
-    for index, (visible, invisible) in zip(suspects, split, strict=True):
+    for index, (visible, invisible) in split:
         kept[index] = [(part, texts[index][1]) for part in visible]
-        page.result.invisible += [run for run, _, _ in invisible]
+        page.invisible += [run for run, _, _ in invisible]
     return [text for group in kept for text in group]

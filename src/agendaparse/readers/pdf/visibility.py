@@ -7,21 +7,20 @@ Pages without suspects, which is nearly all, are never rendered.
 
 from __future__ import annotations
 
-import ctypes
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import groupby
-from math import ceil, floor
 
 import pypdfium2.raw as c
 
-from agendaparse.document import Box, Page, Run
+from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.textpage import TextPage, clean
 
 WHITE = 0xFFFFFF
@@ -29,21 +28,26 @@ SAME_COLOUR = 8  # of 255: the largest difference in a channel that a reader doe
 MIN_COVERED_EMS = 0.8  # a box that overlaps a line by less hides no word
 X_HEIGHT = 0.5  # ems above the baseline that a box must cover
 MAX_COMPARISONS = 500_000  # of boxes with text on one page
-MAX_SIDE_PX = 2000
-PIXELS_PER_POINT = 1.5
+
+Stretches = tuple[list[Part], list[Part]]
+"""The visible and the invisible stretches of a part."""
 
 _WORD = re.compile(r"\S+\s*")
 
 
-def find_suspects(runs: Sequence[Run], shapes_before: Sequence[int], page: Page) -> list[int]:
+def find_suspects(
+    runs: Sequence[Run], shapes_before: Sequence[int], page: Page, annotations: Sequence[Box]
+) -> list[int]:
     """The indices of the runs that may be invisible.
 
     Args:
         runs: The text of a page in drawing order.
         shapes_before: For each run, how many of the page's shapes were drawn before it.
         page: The page with its shapes and images.
+        annotations: The boxes of its annotations, which are drawn last.
     """
-    backgrounds, covered = _fills_around(runs, shapes_before, page)
+    shapes = [*page.shapes, *(Shape("area", box, WHITE) for box in annotations)]
+    backgrounds, covered = _fills_around(runs, shapes_before, shapes)
     suspects = []
     for index, run in enumerate(runs):
         background = backgrounds.get(index, WHITE)
@@ -52,11 +56,13 @@ def find_suspects(runs: Sequence[Run], shapes_before: Sequence[int], page: Page)
     return [index for index in suspects if not runs[index].hidden and any(map(str.isalnum, runs[index].text))]
 
 
-def _fills_around(runs: Sequence[Run], shapes_before: Sequence[int], page: Page) -> tuple[dict[int, int], set[int]]:
+def _fills_around(
+    runs: Sequence[Run], shapes_before: Sequence[int], shapes: Sequence[Shape]
+) -> tuple[dict[int, int], set[int]]:
     """The colour of the last fill under each run that has one, and the runs with a fill on top."""
     backgrounds: dict[int, int] = {}
     covered: set[int] = set()
-    fills = [(at, shape) for at, shape in enumerate(page.shapes) if shape.kind != "rule" and shape.fill is not None]
+    fills = [(at, shape) for at, shape in enumerate(shapes) if shape.kind != "rule" and shape.fill is not None]
     if not fills:
         return backgrounds, covered
     order = sorted((run.box.top + run.box.bottom, index) for index, run in enumerate(runs))
@@ -107,7 +113,7 @@ def _is_plain(run: Run, background: int, page: Page) -> bool:
 
 def split_by_visibility(
     suspects: Sequence[Part], handle: c.FPDF_PAGE, page: Page, characters: TextPage, to_page: Matrix
-) -> Iterator[tuple[list[Part], list[Part]]]:
+) -> Iterator[Stretches]:
     """Yield the visible and the invisible stretches of each suspect.
 
     Args:
@@ -118,10 +124,11 @@ def split_by_visibility(
         to_page: Transformation from user space to the page as it is read.
     """
     objects = {bindings.character_owner(characters.address, start) for _, _, start in suspects}
-    rendering = _Rendering(handle, page, Box.around(run.box for run, _, _ in suspects), objects - {None})
+    region = Box.around(run.box for run, _, _ in suspects)
+    shown, without = Raster(handle, page, region), _render_without(objects - {None}, handle, page, region)
     for part in suspects:
         words = _word_boxes(part, characters, to_page)
-        seen = [rendering.differs(box) for _, _, box in words]
+        seen = [_differ(shown, without, box) for _, _, box in words]
         if all(seen) or not any(seen):
             yield ([part], []) if all(seen) else ([], [part])
             continue
@@ -148,50 +155,21 @@ def _word_boxes(part: Part, characters: TextPage, to_page: Matrix) -> list[tuple
     return words
 
 
-class _Rendering:
-    """A region of a page, rendered with and without some text objects."""
+def _render_without(objects: set[int], handle: c.FPDF_PAGE, page: Page, region: Box) -> Raster:
+    """A region of a page as it would be without some text objects."""
+    modes = {address: bindings.render_mode(address) for address in objects}
+    try:
+        for address in modes:
+            bindings.set_render_mode(address, c.FPDF_TEXTRENDERMODE_INVISIBLE)
+        return Raster(handle, page, region)
+    finally:
+        for address, mode in modes.items():
+            bindings.set_render_mode(address, mode)
 
-    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box, objects: set[int]) -> None:
-        self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
-        self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
-        self._left, self._top, right, bottom = self._pixels(region)
-        self._width, self._height = right - self._left, bottom - self._top
-        self._with = self._render(handle)
-        modes = {address: bindings.render_mode(address) for address in objects}
-        try:
-            for address in modes:
-                bindings.set_render_mode(address, c.FPDF_TEXTRENDERMODE_INVISIBLE)
-            self._without = self._render(handle)
-        finally:
-            for address, mode in modes.items():
-                bindings.set_render_mode(address, mode)
 
-    def differs(self, box: Box) -> bool:
-        """Whether the text objects change any pixel in a box. If the page could not be rendered they are taken to."""
-        if not self._with or not self._without:
-            return True
-        left, top, right, bottom = self._pixels(box)
-        first, last = max(left - self._left, 0), min(right - self._left, self._width)
-        for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)):
-            span = slice(4 * (row * self._width + first), 4 * (row * self._width + last))
-            one, other = self._with[span], self._without[span]
-            if one != other and any(abs(a - b) > SAME_COLOUR for a, b in zip(one, other, strict=True)):
-                return True
-        return False
-
-    def _pixels(self, box: Box) -> tuple[int, int, int, int]:
-        x0, top, x1, bottom = (edge * self._scale for edge in box)
-        width, height = self._page_size
-        return max(floor(x0), 0), max(floor(top), 0), min(ceil(x1), width), min(ceil(bottom), height)
-
-    def _render(self, handle: c.FPDF_PAGE) -> bytes:
-        """Four bytes for each pixel of the region; empty if PDFium cannot allocate it."""
-        bitmap = c.FPDFBitmap_Create(self._width, self._height, 0) if min(self._width, self._height) > 0 else None
-        if not bitmap:
-            return b""
-        try:
-            c.FPDFBitmap_FillRect(bitmap, 0, 0, self._width, self._height, 0xFFFFFFFF)
-            c.FPDF_RenderPageBitmap(bitmap, handle, -self._left, -self._top, *self._page_size, 0, 0)
-            return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self._width * self._height)
-        finally:
-            c.FPDFBitmap_Destroy(bitmap)
+def _differ(one: Raster, other: Raster, box: Box) -> bool:
+    """Whether two renderings differ in a box. If the page could not be rendered they are taken to."""
+    return not (one.pixels and other.pixels) or any(
+        row != other_row and any(abs(a - b) > SAME_COLOUR for a, b in zip(row, other_row, strict=True))
+        for row, other_row in zip(one.rows(box), other.rows(box), strict=True)
+    )

@@ -15,6 +15,7 @@ from agendaparse import limits
 from agendaparse.document import Box, Document, Furniture, FurnitureKind, Notice, Tag
 from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.grammar.text import normalise
+from agendaparse.readers.invisible import invisible_words
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
 from agendaparse.readers.word.embedded import from_items, paragraph
 from agendaparse.readers.word.lines import PageStrip
@@ -56,6 +57,8 @@ def read_word(source: Source) -> Document:
     with source.stream() as stream:
         _WordReader(Package(stream, budget)).read(document)
     document.notes += [Notice("content-not-read", problem) for problem in islice(budget.problems, MAX_PROBLEMS)]
+    if budget.invisible:
+        document.notes.append(invisible_words(budget.invisible))
     return document
 
 
@@ -95,9 +98,6 @@ class _WordReader:
         if not any(page.runs for page in builder.pages):
             document.notes.append(Notice("no-text-layer", "The file has no text, and pictures in it are not read."))
             document.text_layer = "none"
-        if story.runs.invisible:
-            message = f"{story.runs.invisible} words in white on white paper were left out."
-            document.notes.append(Notice("invisible-text-removed", message))
         document.tags = [root_tag]
         document.furniture = furniture
         document.language = self._styles.language
@@ -125,6 +125,7 @@ class _WordReader:
             from agendaparse.readers.html.reader import read_html  # slow to load and seldom needed
 
             page = read_html(decode_page(data, budget.name) or "")
+            budget.invisible += sum(note.code == "invisible-text-removed" for note in page.notes)
             if page.pages:
                 budget.report(f"The embedded page {name} has no paragraphs and was not read.")
             yield from story.strips(from_items(page.items), left, right, tag)

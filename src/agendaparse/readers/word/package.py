@@ -37,10 +37,12 @@ class ResourceBudget:
     Attributes:
         name: What to call the file in a message.
         problems: A sentence for each thing that is missing from the result, without repetitions.
+        invisible: The number of words that were left out because they have the colour of their background.
     """
 
     name: str
     problems: dict[str, None] = field(default_factory=dict)
+    invisible: int = 0
     _used: Counter[str] = field(default_factory=Counter)
 
     def spend(self, amount: int, limit: int, unit: str) -> None:

@@ -66,7 +66,6 @@ class RunReader:
         notes: The kind and id of each footnote and endnote reference so far.
         note: The number of the note that is being read.
         deleted: Whether the text is inside a tracked deletion, such as a deleted table row.
-        invisible: The number of words that were left out because they are white on white.
     """
 
     styles: Styles
@@ -78,7 +77,6 @@ class RunReader:
     notes: list[tuple[str, str]] = field(default_factory=list)
     note: int = 0
     deleted: bool = False
-    invisible: int = 0
     _fields: list[_Field] = field(default_factory=list)
 
     def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[FormattedText]:

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 from agendaparse import limits
 from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
+from agendaparse.readers.invisible import count_words, is_black
 from agendaparse.readers.word.lines import PageStrip, set_paragraph
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
-from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting
+from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting, shading
 from agendaparse.readers.word.tables import WHITE, TableSetter, only_cell
 
 if TYPE_CHECKING:
@@ -115,7 +116,7 @@ class Story:
         mark_format = self._styles.run_format(None if properties is None else properties.find(f"{W}rPr"), style, bold)
         formatting["size"] = mark_format.style.size
         heading = self.runs.heading = self._heading(properties, style)
-        spans = self._visible_spans(element, style, bold)
+        spans = self._without_blackouts(self._visible_spans(element, style, bold), element, formatting.get("fill"))
         if child_value(properties, "framePr", "dropCap") in ("drop", "margin"):  # a paragraph of its own in the file
             self._drop_cap += "".join(span.text for span in spans)
             return
@@ -150,11 +151,27 @@ class Story:
             styles = [style, *(child_value(run, "rStyle") for run in paragraph.iter(f"{W}rPr"))]
             formats = [paragraph, *(one for name in styles for one in self._styles.chain(name))]
             if not any(_has(one, f"{W}shd", f"{W}highlight") for one in formats):
-                self.runs.invisible += sum(
-                    len(one.text.split()) for one in spans if one.run_format.style.colour == WHITE
+                self._budget.invisible += sum(
+                    count_words(one.text) for one in spans if one.run_format.style.colour == WHITE
                 )
                 return [span for span in spans if span.run_format.style.colour != WHITE or span.text.isspace()]
         return spans
+
+    def _without_blackouts(
+        self, spans: list[FormattedText], paragraph: Element, fill: int | None
+    ) -> list[FormattedText]:
+        """Replace black words on a black background by a space. `fill` is the paragraph's shading."""
+        if not any(span.run_format.black_text for span in spans):
+            return spans
+        if fill is None and (cell := next(paragraph.iterancestors(f"{W}tc", f"{W}txbxContent"), None)) is not None:
+            fill = shading(cell.find(f"{W}tcPr/{W}shd"))
+
+        def is_blacked_out(span: FormattedText) -> bool:
+            on_black = is_black(fill) if span.run_format.on_black is None else span.run_format.on_black
+            return on_black and span.run_format.black_text and span.icon is None and not span.text.isspace()
+
+        self._budget.invisible += sum(count_words(span.text) for span in spans if is_blacked_out(span))
+        return [span._replace(text=" ", link=None) if is_blacked_out(span) else span for span in spans]
 
     def _takes_a_number(self, paragraph: Element, spans: Sequence[FormattedText], mark_format: RunFormat) -> bool:
         """Whether Word counts a paragraph of a list. It counts one that is struck through, but not a deleted one."""

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agendaparse.document import Style
+from agendaparse.readers.invisible import is_black
 from agendaparse.readers.word.markup import W, attribute_of, child_value, is_on, parse_number, parse_twips
 
 if TYPE_CHECKING:
@@ -21,7 +22,11 @@ _DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 
 
 class RunFormat(NamedTuple):
-    """The resolved formatting of a run."""
+    """The resolved formatting of a run.
+
+    `black_text` is whether its colour is set to black; the automatic colour turns white on dark shading. `on_black` is
+    whether its highlight, or else its shading, is black; None if it has neither.
+    """
 
     style: Style
     underlined: bool = False
@@ -29,6 +34,8 @@ class RunFormat(NamedTuple):
     hidden: bool = False
     capitals: bool = False
     superscript: bool = False
+    black_text: bool = False
+    on_black: bool | None = None
 
 
 class Styles:
@@ -47,7 +54,7 @@ class Styles:
         run_defaults = None if defaults is None else defaults.find(f"{W}rPrDefault/{W}rPr")
         paragraph_defaults = None if defaults is None else defaults.find(f"{W}pPrDefault/{W}pPr")
         self._theme_fonts = dict(_theme_fonts(theme))
-        self._run_defaults = self._run_formatting(run_defaults)
+        self._run_defaults = self._run_formatting(run_defaults) | {"own_colour": None}  # table styles override it
         self._paragraph_defaults = paragraph_formatting(paragraph_defaults)
         self.language = child_value(run_defaults, "lang")
         self.default = next(
@@ -115,6 +122,7 @@ class Styles:
             bool(merged.get("vanish") or merged.get("specVanish")),
             bool(merged.get("caps")),
             superscript,
+            *_blackness(merged),
         )
         return self._interned.setdefault(run_format, run_format)
 
@@ -135,12 +143,28 @@ class Styles:
                 if font:
                     result["font"] = font
             elif tag == f"{W}color":
-                result["colour"] = colour(attribute_of(child))
+                result["colour"] = result["own_colour"] = colour(attribute_of(child))
+            elif tag in (f"{W}highlight", f"{W}shd"):
+                result[tag] = child
             elif tag == f"{W}u":
                 result["underlined"] = attribute_of(child) not in (None, "none")
             elif tag == f"{W}vertAlign":
                 result["superscript"] = attribute_of(child) == "superscript"
         return result
+
+
+def _blackness(formatting: Formatting) -> tuple[bool, bool | None]:
+    """The `black_text` and `on_black` of a run. Under a highlight, the automatic colour stays black."""
+    highlight = attribute_of(formatting.get(f"{W}highlight"))
+    if highlight not in (None, "none"):
+        return is_black(formatting.get("colour") or 0), highlight == "black"
+    fill = shading(formatting.get(f"{W}shd"))
+    return is_black(formatting.get("own_colour")), None if fill is None else is_black(fill)
+
+
+def shading(element: Element | None) -> int | None:
+    """The colour of a `w:shd` element, or None."""
+    return colour(attribute_of(element, "color" if attribute_of(element) == "solid" else "fill"))
 
 
 def _is_default(style: Element) -> bool:
@@ -167,6 +191,8 @@ def paragraph_formatting(properties: Element | None) -> Formatting:
         elif tag == f"{W}tabs":
             stops = ((parse_twips(attribute_of(tab, "pos")), attribute_of(tab) or "left") for tab in child)
             result["tabs"] = {position: kind for position, kind in stops if position is not None}
+        elif tag == f"{W}shd":
+            result["fill"] = shading(child)
         elif tag == f"{W}pageBreakBefore":
             result["page_break"] = is_on(child)
         elif tag == f"{W}contextualSpacing":

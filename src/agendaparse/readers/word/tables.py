@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Box, Shape, Tag
 from agendaparse.readers.word.lines import PageStrip
 from agendaparse.readers.word.markup import W, attribute_of, child_value, children_of, is_on, parse_number, parse_twips
-from agendaparse.readers.word.styles import Styles, colour
+from agendaparse.readers.word.styles import Styles, shading
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -189,5 +189,4 @@ def _is_ruled(borders: Element | None, otherwise: bool) -> bool:
 
 def _fill(properties: Element | None) -> int | None:
     """Return the background colour of a cell, or None."""
-    shade = None if properties is None else properties.find(f"{W}shd")
-    return colour(attribute_of(shade, "color" if attribute_of(shade) == "solid" else "fill"))
+    return None if properties is None else shading(properties.find(f"{W}shd"))
