@@ -14,6 +14,7 @@ from agendaparse.errors import UsageError
 from agendaparse.extractors.context import Context
 from agendaparse.layout import TableReader, lay_out, reread
 from agendaparse.merge import merge_packs
+from agendaparse.merge.mail import parse_mail
 from agendaparse.models import AgendaPack, Diagnostic, PartName
 from agendaparse.pipeline.agenda import index_agenda
 from agendaparse.pipeline.check import checked
@@ -22,7 +23,19 @@ from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import label_pack
 from agendaparse.pipeline.parts import ALL_PARTS, FRONT_PARTS, checked_parts, lay_out_front, needs_later_pages
 from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
-from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables, camelot_reader, is_pdf, open_source, read
+from agendaparse.readers import (
+    Engine,
+    Form,
+    Ocr,
+    Source,
+    SourceLike,
+    Tables,
+    camelot_reader,
+    is_mail,
+    is_pdf,
+    open_source,
+    read,
+)
 from agendaparse.split import assign_minutes, break_pages_at_papers, infer_printed_pages, split
 
 if TYPE_CHECKING:
@@ -49,7 +62,7 @@ def parse(
 
     Args:
         source: A path, bytes or a binary file. A list of them is a pack published as several files, which are parsed
-            separately and merged.
+            separately and merged. So are the attachments of a saved e-mail.
         password: The password of an encrypted PDF.
         engine: The PDF text engine: "auto", "pdfium" (which "auto" selects) or the much slower "pdfplumber".
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
@@ -79,8 +92,10 @@ def parse(
     if tables not in ("auto", "camelot"):
         raise UsageError(f"There is no table reader {tables!r}.", remedy='Use "auto" or "camelot".')
 
-    def parse_file(file: SourceLike) -> AgendaPack:
+    def parse_file(file: SourceLike | Source) -> AgendaPack:
         opened = open_source(file)
+        if form is None and is_mail(opened):
+            return parse_mail(opened, parse_file)
         table_reader = camelot_reader(opened, password) if tables == "camelot" else None
 
         def lay_out_pages(numbers: range | None) -> DocumentLayout:

@@ -104,7 +104,7 @@ ENTRIES = (
     CatalogueEntry(
         "content-not-read",
         "error",
-        "Part of a Word file or web page is damaged, nested too deeply or of an unsupported type.",
+        "Part of a Word file, web page or e-mail is damaged, nested too deeply or of an unsupported type.",
         "Open the file to see what is missing. Saving it again, or as a PDF, usually makes it readable.",
     ),
     CatalogueEntry(

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from agendaparse.display.picture import SCALE, draw_text
 from agendaparse.errors import UsageError
 from agendaparse.models import Where
-from agendaparse.readers import Source, SourceLike, open_source, read
+from agendaparse.readers import Source, SourceLike, only_paper, open_source, read
 from agendaparse.readers.pdf import opened
 from agendaparse.readers.pdf.rendering import count_pages, has_text, render_page
 
@@ -100,7 +100,7 @@ def _cited_boxes(record: Any) -> Iterator[tuple[CitedPage, Box]]:
 
 
 def _strips(file: Source, boxes_by_page: dict[CitedPage, list[Box]], password: str | None) -> Iterator[Image]:
-    with opened(file, password, None, []) as document:
+    with opened(only_paper(file), password, None, []) as document:
         for cited, boxes in boxes_by_page.items():
             if cited.page <= count_pages(document):
                 page = render_page(document, cited.page, SCALE)

@@ -12,6 +12,7 @@ from typing import Literal
 from agendaparse.document import Document
 from agendaparse.errors import EncryptedError, UsageError
 from agendaparse.readers.containers import ENCRYPTED, identify_container
+from agendaparse.readers.mail import is_mail, open_mail
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, identify, open_source
 from agendaparse.readers.unsupported import unsupported_error
@@ -26,8 +27,11 @@ __all__ = [
     "Tables",
     "camelot_reader",
     "identify",
+    "is_mail",
     "is_pdf",
+    "only_paper",
     "open_source",
+    "papers_in",
     "read",
 ]
 
@@ -68,7 +72,8 @@ def read(
     """Read a document.
 
     Args:
-        source: A path, bytes, a file open in binary mode, or the result of `open_source`.
+        source: A path, bytes, a file open in binary mode, or the result of `open_source`. An e-mail stands for its
+            one paper.
         password: The password of an encrypted document.
         engine: "pdfium" (which "auto" means) or "pdfplumber", which is about twenty times slower.
         ocr: Whether scanned pages are read by OCR: "auto" (if it is installed), True (it must be) or False.
@@ -86,8 +91,7 @@ def read(
         DamagedError: None of its pages can be read.
         UsageError: The engine or format is unknown, no requested page exists, or OCR is required but not installed.
     """
-    if not isinstance(source, Source):
-        source = open_source(source)
+    source = only_paper(open_source(source)) if form is None else open_source(source)
     kind = _media_type(source, form)
     if kind == PDF:
         from agendaparse.readers.pdf import read_pdf  # PDFium and pikepdf are slow to import
@@ -113,6 +117,29 @@ def read(
 def is_pdf(source: Source, form: str | None = None) -> bool:
     """Whether `read` treats a source as a PDF."""
     return form == "pdf" or (form is None and identify(source.head) == PDF)
+
+
+def papers_in(source: Source) -> list[Source]:
+    """The attachments of an e-mail that are in a supported format, or else its text. Any other file is one paper."""
+    if not is_mail(source):
+        return [source]
+    mail = open_mail(source)
+    papers = [file for file in mail.attachments if _media_type(file, None) in FORMS.values()]
+    return papers or [mail.body or source]
+
+
+def only_paper(source: Source) -> Source:
+    """The one paper of a file.
+
+    Raises:
+        UsageError: It is an e-mail with several.
+    """
+    first, *others = papers_in(source)
+    if others:
+        raise UsageError(
+            f"{source.called} is an e-mail with {len(others) + 1} papers.", remedy="Save the attachments and give one."
+        )
+    return first
 
 
 def _media_type(source: Source, form: str | None) -> str:

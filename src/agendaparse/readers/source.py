@@ -233,13 +233,14 @@ class Source:
             raise SourceError.for_path(self.path, error) from error
 
 
-def open_source(source: SourceLike) -> Source:
+def open_source(source: SourceLike | Source) -> Source:
     """Find and hash the caller's input.
 
     A regular file is hashed as a stream and not kept in memory. Anything else is read once.
 
     Args:
         source: A path, the bytes of a document, or a file open in binary mode (read from its current position).
+            A `Source` is returned as it is.
 
     Returns:
         The source, with no file left open.
@@ -248,8 +249,10 @@ def open_source(source: SourceLike) -> Source:
         SourceError: The file cannot be found or read.
         UsageError: `source` is none of these.
     """
+    if isinstance(source, Source):
+        return source
     if isinstance(source, bytes | bytearray | memoryview):
-        return _from_bytes("", bytes(source))
+        return from_bytes("", bytes(source))
     if isinstance(source, str | os.PathLike):
         return _from_path(os.fspath(source))
     if hasattr(source, "read"):
@@ -265,7 +268,8 @@ def readable_name(name: str) -> str:
     return name.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
 
 
-def _from_bytes(name: str, data: bytes) -> Source:
+def from_bytes(name: str, data: bytes) -> Source:
+    """A source that is held in memory."""
     return Source(name, hashlib.sha256(data).hexdigest(), data[:HEAD_SIZE], data=data)
 
 
@@ -275,7 +279,7 @@ def _from_path(text: str) -> Source:
         with path.open("rb") as file:
             name = readable_name(path.name)
             if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):  # a pipe can be read only once
-                return _from_bytes(name, file.read())
+                return from_bytes(name, file.read())
             head = file.read(HEAD_SIZE)
             file.seek(0)
             return Source(name, hashlib.file_digest(file, "sha256").hexdigest(), head, path=path)
@@ -298,7 +302,7 @@ def _from_stream(stream: BinaryIO) -> Source:
         ) from error
     if not isinstance(data, bytes):
         raise UsageError(f"{_called(name)} is open as text.", remedy="Open it in binary mode: open(path, 'rb').")
-    return _from_bytes(name, data)
+    return from_bytes(name, data)
 
 
 def _called(name: str) -> str:

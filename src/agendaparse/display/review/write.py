@@ -25,7 +25,7 @@ from agendaparse.layout import lay_out
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.profiles import ProfileLike
-from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, read
+from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
 from agendaparse.schema import json_schema
 
 SCRIPTS = ("facts.js", "pages.js", "corrections.js", "quote.js", "find.js", "review.js")
@@ -69,8 +69,8 @@ def review(
         return _render_html(source, [], iter(()), corrections, page)
     parts: list[ReviewData] = []
     with using_profile(profile):
-        for one in source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]:
-            file = one if isinstance(one, Source) else open_source(one)
+        given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
+        for file in (paper for one in given for paper in papers_in(open_source(one))):
             document = read(file, password=password, ocr=ocr, form=form)
             images: Iterator[tuple[int, str]] = iter(())
             if document.media_type == FORMS["pdf"]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import re
 from email import message_from_bytes
+from email.message import Message
 
 from agendaparse import limits
 from agendaparse.errors import TooLargeError
@@ -26,11 +27,15 @@ def is_web_archive(text: str) -> bool:
 
 
 def page_in(data: bytes, name: str) -> tuple[bytes, str | None]:
-    """The first web page in an MHTML file, empty if there is none, and the character set of its MIME header.
+    """The first web page in an MHTML file, empty if there is none, and the character set of its MIME header."""
+    for part in mime_message(data, name).walk():
+        if part.get_content_type() == "text/html" and isinstance(page := part.get_payload(decode=True), bytes):
+            return page, part.get_content_charset()
+    return b"", None
 
-    Args:
-        data: The file.
-        name: What to call it in a message.
+
+def mime_message(data: bytes, name: str) -> Message:
+    """Parse an MHTML file or an e-mail; `name` is what to call it in a message.
 
     Raises:
         TooLargeError: It has too many parts, or they are nested too deeply.
@@ -41,10 +46,7 @@ def page_in(data: bytes, name: str) -> tuple[bytes, str | None]:
     # The parser recurses into each container, so their number is checked before it runs.
     if len(_CONTAINER.findall(lowered)) > limits.MAX_MIME_DEPTH:
         raise TooLargeError.beyond(name, limits.MAX_MIME_DEPTH, "MIME parts that contain other parts")
-    for part in message_from_bytes(data.lstrip()).walk():
-        if part.get_content_type() == "text/html" and isinstance(page := part.get_payload(decode=True), bytes):
-            return page, part.get_content_charset()
-    return b"", None
+    return message_from_bytes(data.lstrip())
 
 
 def to_utf8(page: bytes, charset: str | None = None) -> bytes:
