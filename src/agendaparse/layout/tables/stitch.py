@@ -11,6 +11,7 @@ from agendaparse.grammar.sentences import ENDING_CHARS, ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
+from agendaparse.layout.tables.normal_columns import with_normal_columns
 from agendaparse.layout.tables.padding import without_padding_columns
 from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING, SIZE_TOLERANCE
 
@@ -22,7 +23,7 @@ _SENTENCE_END = re.compile(r"[.!?:;][\"'”’)\]]*$")
 
 
 def stitch(items: Sequence[Item]) -> list[Item]:
-    """The items of one paper, with tables and paragraphs joined across page breaks.
+    """The items of one paper, with tables and paragraphs joined across page breaks, and columns normalised.
 
     A table row that was cut stays two rows; `join_cut_rows` joins those.
     """
@@ -34,7 +35,7 @@ def stitch(items: Sequence[Item]) -> list[Item]:
             joined[-1] = join_blocks(joined[-1], item)
         else:
             joined.append(item)
-    return joined
+    return [with_normal_columns(item) if isinstance(item, Table) else item for item in joined]
 
 
 def _add_table(items: list[Item], table: Table) -> None:

@@ -11,7 +11,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
 
-from agendaparse.document import Block, Box, Cell, Item, Position, RoleName, Table
+from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
+from agendaparse.document.rows import group_into_rows, top_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.meetings.venues import is_place
@@ -33,8 +34,7 @@ _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
 )
 _LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
 _RANGE_ONLY = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
-SAME_ROW_PT = 7.0  # tops that differ by less are in one row
-SAME_TOP_PT = 2.0  # and by less than this, on one line
+SAME_TOP_PT = 2.0  # tops that differ by less are on one line
 
 
 def has_page_range(entry: Block) -> bool:
@@ -151,28 +151,10 @@ def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
 def _in_order(items: Iterable[Item]) -> list[Item]:
     """Sort items from the top of each page down, since tags may order neighbours arbitrarily."""
     listed = list(items)
-    if any(_box(item) is None for item in listed):
+    places = {id(item): top_of(page, box) for item in listed for page, box in item.where[:1] if box is not None}
+    if any(id(item) not in places for item in listed):
         return listed
-    rows: list[list[Item]] = []
-    for item in sorted(listed, key=_position):
-        box = _box(item)
-        first = _box(rows[-1][0]) if rows else None
-        same_page = bool(rows) and rows[-1][0].pages[0] == item.pages[0]
-        if box and first and same_page and box.top - first.top < SAME_ROW_PT:
-            rows[-1].append(item)
-        else:
-            rows.append([item])
-    return [item for row in rows for item in sorted(row, key=lambda i: (_box(i) or Box(0, 0, 0, 0)).x0)]
-
-
-def _box(item: Item) -> Box | None:
-    where = item.where
-    return where[0][1] if where else None
-
-
-def _position(item: Item) -> tuple[int, float]:
-    box = _box(item)
-    return item.pages[0] or 0, box.top if box else 0.0
+    return [item for row in group_into_rows(listed, lambda item: places[id(item)]) for item in row]
 
 
 def _table_entries(table: Table, roles: dict[int, str], header_rows: set[int]) -> Iterator[Block]:

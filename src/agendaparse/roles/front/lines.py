@@ -20,9 +20,8 @@ from agendaparse.document import (
     RoleName,
     Run,
     Segment,
-    Table,
 )
-from agendaparse.document.position import STANDALONE
+from agendaparse.document.rows import with_positions
 from agendaparse.document.texts import blocks_in, set_source_roles
 from agendaparse.grammar.meetings.agenda_words import is_supplement_heading
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line
@@ -214,7 +213,7 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
         agenda: The list.
         letter: Whether the first paper is the letter of a supplement.
     """
-    blocks = list(_blocks_with_positions(items))
+    blocks = list(with_positions(items))
     order = {id(block): index for index, (block, _) in enumerate(blocks)}
     listed, used = agenda.item_blocks, agenda.used
 
@@ -276,16 +275,7 @@ def _down_columns(lines: list[Block]) -> list[Block]:
 
 def lines_of_items(items: Iterable[Item]) -> list[Block]:
     """The printed lines of items that are no front sheet."""
-    return [line for block, position in _blocks_with_positions(items) for line in _lines(block, BEFORE_ITEMS, position)]
-
-
-def _blocks_with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
-    for item in items:
-        if isinstance(item, Table):
-            cells = (cell for row in item.rows for cell in row)
-            yield from ((block, Position(item, cell.row, cell.column)) for cell in cells for block in cell.blocks)
-        else:
-            yield item, STANDALONE
+    return [line for block, position in with_positions(items) for line in _lines(block, BEFORE_ITEMS, position)]
 
 
 def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:

@@ -5,13 +5,11 @@ Only positions are used, so a list reads the same whether it is a tagged table, 
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from itertools import groupby
 
-from agendaparse.document import Block, Box
-from agendaparse.document.printed import PrintedSegment, group_into_rows
+from agendaparse.document import Block
+from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
@@ -21,7 +19,6 @@ SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
 MAX_WRAP_STEP = 1.7  # line heights from the top of a line to the top of its continuation
 LOOK_BACK = 6  # segments among which the line above is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
-LINE_HEIGHT, COLUMN_WIDTH = 10.0, 200.0  # points, of the grid on which text without geometry is placed
 
 _LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
 _UNFINISHED = regex.compile(
@@ -37,38 +34,25 @@ _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 
 
-def rows_of_lines(lines: Sequence[Block]) -> list[list[PrintedSegment]]:
+def rows_of_lines(lines: Sequence[Block]) -> list[list[TextCell]]:
     """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
-    printed = [segment for row in group_into_rows(_placed_segments(lines)) for segment in row]
+    printed = [segment for row in group_into_rows(_placed(lines)) for segment in row]
     segments = (replace(segment, text=_LIST_NUMBER.sub("", segment.text)) for segment in _join_wrapped(printed))
     return group_into_rows(segment for segment in segments if any(map(str.isalpha, segment.text)))
 
 
-def in_one_column(a: Box, b: Box) -> bool:
-    """Whether two boxes are aligned at the left or at the centre."""
-    return abs(a.x0 - b.x0) <= SAME_EDGE or abs(a.mid_x - b.mid_x) <= SAME_EDGE / 2
+def _placed(lines: Sequence[Block]) -> list[TextCell]:
+    """Each line where it is printed, or on the grid if it has no geometry."""
+    return [
+        TextCell(line.text, line.first_page or 0, line.first_line_box or on_grid.box, line)
+        for line, on_grid in zip(lines, grid_cells((line, line.position) for line in lines), strict=True)
+    ]
 
 
-def _placed_segments(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
-    """Each line with its box. Lines without geometry are placed on a grid by their table row and column."""
-    top = 0.0
-    for _, row in groupby(
-        lines, key=lambda one: (id(one.position.table), one.position.row) if one.position.table else id(one)
-    ):
-        depth: Counter[int] = Counter()
-        for line in row:
-            x, y = COLUMN_WIDTH * line.position.column, top + LINE_HEIGHT * depth[line.position.column]
-            depth[line.position.column] += 1
-            yield PrintedSegment(
-                line.text, line.first_page or 0, line.first_line_box or Box(x, y, x + 1, y + LINE_HEIGHT), line
-            )
-        top += LINE_HEIGHT * depth.most_common(1)[0][1]
-
-
-def _join_wrapped(segments: Sequence[PrintedSegment]) -> list[PrintedSegment]:
+def _join_wrapped(segments: Sequence[TextCell]) -> list[TextCell]:
     """Join each line to the one it continues. The joined segment keeps the box of its first line."""
-    joined: list[PrintedSegment] = []
-    last_lines: list[PrintedSegment] = []
+    joined: list[TextCell] = []
+    last_lines: list[TextCell] = []
     for segment in segments:
         recent = range(len(joined))[: -LOOK_BACK - 1 : -1]
         index = next((index for index in recent if _is_below(segment, last_lines[index])), None)
@@ -83,7 +67,7 @@ def _join_wrapped(segments: Sequence[PrintedSegment]) -> list[PrintedSegment]:
     return joined
 
 
-def _is_below(segment: PrintedSegment, above: PrintedSegment) -> bool:
+def _is_below(segment: TextCell, above: TextCell) -> bool:
     """Whether a segment is on the next line of the same column, allowing for a hanging indent."""
     step = segment.box.top - above.box.top
     if segment.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
@@ -91,10 +75,10 @@ def _is_below(segment: PrintedSegment, above: PrintedSegment) -> bool:
     if not segment.block.lines:
         return segment.block.position == above.block.position
     hanging = above.box.x0 < segment.box.x0 < above.box.x1 or segment.block.sources[0] is above.block.sources[0]
-    return in_one_column(segment.box, above.box) or (hanging and segment.box.overlap_x(above.box) > 0)
+    return in_one_column(segment.box, above.box, SAME_EDGE) or (hanging and segment.box.overlap_x(above.box) > 0)
 
 
-def _continues(above: PrintedSegment, segment: PrintedSegment) -> bool:
+def _continues(above: TextCell, segment: TextCell) -> bool:
     text = segment.text
     if above.text.count("(") > above.text.count(")") or text.startswith(("and ", "& ")):
         return True
@@ -108,7 +92,7 @@ def _continues(above: PrintedSegment, segment: PrintedSegment) -> bool:
     return label is None or (label.role in CHAIR_ROLES and ":" not in text)  # "Ann Ash - Vice-" / "Chair"
 
 
-def _wraps_label(above: PrintedSegment, segment: PrintedSegment) -> bool:
+def _wraps_label(above: TextCell, segment: TextCell) -> bool:
     """Whether two lines of one paragraph are one label in a narrow column: "Independent" / "Persons"."""
     if above.block.sources[0] is not segment.block.sources[0] or " " in segment.text or above.text.endswith(":"):
         return False
@@ -116,7 +100,7 @@ def _wraps_label(above: PrintedSegment, segment: PrintedSegment) -> bool:
     return label is not None and not label.rest and not label.is_heading
 
 
-def _breaks_name(above: PrintedSegment, segment: PrintedSegment) -> bool:
+def _breaks_name(above: TextCell, segment: TextCell) -> bool:
     """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew"."""
     if above.text.endswith((".", ":", ";", ")")) or starts_with_person(segment.text):
         return False
@@ -129,7 +113,7 @@ def _breaks_name(above: PrintedSegment, segment: PrintedSegment) -> bool:
     return has_fragment and bool(parse_people(above.text, listed=True)) and " " in before[-2].strip()
 
 
-def _fills_cell(above: PrintedSegment, segment: PrintedSegment) -> bool:
+def _fills_cell(above: TextCell, segment: TextCell) -> bool:
     """Whether two lines are all that a table cell holds, and the first is no full name."""
     position = segment.block.position
     if position.table is None or position != above.block.position or parse_people(above.text, listed=True):

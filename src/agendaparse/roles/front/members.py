@@ -11,8 +11,8 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.document import Block, RoleName
-from agendaparse.document.printed import PrintedSegment
+from agendaparse.document import Block, Box, RoleName
+from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
 from agendaparse.grammar.names.members import (
     ends_list,
@@ -31,7 +31,7 @@ from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.lines import is_before_items, set_role
-from agendaparse.roles.front.member_rows import SAME_EDGE, in_one_column, rows_of_lines
+from agendaparse.roles.front.member_rows import SAME_EDGE, rows_of_lines
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MemberRole
@@ -76,12 +76,12 @@ class _MembershipSection:
     has_surnames: bool = False
     names_in_columns: bool = True
     left: float = 0.0
-    rows: list[list[PrintedSegment]] = field(default_factory=list)
+    rows: list[list[TextCell]] = field(default_factory=list)
     strays: int = 0
     fallback: _MembershipSection | None = None
     order: tuple[int, float] = (0, 0.0)
 
-    def people(self, segment: PrintedSegment) -> list[PersonText]:
+    def people(self, segment: TextCell) -> list[PersonText]:
         people = members_in(segment.text, office=self.office, trusted=self.trusted)
         if people or not self.has_surnames or self.office is not None:
             return people
@@ -97,7 +97,7 @@ class _MembershipList:
     headed: bool = False
     page: int = 0
 
-    def section_at(self, segment: PrintedSegment) -> _MembershipSection | None:
+    def section_at(self, segment: TextCell) -> _MembershipSection | None:
         return next((one for one in reversed(self.active) if one.left <= segment.box.mid_x), None)
 
 
@@ -113,7 +113,7 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     return []
 
 
-def _read_lists(rows: Sequence[list[PrintedSegment]]) -> list[_MembershipList]:
+def _read_lists(rows: Sequence[list[TextCell]]) -> list[_MembershipList]:
     lists = [_MembershipList()]
     for index, row in enumerate(rows):
         labels = _labels_in(row)
@@ -126,7 +126,7 @@ def _read_lists(rows: Sequence[list[PrintedSegment]]) -> list[_MembershipList]:
     return lists
 
 
-def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, MembershipLabel]:
+def _labels_in(row: Sequence[TextCell]) -> dict[int, MembershipLabel]:
     """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
     labels: dict[int, MembershipLabel] = {}
     for index, segment in enumerate(row):
@@ -140,22 +140,22 @@ def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, MembershipLabel]:
     return labels
 
 
-def _can_start(current: _MembershipList, row: Sequence[PrintedSegment], labels: dict[int, MembershipLabel]) -> bool:
+def _can_start(current: _MembershipList, row: Sequence[TextCell], labels: dict[int, MembershipLabel]) -> bool:
     if any(label.starts_list for label in labels.values()) or _resumes(current, row, labels):
         return True
     return any(is_certain_member(segment.text) for segment in row)
 
 
-def _resumes(current: _MembershipList, row: Sequence[PrintedSegment], labels: dict[int, MembershipLabel]) -> bool:
+def _resumes(current: _MembershipList, row: Sequence[TextCell], labels: dict[int, MembershipLabel]) -> bool:
     """Whether a label continues a list that a note on the same page interrupted, as "Substitutes" after "Quorum"."""
     return bool(labels) and row[0].page == current.page and any(section.rows for section in current.sections)
 
 
 def _read_row(
     found: _MembershipList,
-    row: Sequence[PrintedSegment],
+    row: Sequence[TextCell],
     labels: dict[int, MembershipLabel],
-    below: Sequence[PrintedSegment],
+    below: Sequence[TextCell],
 ) -> None:
     """Start the sections of a row's labels, and give each section its share of the row's other text."""
     _start_sections(found, row, labels)
@@ -169,7 +169,7 @@ def _read_row(
             _add_row(found, section, [cell for _, cell in group], below)
 
 
-def _start_sections(found: _MembershipList, row: Sequence[PrintedSegment], labels: dict[int, MembershipLabel]) -> None:
+def _start_sections(found: _MembershipList, row: Sequence[TextCell], labels: dict[int, MembershipLabel]) -> None:
     if not labels and not found.active:
         first = next(segment for segment in row if is_certain_member(segment.text))
         _activate(found, _MembershipSection(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
@@ -184,8 +184,8 @@ def _start_sections(found: _MembershipList, row: Sequence[PrintedSegment], label
 def _new_section(
     found: _MembershipList,
     label: MembershipLabel,
-    segment: PrintedSegment,
-    row: Sequence[PrintedSegment],
+    segment: TextCell,
+    row: Sequence[TextCell],
     labels_in_row: int,
 ) -> _MembershipSection:
     """The section of a label. It inherits what the label leaves open from the section above it."""
@@ -210,9 +210,7 @@ def _new_section(
     return section
 
 
-def _runs_beside(
-    section: _MembershipSection, started: Sequence[_MembershipSection], row: Sequence[PrintedSegment]
-) -> bool:
+def _runs_beside(section: _MembershipSection, started: Sequence[_MembershipSection], row: Sequence[TextCell]) -> bool:
     """Whether a section continues in its own column when new ones start in a row."""
     if section.left < started[0].left:
         return True
@@ -221,9 +219,7 @@ def _runs_beside(
     return started[0].role in CHAIR_ROLES or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
 
 
-def _left_edge(
-    found: _MembershipList, label: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int
-) -> float:
+def _left_edge(found: _MembershipList, label: TextCell, row: Sequence[TextCell], labels_in_row: int) -> float:
     """Where the column of a label begins. The first label of a row takes all that is left of it too."""
     edge = label.box.x0 - SAME_EDGE
     in_later_column = labels_in_row == 1 and any(abs(one.left - edge) <= SAME_EDGE for one in found.active if one.left)
@@ -237,7 +233,7 @@ def _activate(found: _MembershipList, section: _MembershipSection) -> None:
 
 
 def _add_row(
-    found: _MembershipList, section: _MembershipSection, cells: list[PrintedSegment], below: Sequence[PrintedSegment]
+    found: _MembershipList, section: _MembershipSection, cells: list[TextCell], below: Sequence[TextCell]
 ) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
     ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
@@ -254,13 +250,13 @@ def _add_row(
             found.active.remove(section)
 
 
-def _is_listed(section: _MembershipSection, cell: PrintedSegment, below: Sequence[PrintedSegment]) -> bool:
+def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[TextCell]) -> bool:
     """Whether a cell names members. A name without a title must be in the list's style and be no signature."""
     if not section.people(cell):
         return False
     if is_certain_member(cell.text):
         return True
-    if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box) for one in below[:1]):
+    if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box, SAME_EDGE) for one in below[:1]):
         return False
     if not section.rows:
         return not section.strays or not cell.block.emphasised or starts_with_person(cell.text)
@@ -271,13 +267,13 @@ def _is_listed(section: _MembershipSection, cell: PrintedSegment, below: Sequenc
     return not cell.block.emphasised or previous.block.emphasised
 
 
-def _is_neutral(section: _MembershipSection, cells: Sequence[PrintedSegment]) -> bool:
+def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
     """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
     first = cells[0]
     if is_vacancy(first.text) or is_column_title(first.text):
         return True
     return any(row[0].box.x1 < first.box.x0 for row in section.rows[-1:]) and not any(
-        in_one_column(first.box, cell.box) and section.people(cell) for row in section.rows for cell in row
+        in_one_column(first.box, cell.box, SAME_EDGE) and section.people(cell) for row in section.rows for cell in row
     )
 
 
@@ -294,7 +290,7 @@ def _members(found: _MembershipList) -> list[ListedMember]:
     return [member for (name, role), member in members.items() if role != "member" or name not in chairs]
 
 
-def _name_cells(section: _MembershipSection) -> Iterator[PrintedSegment]:
+def _name_cells(section: _MembershipSection) -> Iterator[TextCell]:
     """The names of a section, column by column, each with the role or party printed beside it after a tab."""
     columns = _columns(section.rows)
     for column in (one for one in columns if _holds_names(section, one, columns)):
@@ -306,30 +302,19 @@ def _name_cells(section: _MembershipSection) -> Iterator[PrintedSegment]:
             yield replace(cell, text="\t".join([cell.text, *qualifiers]))
 
 
-def _columns(rows: Sequence[Sequence[PrintedSegment]]) -> list[list[PrintedSegment]]:
+def _columns(rows: Sequence[Sequence[TextCell]]) -> list[list[TextCell]]:
     """Cluster cells by alignment. Cells that never share a row are one column, however they are aligned."""
     if all(len(row) == 1 for row in rows):
         return [[row[0] for row in rows]]
-    columns: list[list[PrintedSegment]] = []
-    for cell in (cell for row in rows for cell in row):
-        box = cell.box
-        column = next(
-            (
-                one
-                for one in columns
-                if in_one_column(one[0].box, box) or abs(one[0].box.x1 - box.x1) < RIGHT_EDGE_TOLERANCE
-            ),
-            None,
-        )
-        if column is None:
-            columns.append([cell])
-        else:
-            column.append(cell)
-    return sorted(columns, key=lambda column: column[0].box.x0)
+    return group_into_columns((cell for row in rows for cell in row), lambda cell: cell.box, _are_aligned)
+
+
+def _are_aligned(a: Box, b: Box) -> bool:
+    return in_one_column(a, b, SAME_EDGE) or abs(a.x1 - b.x1) < RIGHT_EDGE_TOLERANCE
 
 
 def _holds_names(
-    section: _MembershipSection, column: Sequence[PrintedSegment], columns: Sequence[Sequence[PrintedSegment]]
+    section: _MembershipSection, column: Sequence[TextCell], columns: Sequence[Sequence[TextCell]]
 ) -> bool:
     """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
     if len(columns) == 1 or any(_is_titled(cell) for cell in column):
@@ -344,9 +329,9 @@ def _holds_names(
     return len(named) >= NAME_COLUMN_SHARE * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
 
 
-def _is_titled(cell: PrintedSegment) -> bool:
+def _is_titled(cell: TextCell) -> bool:
     return is_certain_member(cell.text) or (starts_with_person(cell.text) and bool(members_in(cell.text)))
 
 
-def _mostly_initials(column: Sequence[PrintedSegment]) -> bool:
+def _mostly_initials(column: Sequence[TextCell]) -> bool:
     return 2 * sum(has_initials(cell.text) for cell in column) > len(column)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Line, Position, Table
 from agendaparse.document.position import GridKind
+from agendaparse.document.rows import are_level, entry_beside
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import split_merged_sections
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
@@ -34,7 +35,6 @@ _MAX_TITLE_BLOCK_ITEMS = 40
 _MAX_VALUE_WORDS = 40  # a longer paragraph without a label starts the body
 _MAX_FRAMED_HEADING_WORDS = 12
 _MAX_MERGED_ITEMS = 3  # at the top of a report, in which a converter may have merged the lines of the title block
-_SAME_TOP_PT = 6
 
 
 def flow_of(items: Sequence[Item]) -> Flow:
@@ -217,7 +217,7 @@ def _one_row_per_label(row: list[Cell]) -> list[list[Cell]]:
         return [row]
     beside: list[list[Line]] = [[] for _ in labels]
     for line in values[0]:
-        beside[max(sum(label.box.top <= line.box.mid_y for label in labels), 1) - 1].append(line)
+        beside[entry_beside([label.box.top for label in labels], line.box.mid_y)].append(line)
     if not all(beside):
         return [row]
     pairs = zip(labels, beside, strict=True)
@@ -249,9 +249,7 @@ def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]
 
 def _start_level(one: Sequence[Line], other: Sequence[Line]) -> bool:
     """Whether two paragraphs start at the same height."""
-    if not one or not other or one[0].page != other[0].page:
-        return False
-    return abs(one[0].box.top - other[0].box.top) < _SAME_TOP_PT
+    return bool(one and other) and are_level((one[0].page, one[0].box), (other[0].page, other[0].box))
 
 
 def _left_edge(cells: Sequence[Cell]) -> float | None:

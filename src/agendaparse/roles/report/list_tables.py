@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Literal
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.document.rows import filled_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.headings import heading_kind
@@ -21,7 +22,7 @@ ListKind = Literal["appendices", "background_papers"]
 
 def list_kind(table: Table) -> ListKind | None:
     """The list that a table holds, judged by its header or its first column; None for any other table."""
-    rows = full_rows(table)
+    rows = filled_rows(table.rows)
     if len(rows) < 2 or max(map(len, rows)) < 2:
         return None
     header = rows[1] if len(rows[0]) == 1 else rows[0]
@@ -34,7 +35,7 @@ def list_kind(table: Table) -> ListKind | None:
 
 def entries_in(table: Table, listed: str) -> list[tuple[Block, str | None]]:
     """The entries of a list, each with its web address if it has one. Where a paper is held is left out."""
-    rows = full_rows(table)
+    rows = filled_rows(table.rows)
     if listed == "appendices":
         paired = any(len(row) > 1 for row in rows)
         named = [row for row in rows if not _is_header(row) and not (paired and len(row) == 1)]
@@ -51,12 +52,6 @@ def entries_in(table: Table, listed: str) -> list[tuple[Block, str | None]]:
         address = _address(row) if len(entries) == 1 else None
         found.extend((block, address or _link([block])) for block in entries)
     return found
-
-
-def full_rows(table: Table) -> list[list[Cell]]:
-    """The cells of a table that have text, by row."""
-    rows = [[cell for cell in row if cell.text] for row in table.rows]
-    return [row for row in rows if row]
 
 
 def is_styled_as_header(row: Sequence[Cell]) -> bool:

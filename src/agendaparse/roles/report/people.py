@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from agendaparse.document import Block, Table
+from agendaparse.document.rows import filled_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import CONTACTS_LABEL, is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_labels import names_other_people
@@ -16,7 +17,6 @@ from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import has_all_lines, rows_of, working_copy
-from agendaparse.roles.report.list_tables import full_rows
 from agendaparse.roles.report.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.roles.report.structure import TextLine
 
@@ -134,7 +134,7 @@ def _contact_rows(section: ReportSection) -> Iterator[list[Block]]:
 def _table_rows(section: ReportSection) -> Iterator[list[Block]]:
     """The rows under a header such as "Name | Designation | Contact details"."""
     for table in (item for item in section.items if isinstance(item, Table)):
-        header, *rows = full_rows(table) or [[]]
+        header, *rows = filled_rows(table.rows) or [[]]
         if header and fold(header[0].text) == "name":
             yield from ([working_copy(block) for cell in row for block in cell.blocks if block.text] for row in rows)
 

@@ -4,9 +4,10 @@
 import pytest
 
 from agendaparse.document import Block, Box, Cell, RoleName, Table
+from agendaparse.document.rows import visual_rows
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Minutes
-from agendaparse.roles.minutes.flatten.layout_tables import TableLayout, visual_rows
+from agendaparse.roles.minutes.flatten.layout_tables import TableLayout
 from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 from tests.extractors.minutes.build import minutes_of, table
 from tests.extractors.minutes.samples import FOUR_MEMBERS, TITLES, TOWN_COUNCIL

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.document.printed import printed_segments
+from agendaparse.document.rows import printed_cells
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names
 from agendaparse.grammar.names.cells import is_prose
@@ -64,7 +64,7 @@ def _lines_of(block: Block) -> list[str]:
     source = block.sources[0] if len(block.sources) == 1 else None
     if source is None or source.label or source.text != block.text:
         return [block.text]
-    lines = [segment.text for segment in printed_segments(source) if not segment.text.startswith("(")]
+    lines = [cell.text for cell in printed_cells(source) if not cell.text.startswith("(")]
     is_column = bool(lines) and all(len(line) <= MAX_ENTRY_LENGTH for line in lines) and not is_prose(lines[0])
     return lines if is_column else [block.text]
 

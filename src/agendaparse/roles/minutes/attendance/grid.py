@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import pairwise, takewhile
 
+from agendaparse.document.rows import group_into_columns, in_one_column
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.cells import (
@@ -171,12 +173,9 @@ def _is_styled_heading(span: ListSpan) -> bool:
 
 def _columns(rows: Sequence[ListRow]) -> list[ListSpan]:
     """One span of each column, left to right. Only rows of several spans define columns."""
-    columns: list[ListSpan] = []
-    for row in rows:
-        for span in row.spans if len(row.spans) > 1 else ():
-            if not any(span.aligned_with(column) for column in columns):
-                columns.append(span)
-    return sorted(columns, key=lambda column: column.left)
+    spans = (span for row in rows if len(row.spans) > 1 for span in row.spans)
+    are_aligned = partial(in_one_column, tolerance=COLUMN_TOLERANCE)
+    return [column[0] for column in group_into_columns(spans, lambda span: span.box, are_aligned)]
 
 
 def _column_of(span: ListSpan, columns: Sequence[ListSpan], *, alone: bool) -> int:

@@ -134,7 +134,7 @@ def _is_tick(span: ListSpan) -> bool:
 
 
 def _header_of(span: ListSpan, headers: Iterable[ListSpan]) -> ListSpan | None:
-    return next((one for one in headers if one.aligned_with(span) or one.left <= span.middle <= one.right), None)
+    return next((one for one in headers if one.aligned_with(span) or one.left <= span.box.mid_x <= one.right), None)
 
 
 def _mark_in(span: ListSpan, key: MarkKey, headers: Sequence[ListSpan], *, in_words: bool) -> str:

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby, pairwise
+from itertools import pairwise
 
-from agendaparse.document import Block, Cell, Table
-from agendaparse.document.printed import PrintedSegment, group_into_rows
+from agendaparse.document import Block, Box, Table
+from agendaparse.document.position import STANDALONE
+from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, with_positions
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import name_shaped
 
 COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may differ
-CELL_WIDTH = 100.0  # points assumed for a table column that has no measured position
 PARAGRAPH_GAP = 0.7  # line heights of gap above a row that starts a new paragraph
 JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
 DASH_WIDTH = 10.0  # points taken by a dash and the space after it
@@ -56,13 +56,13 @@ class ListSpan:
     after_dash: bool = False
 
     @property
-    def middle(self) -> float:
-        """Its horizontal centre."""
-        return (self.left + self.right) / 2
+    def box(self) -> Box:
+        """Its horizontal extent, as a box without height."""
+        return Box(self.left, 0.0, self.right, 0.0)
 
     def aligned_with(self, other: ListSpan) -> bool:
         """Whether two spans are in one column, flush left or centred."""
-        return abs(self.left - other.left) < COLUMN_TOLERANCE or abs(self.middle - other.middle) < COLUMN_TOLERANCE / 2
+        return in_one_column(self.box, other.box, COLUMN_TOLERANCE)
 
     def joined(self, other: ListSpan, separator: str = " ") -> ListSpan:
         """This span with the text of another appended; it keeps its own position."""
@@ -89,7 +89,7 @@ def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
     segments = _printed_segments(blocks)
     is_bold = {id(printed): bold for printed, bold in segments}
     rows: list[ListRow] = []
-    above: PrintedSegment | None = None
+    above: TextCell | None = None
     for row in group_into_rows(printed for printed, _ in segments):
         spans = [ListSpan(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
         first = row[0]
@@ -100,10 +100,10 @@ def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
     return [row for row in rows if row.spans]
 
 
-def _printed_segments(blocks: Sequence[Block]) -> list[tuple[PrintedSegment, bool]]:
+def _printed_segments(blocks: Sequence[Block]) -> list[tuple[TextCell, bool]]:
     """Each segment that some blocks were printed in, without a paragraph number, and whether it is bold."""
     numbers = {block.label for block in blocks if _is_numbered(block)}
-    segments: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because blocks can share a source
+    segments: dict[int, tuple[TextCell, bool]] = {}  # by segment, because blocks can share a source
     for source in _page_blocks(blocks):
         for line in source.lines:
             for segment in line.segments:
@@ -111,7 +111,7 @@ def _printed_segments(blocks: Sequence[Block]) -> list[tuple[PrintedSegment, boo
                 is_number = first_word in numbers and segment is source.lines[0].segments[0]
                 if text := rest if is_number else segment.text:
                     bold = source.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
-                    segments.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, source), bold))
+                    segments.setdefault(id(segment), (TextCell(text, line.page, segment.box, source), bold))
     return list(segments.values())
 
 
@@ -122,14 +122,17 @@ def cell_rows(blocks: Sequence[Block], tables: Iterable[Table]) -> list[ListRow]
         blocks: The attendance block.
         tables: The tables of the paper. Blocks outside them get a row each.
     """
-    table_of = {id(source): table for table in tables for source in blocks_in([table])}
+    positions = {id(block): position for block, position in with_positions(tables)}
+    sources = {id(one): one for one in _page_blocks(blocks) if one.text}  # blocks can share a source
+    placed = [(one, positions.get(identity, STANDALONE)) for identity, one in sources.items()]
     rows: list[ListRow] = []
-    for table, group in groupby(_page_blocks(blocks), key=lambda source: table_of.get(id(source))):
-        if table is None:
-            rows.extend(ListRow([_paragraph_span(source, 0)], spaced=True) for source in group if source.text)
-        else:
-            wanted = {id(source) for source in group}
-            rows.extend(row for cells in table.rows for row in _rows_in_cells(cells, wanted))
+    last = STANDALONE
+    for cells in group_into_rows(grid_cells(placed)):
+        position = positions.get(id(cells[0].block), STANDALONE)
+        # A converter makes any first row the header, so its bold means nothing.
+        is_header = position.table is not None and all(cell.header for cell in position.table.rows[position.row])
+        rows.append(ListRow([_paragraph_span(cell, plain=is_header) for cell in cells], not position.shares_row(last)))
+        last = position
     for above, row in pairwise(rows):
         if row.text == ":":  # in a paragraph of its own
             above.spans.append(row.spans.pop())
@@ -148,28 +151,18 @@ def _page_blocks(blocks: Sequence[Block]) -> Iterator[Block]:
         yield from blocks_in([block.table]) if block.table is not None else sources_of([block]) or [block]
 
 
-def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[ListRow]:
-    columns = [
-        [_paragraph_span(block, cell.column) for block in cell.blocks if block.text and id(block) in wanted]
-        for cell in cells
-    ]
-    if all(cell.header for cell in cells):  # a converter makes any first row the header, so its bold means nothing
-        columns = [[replace(span, bold=False) for span in column] for column in columns]
-    for index in range(max(map(len, columns), default=0)):
-        yield ListRow([column[index] for column in columns if index < len(column)], spaced=index == 0)
-
-
 def with_initial(block: Block) -> str:
     """The text of a block, after any initial that layout took for the letter of a list: "L. Wyn Onnen"."""
     is_initial = _INITIAL.fullmatch(block.label or "") is not None and not starts_with_person(block.text)
     return f"{block.label} {block.text}" if is_initial and name_shaped(block.text.partition(",")[0]) else block.text
 
 
-def _paragraph_span(block: Block, column: int) -> ListSpan:
+def _paragraph_span(cell: TextCell, *, plain: bool) -> ListSpan:
     """A paragraph as one span, with a star or tick that layout took for its bullet."""
+    block = cell.block
     text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else with_initial(block)
-    left = CELL_WIDTH * column
-    return ListSpan(text, left, left + CELL_WIDTH / 2, (block,), block.bold or block.underlined, complete=True)
+    bold = (block.bold or block.underlined) and not plain
+    return ListSpan(text, cell.box.x0, cell.box.x1, (block,), bold, complete=True)
 
 
 def _join_justified_words(spans: list[ListSpan]) -> list[ListSpan]:

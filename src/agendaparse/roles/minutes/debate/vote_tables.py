@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Box, Cell, Table
-from agendaparse.document.printed import PrintedSegment, group_into_rows
+from agendaparse.document.rows import TextCell, group_into_rows
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.roll_calls import SideText, parse_division_column, parse_side
@@ -139,9 +139,7 @@ def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int
     if sum(_is_cell(block) and parse_side(block.text) is not None for block in body[start : start + HEADER_BLOCKS]) < 2:
         return None, start
     blocks = sources_of(takewhile(_is_cell, body[start:]))
-    rows = group_into_rows(
-        PrintedSegment(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks
-    )
+    rows = group_into_rows(TextCell(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks)
     while rows and len(rows[-1]) < 2:  # a member without a mark was out of the room
         rows.pop()
     sides = [one.box for one in (rows[0] if rows else ()) if (side := parse_side(one.text)) and not side.names]

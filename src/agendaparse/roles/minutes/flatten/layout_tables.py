@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from operator import itemgetter
 
 from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document.rows import filled_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import parse_label
@@ -25,7 +25,6 @@ MAX_TITLE_CHARS = 80
 MIN_TEXT_WORDS = 3  # beside an item's title; fewer suggest a table of amounts
 MIN_OWNER_GAP = 24.0  # points between the tops of two lines with empty ones between them
 BLANK_LINE_PITCH = 1.4  # times the smallest distance between lines; a larger one is an empty line
-ROW_TOLERANCE = 3.0  # points by which the tops of cells of one row may differ
 _INITIALS = regex.compile(r"\p{Lu}{2,4}(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}{2,4})*")
 _ACTION_HEADER = regex.compile(
     r"actions?(?:\s+(?:by|points?|owner|required|for))?(?:\s+whom)?|by\s+whom|owner|responsib\w+|gweithredu",
@@ -125,7 +124,7 @@ def tables_in_sequence(items: Sequence[Item]) -> set[int]:
 
 def _boxed_number(table: Table, body: BlockStyle) -> HeadingNumber | None:
     """The first number of a table whose first column holds only the numbers of emphasised titles or of paragraphs."""
-    rows = [cells for row in table.rows if (cells := [cell for cell in row if cell.text])]
+    rows = filled_rows(table.rows)
     if not rows or len(rows[0]) < 2 or any(len(cells) > 2 for cells in rows):
         return None
     numbers = [_number_only(cells[0].text) for cells in rows if len(cells) == 2]
@@ -187,33 +186,7 @@ def is_action_header(cell: Cell) -> bool:
     return cell.column > 0 and _ACTION_HEADER.fullmatch(cell.text.strip()) is not None
 
 
-def visual_rows(table: Table) -> list[list[Cell]]:
-    """The rows as they appear on the page, without repeated headers.
-
-    Where the tags put cells of two pages into one row, the rows are rebuilt from the positions of the cells.
-    """
-    rows = table.rows
-    if any(len({cell.page for cell in row}) > 1 for row in rows):
-        placed = sorted(
-            ((cell.page or 0, cell.box.top, cell.column, cell) for cell in table.cells if cell.box is not None),
-            key=itemgetter(0, 1, 2),
-        )
-        rows = []
-        for page, top, _, cell in placed:
-            first = rows[-1][0] if rows else None
-            if first is None or first.box is None or first.page != page or abs(first.box.top - top) > ROW_TOLERANCE:
-                rows.append([])
-            rows[-1].append(cell)
-    first_cells = [cell.text for cell in rows[0]] if rows else []
-    rows = [
-        row
-        for index, row in enumerate(rows)
-        if index == 0 or len(row) < 2 or [cell.text for cell in row] != first_cells
-    ]
-    return [part for row in rows for part in _split_above_number(row)]
-
-
-def _split_above_number(row: list[Cell]) -> list[list[Cell]]:
+def split_above_number(row: list[Cell]) -> list[list[Cell]]:
     """Split a row whose number was moved down to a bold title: the text above the title is not part of that item."""
     if len(row) < 2 or len(row[0].blocks) != 1 or len(row[1].blocks) < 2 or row[1].blocks[0].emphasised:
         return [row]

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from math import inf
 
 from agendaparse.document import Block, Cell, Item, RoleName, Table
 from agendaparse.document.position import HANGING
+from agendaparse.document.rows import entry_beside, visual_rows
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
@@ -15,7 +17,6 @@ from agendaparse.roles.minutes.blocks import pair, table_block, unlabel_title, w
 from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
-    ROW_TOLERANCE,
     TableLayout,
     action_column,
     find_layout_tables,
@@ -25,8 +26,8 @@ from agendaparse.roles.minutes.flatten.layout_tables import (
     names_items,
     owners_by_height,
     separate_lines,
+    split_above_number,
     tables_in_sequence,
-    visual_rows,
 )
 from agendaparse.roles.minutes.flatten.split_blocks import join_split_blocks, without_running_heads
 from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
@@ -35,6 +36,7 @@ from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import ignore_reference_style
 from agendaparse.roles.outlines import BlockStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
 
+SAME_TOP_PT = 3.0  # by which the tops of an action and its owner may differ
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
 
 
@@ -104,7 +106,7 @@ def blocks_of_table(table: Table, layout: TableLayout | None = None) -> list[Blo
         table: The table.
         layout: Its layout, if it is part of a larger table.
     """
-    rows = visual_rows(table)
+    rows = [part for row in visual_rows(table) for part in split_above_number(row)]
     layout = layout or TableLayout(action_column(table), names_items(rows))
     has_header = layout.actions is not None
     return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, layout, table)]
@@ -150,9 +152,9 @@ def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     owners = owners_by_height(cell) if len(blocks) > 1 else []
     if not owners:
         blocks[-1].attach(RoleName.ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
-    tops = [(block.first_line_box.top, block) for block in blocks if block.first_line_box is not None]
+    tops = [block.lines[0].box.top if block.lines else inf for block in blocks]
     for top, owner in owners:
-        beside = next((p for at, p in reversed(tops) if at <= top + ROW_TOLERANCE), blocks[0])
+        beside = blocks[entry_beside(tops, top + SAME_TOP_PT)]
         beside.attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))
 
 

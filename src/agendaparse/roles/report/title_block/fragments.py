@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, Box, Line, Run, Table
 from agendaparse.document.blocks import Segment
+from agendaparse.document.rows import group_into_rows
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
@@ -58,12 +59,12 @@ class Fragment:
     def is_left_of(self, other: Fragment) -> bool:
         """Whether another fragment starts to the right of this one, at the height of one of its lines."""
         first = other.lines[0].box
-        return other.box.x0 >= self.box.x1 - ALIGNMENT_PT and self.box.top <= middle(first) <= self.box.bottom
+        return other.box.x0 >= self.box.x1 - ALIGNMENT_PT and self.box.top <= first.mid_y <= self.box.bottom
 
     def wraps_to(self, below: Fragment) -> bool:
         """Whether another fragment is on the next line of this one's column, at single spacing and in the same size."""
         last, first = self.lines[-1].box, below.lines[0].box
-        if middle(first) < last.bottom or abs(self.size - below.size) > 1:
+        if first.mid_y < last.bottom or abs(self.size - below.size) > 1:
             return False
         close = first.top - last.bottom < _LINE_GAP * self.size or below.blocks[0] is self.blocks[-1]
         return (
@@ -85,11 +86,6 @@ class Fragment:
         return block
 
 
-def middle(box: Box) -> float:
-    """The height of the centre of a box."""
-    return (box.top + box.bottom) / 2
-
-
 def fragments_of(head: Flow) -> list[Fragment]:
     """Cut the items of a title block into one-line fragments, in reading order; none unless all are on one page."""
     blocks: dict[int, Block] = {}
@@ -106,14 +102,8 @@ def fragments_of(head: Flow) -> list[Fragment]:
 
 def in_reading_order(fragments: Sequence[Fragment]) -> list[Fragment]:
     """Sort fragments by their first lines: top to bottom, and left to right where they are level."""
-    rows: list[list[Fragment]] = []
-    for fragment in sorted(fragments, key=lambda one: middle(one.lines[0].box)):
-        first = rows[-1][0].lines[0].box if rows else None
-        if first is not None and middle(fragment.lines[0].box) - middle(first) < first.height / 2:
-            rows[-1].append(fragment)
-        else:
-            rows.append([fragment])
-    return [fragment for row in rows for fragment in sorted(row, key=lambda one: one.box.x0)]
+    rows = group_into_rows(fragments, lambda one: (one.lines[0].page, one.lines[0].box))
+    return [fragment for row in rows for fragment in row]
 
 
 def _cut(line: Line) -> Iterator[Line]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Table
+from agendaparse.document.rows import filled_rows
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.answers import (
     is_non_key,
@@ -15,7 +16,6 @@ from agendaparse.grammar.reports.answers import (
 )
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.list_tables import full_rows
 from agendaparse.roles.report.sections import LabelledValue, Segmentation
 
 
@@ -52,6 +52,6 @@ def _is_only_marked_non_key(labels: Sequence[LabelledValue]) -> bool:
 
 def _key_decision_rows(table: Table) -> Iterator[bool]:
     """The answers in rows such as "Key decision | Yes" of a table that is not all labels, such as an audit trail."""
-    for row in full_rows(table):
+    for row in filled_rows(table.rows):
         if len(row) == 2 and label_field(row[0].text) == "key_decision":
             yield from [] if (answer := parse_yes_no(row[1].text)) is None else [answer]

@@ -21,7 +21,7 @@ from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order, middle
+from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order
 
 LabelStyle = Literal["bold", "left column", "wording", "colon"]
 """What marks a label that has no colon: bold type, a position in the left column, known words, or nothing."""
@@ -228,12 +228,12 @@ def _take_beside(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragmen
         return
     next_label = _right_of(label, labels)
     right = next_label.box.x0 if next_label is not None else float("inf")
-    below = [one for one in labels if middle(one.lines[0].box) > label.box.bottom]
+    below = [one for one in labels if one.lines[0].box.mid_y > label.box.bottom]
     bottom = min((one.box.top for one in below if one.box.x0 < right - ALIGNMENT_PT), default=float("inf"))
     reached = label.box.bottom
     for fragment in free:
         box = fragment.box
-        if not (label.box.x1 - ALIGNMENT_PT <= box.x0 < right and label.box.top < box.bottom and middle(box) < bottom):
+        if not (label.box.x1 - ALIGNMENT_PT <= box.x0 < right and label.box.top < box.bottom and box.mid_y < bottom):
             continue
         level = box.top < label.box.bottom
         if level or (pair.values and _continues_value(pair.values, fragment, reached)):
@@ -278,7 +278,7 @@ def _take_below(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment
     bottom = max(one.box.bottom for one in labels if one.box.top < last.box.bottom and last.box.top < one.box.bottom)
     for fragment in in_reading_order([*free, *labels]):
         box = fragment.box
-        if middle(box) < last.box.bottom or box.x0 >= last.box.x1 or box.x1 <= last.box.x0:
+        if box.mid_y < last.box.bottom or box.x0 >= last.box.x1 or box.x1 <= last.box.x0:
             continue
         if fragment in labels or box.top - max(bottom, last.box.bottom) > _MAX_VALUE_GAP * last.size:
             break

@@ -1,0 +1,142 @@
+"""One view of text as rows, columns and cells, whether it is a table or was set with tabs.
+
+Layout joins the parts of lines into paragraphs, and may find a table or miss it. Code that reads an agenda, a list of
+names or a title block needs what a reader sees: which texts are side by side, and which are below each other. Text with
+geometry is placed where it is printed. Text without geometry is placed on a grid by its table row and column, so the
+same code reads both.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from operator import attrgetter
+from typing import TypeVar
+
+from agendaparse.document.blocks import Block, Cell, Item, Table
+from agendaparse.document.geometry import Box
+from agendaparse.document.position import STANDALONE, Position
+
+T = TypeVar("T")
+Place = tuple[int, Box]
+"""A PDF page, and the box of a first line on it."""
+
+SAME_ROW = 0.5  # in line heights: the largest vertical offset between the cells of one row
+FIRST_LINE_PT = 14.0  # the height assumed for the first line of a paragraph, table or table cell
+GRID_COLUMN_PT, GRID_LINE_PT = 100.0, 10.0  # the grid on which text without geometry is placed
+
+
+@dataclass(frozen=True, slots=True)
+class TextCell:
+    """Text that a reader sees as one unit of a row: a line between two wide gaps, or a paragraph of a table cell.
+
+    Attributes:
+        text: Its words.
+        page: Its PDF page; 0 if the source has none.
+        box: Its bounding box, on the page or on the grid.
+        block: The block that it is part of.
+    """
+
+    text: str
+    page: int
+    box: Box
+    block: Block
+
+
+def printed_cells(block: Block) -> list[TextCell]:
+    """Return the parts of a block's lines between wide gaps; none if its source has no geometry."""
+    return [TextCell(s.text, line.page, s.box, block) for line in block.lines for s in line.segments if s.text]
+
+
+def grid_cells(blocks: Iterable[tuple[Block, Position]]) -> Iterator[TextCell]:
+    """Place blocks on a grid: a table row's first paragraphs side by side, then its second ones, and so on.
+
+    A block outside a table has a row to itself.
+    """
+    top = 0.0
+    for _, row in groupby(blocks, key=lambda one: (id(one[1].table), one[1].row) if one[1].table else id(one[0])):
+        depth: Counter[int] = Counter()
+        for block, position in row:
+            x, y = GRID_COLUMN_PT * position.column, top + GRID_LINE_PT * depth[position.column]
+            depth[position.column] += 1
+            yield TextCell(block.text, 0, Box(x, y, x + GRID_COLUMN_PT / 2, y + GRID_LINE_PT), block)
+        top += GRID_LINE_PT * max(depth.values())
+
+
+def with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
+    """Yield each block, those in table cells included, with its row and column."""
+    for item in items:
+        if isinstance(item, Table):
+            cells = (cell for row in item.rows for cell in row)
+            yield from ((block, Position(item, cell.row, cell.column)) for cell in cells for block in cell.blocks)
+        else:
+            yield item, STANDALONE
+
+
+def group_into_rows(things: Iterable[T], place: Callable[[T], Place] = attrgetter("page", "box")) -> list[list[T]]:
+    """Group text cells, or anything else with a place, into rows: from the first page down, and from left to right."""
+    rows: list[list[tuple[Place, T]]] = []
+    for placed in sorted(((place(one), one) for one in things), key=lambda one: (one[0][0], one[0][1].mid_y)):
+        if rows and are_level(rows[-1][0][0], placed[0]):
+            rows[-1].append(placed)
+        else:
+            rows.append([placed])
+    return [[thing for _, thing in sorted(row, key=lambda one: one[0][1].x0)] for row in rows]
+
+
+def are_level(one: Place, other: Place) -> bool:
+    """Whether two lines are in one row."""
+    (page, a), (other_page, b) = one, other
+    return page == other_page and abs(a.mid_y - b.mid_y) <= SAME_ROW * min(a.height, b.height)
+
+
+def top_of(page: int | None, box: Box) -> Place:
+    """Return the place of the first line of a paragraph, table or table cell that fills a box."""
+    return page or 0, Box(box.x0, box.top, box.x1, box.top + FIRST_LINE_PT)
+
+
+def entry_beside(tops: Sequence[float], height: float) -> int:
+    """Given where the entries of one column start, return the index of the one beside a height in the next column.
+
+    That is the last entry that starts no lower, or else the first.
+    """
+    return next((at for at in range(len(tops) - 1, 0, -1) if tops[at] <= height), 0)
+
+
+def in_one_column(a: Box, b: Box, tolerance: float) -> bool:
+    """Whether two boxes have their left edges within `tolerance` points, or their centres within half of that."""
+    return abs(a.x0 - b.x0) <= tolerance or abs(a.mid_x - b.mid_x) <= tolerance / 2
+
+
+def group_into_columns(
+    things: Iterable[T], box_of: Callable[[T], Box], are_aligned: Callable[[Box, Box], bool]
+) -> list[list[T]]:
+    """Group cells into columns, from left to right. Each joins the first column whose first cell it is aligned with."""
+    columns: list[list[T]] = []
+    for thing in things:
+        column = next((one for one in columns if are_aligned(box_of(one[0]), box_of(thing))), None)
+        if column is None:
+            columns.append([thing])
+        else:
+            column.append(thing)
+    return sorted(columns, key=lambda column: box_of(column[0]).x0)
+
+
+def filled_rows(rows: Iterable[Sequence[Cell]]) -> list[list[Cell]]:
+    """Return the rows of a table without the cells and rows that have no text."""
+    return [cells for row in rows if (cells := [cell for cell in row if cell.text])]
+
+
+def visual_rows(table: Table) -> list[list[Cell]]:
+    """Return the rows of a table as they are printed, without repeated headers.
+
+    Where the tags put cells of two pages into one row, the rows are rebuilt from the positions of the cells.
+    """
+    rows = table.rows
+    if any(len({cell.page for cell in row}) > 1 for row in rows):
+        placed = [(top_of(cell.page, cell.box), cell) for cell in table.cells if cell.box is not None]
+        rows = [[cell for _, cell in row] for row in group_into_rows(placed, lambda one: one[0])]
+    header = [cell.text for cell in rows[0]] if rows else []
+    return [row for at, row in enumerate(rows) if at == 0 or len(row) < 2 or [cell.text for cell in row] != header]

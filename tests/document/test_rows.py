@@ -1,0 +1,49 @@
+"""The view of text as rows, columns and cells."""
+
+import pytest
+
+from agendaparse.document import Block, Box
+from agendaparse.document.rows import (
+    TextCell,
+    entry_beside,
+    grid_cells,
+    group_into_columns,
+    group_into_rows,
+    in_one_column,
+    with_positions,
+)
+from tests.extractors.minutes.build import table
+
+
+def cell(text, x, y, page=1):
+    return TextCell(text, page, Box(x, y, x + 40, y + 10), Block(text=text))
+
+
+def texts(groups):
+    return [[one.text for one in group] for group in groups]
+
+
+def test_rows_go_down_each_page_and_from_left_to_right():
+    cells = [cell("d", 0, 100, page=2), cell("b", 200, 98), cell("c", 0, 112), cell("a", 0, 100)]
+    assert texts(group_into_rows(cells)) == [["a", "b"], ["c"], ["d"]]
+
+
+def test_columns_go_from_left_to_right():
+    cells = [cell("b", 200, 0), cell("a", 0, 0), cell("c", 3, 12)]
+    columns = group_into_columns(cells, lambda one: one.box, lambda a, b: in_one_column(a, b, 8))
+    assert texts(columns) == [["a", "c"], ["b"]]
+
+
+def test_a_table_without_geometry_has_the_same_rows_as_a_printed_one():
+    items = [Block(text="Present"), table(["Ash\nElm", "Chair"], ["", "Clerk"])]
+    assert texts(group_into_rows(grid_cells(with_positions(items)))) == [
+        ["Present"],
+        ["Ash", "Chair"],
+        ["Elm"],
+        ["Clerk"],
+    ]
+
+
+@pytest.mark.parametrize(("height", "entry"), [(5, 0), (29, 0), (30, 1), (99, 2)])
+def test_the_entry_beside_a_height(height, entry):
+    assert entry_beside([10, 30, 60], height) == entry
