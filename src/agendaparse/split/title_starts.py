@@ -31,6 +31,7 @@ from agendaparse.roles.papers.last_pages import (
     is_table_page,
     listed_appendices,
 )
+from agendaparse.roles.papers.minutes_pages import last_minutes_page
 from agendaparse.roles.papers.unpaged_starts import is_title_block_only
 from agendaparse.split.assignment import SHORT_TITLE_CHARS
 from agendaparse.split.starts import Start
@@ -78,6 +79,11 @@ class _Scan:
     paper: _OpenPaper | None = None
     listed: set[str] = field(default_factory=set)
 
+    @cached_property
+    def minutes_end(self) -> int:
+        """The last page that is known to belong to the minutes that the document starts with, or 0."""
+        return last_minutes_page(self.pages)
+
     def start_at(self, index: int) -> Start | None:
         """Read the next page with text, and return the start on it, if any."""
         page, before = self.pages[index], self.pages[index - 1] if index else None
@@ -85,6 +91,8 @@ class _Scan:
         item = heads_item(page, self.items or {}) if case is None or _names_agenda(page) else None
         own = self._has_own_heading(index, case)
         starts = own or (before is not None and self._follows_from_agenda(page, before, item))
+        if starts and self.paper is not None and page.number <= self.minutes_end:
+            starts = False
         if starts or self.paper is None:
             previous_item = self.paper.item if self.paper else None
             appended = starts and (is_appendix([page], None) or bool(self.listed))

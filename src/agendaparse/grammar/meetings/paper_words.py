@@ -82,7 +82,8 @@ CUES: dict[str, str] = {
     "present": """
         ^ present; ^ p r e s e n t; ^ attending/sederunt/presennol/attendance/attendees/attended; ^ in attendance;
         present :; in the chair; ^ members/councillors/cllrs/also/those/committee/council present; were/was present;
-        present were; ^ members/also/others in attendance; in attendance :; chairman/chair/convenor/convener in
+        present were; ^ regrets; ^ staff present; ^ members/also/others in attendance;
+        in attendance :; chairman/chair/convenor/convener in
         """,
     "members listed": "^ members/councillors/aelodau/membership :; ^ members of the committee/council/panel/board :",
     "apologies": "apologies; apology; ymddiheuriadau",
@@ -100,7 +101,8 @@ CUES: dict[str, str] = {
         """,
     "moved": """
         proposed/proposer/seconded/seconder/moved by; proposed and seconded; proposed/seconded/moved/prop/sec :;
-        seconded; proposed cllr/councillor; on the proposal/motion; cynigiwyd; eiliwyd; duly
+        seconded; proposed cllr/councillor; on the proposal/motion; motion by; ^ moved cr/councillor;
+        ^ mover/seconder :; cynigiwyd; eiliwyd; duly
         """,
     "narrative": """
         reported/advised/informed/explained/stated/thanked/welcomed/raised/expressed/commented/queried/suggested
@@ -110,7 +112,7 @@ CUES: dict[str, str] = {
     "closed": """
         meeting closed/ended/concluded/finished/rose/adjourned; meeting was/then closed/declared/ended/concluded;
         closed the meeting; declared closed; business was/being; no further/other business; the meeting closed;
-        closed at; ended at; concluded at; i ben; closure of/at; meeting closed
+        called to order; meeting to order; closed at; ended at; concluded at; i ben; closure of/at; meeting closed
         """,
     "signed": """
         ^ signed; ^ chairman/chair/chairperson . .; true/correct/accurate record; true and correct/accurate;
@@ -126,7 +128,7 @@ CUES: dict[str, str] = {
     # the parts of reports
     "report title": """
         ^ report of/by/from/to/for/on/title/author;
-        ^ joint/public/officer/open/written/annual/monthly/committee/cabinet report; report $; ^ adroddiad;
+        ^ joint/public/officer/staff/open/written/annual/monthly/committee/cabinet report; report $; ^ adroddiad;
         report to the/cabinet/council/committee/planning/executive/parish; ^ report
         """,
     "member report": """

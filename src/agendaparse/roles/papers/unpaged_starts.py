@@ -86,7 +86,8 @@ def _starts_paper(items: Sequence[Item], index: int) -> bool:
         return False
     if heads_appendix(item.text):
         around = (*items[max(0, index - LIST_DISTANCE) : index], *items[index + 1 : index + 1 + LIST_DISTANCE])
-        return index + 1 < len(items) and not any(heads_appendix(_first_text(other).lstrip("• ")) for other in around)
+        has_text = any(" " in other.text for other in items[index + 1 : index + 1 + LABEL_ITEMS])
+        return has_text and not any(heads_appendix(_first_text(other).lstrip("• ")) for other in around)
     return names_plan(item.text) and any(isinstance(other, Table) for other in items[index + 1 : index + 3])
 
 

@@ -1,0 +1,67 @@
+"""Find the pages of a document that calls itself minutes.
+
+Minutes may have a cover and a table of contents, and may quote reports and schedules in full. Judged one by one those
+look like other papers, so the title and the close of the meeting decide: everything between them is one paper.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import PageLayout
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
+from agendaparse.grammar.meetings.closing_words import end_time
+from agendaparse.grammar.meetings.paper_words import cues_in
+from agendaparse.roles.papers.first_pages import HEAD_BLOCKS, looks_like_minutes
+
+MAX_PAGES_BEFORE_RECORD = 4  # a cover, a disclaimer and the contents
+
+_OTHER_TITLES = frozenset({"agenda title", "summons", "to be held", "report title", "covering letter", "letter"})
+_RECORD_CUES = frozenset({"decided", "moved", "closed"})
+_TITLE = regex.compile(
+    r"""
+    (?!.*\b(?:previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
+    (?: (?:\p{L}+\s+){0,2} minutes \b (?:\s+(?:of|for|from|and)\b | \s*[-–—:,] | \s+\d) .*     # Draft Minutes of ...
+      | \p{L} [^.:]{0,90} (?<!\d\s) \b minutes (?:\s*[-–—:,(].{0,60})?                         # Harbour Board Minutes
+      | m\ ?i\ ?n\ ?u\ ?t\ ?e\ ?s
+    )
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+
+
+def are_minutes(pages: Sequence[PageLayout]) -> bool:
+    """Whether pages are titled as minutes and record a meeting: who was present, or what was decided."""
+    printed = [page for page in pages if page.items][: MAX_PAGES_BEFORE_RECORD + 1]
+    return bool(printed) and _is_titled_as_minutes(printed[0]) and any(map(_records_meeting, printed))
+
+
+def last_minutes_page(pages: Sequence[PageLayout]) -> int:
+    """The last page that is known to belong to the minutes that a document starts with; 0 if it starts otherwise."""
+    if not are_minutes(pages):
+        return 0
+    record_start = 0
+    for page in pages:
+        if record_start and looks_like_minutes(page):
+            break
+        record_start = record_start or page.number * _records_meeting(page)
+        if any(end_time(block.text) for block in blocks_in(page.items)):
+            return page.number
+    return record_start
+
+
+def _is_titled_as_minutes(page: PageLayout) -> bool:
+    """Whether the first line that names a kind of paper names minutes."""
+    for text in opening_texts(page)[:HEAD_BLOCKS]:
+        if is_agenda_heading(text) or not _OTHER_TITLES.isdisjoint(cues_in(text)):
+            return False
+        if _TITLE.fullmatch(text):
+            return True
+    return False
+
+
+def _records_meeting(page: PageLayout) -> bool:
+    return any(starts_present_list(text) or not _RECORD_CUES.isdisjoint(cues_in(text)) for text in opening_texts(page))
