@@ -41,7 +41,7 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
         raise errors[0] if errors else NotAPdfError.for_bytes(source.head, source.name or None, "is an empty e-mail")
     merged = merge_packs(packs) if len(packs) > 1 else from_file(packs[0], packs[0].source.name or "message")
     identity = {"name": source.name, "sha256": source.sha256, "media_type": MEDIA_TYPE}
-    unread = (Diagnostic(code="content-not-read", message=error.message) for error in errors)
+    unread = (Diagnostic(code="content-not-read", message=str(error)) for error in errors)
     update = {
         "source": merged.source.model_copy(update={**identity, "files": merged.source.files or (merged.source,)}),
         "diagnostics": (*merged.diagnostics, *unread),
