@@ -42,6 +42,7 @@ def run_batch(
     progress: Progress | None = None,
     storage: Mapping[str, Any] | None = None,
     corrections: str | os.PathLike[str] | None = None,
+    reset_corrections: bool = False,
     council: str | None = None,
     profile: ProfileLike | None = None,
 ) -> Summary:
@@ -64,8 +65,9 @@ def run_batch(
         version: The parser's version. Files that an older version parsed are parsed again.
         progress: The progress reporter. The default is a bar or log lines on standard error.
         storage: Storage options for the archive's fsspec filesystem, such as credentials.
-        corrections: A folder of corrections saved from review pages. Pass it to every run: papers whose corrections
-            have changed are parsed again.
+        corrections: A folder of corrections saved from review pages. The archive keeps them for later runs, and
+            papers whose corrections have changed are parsed again.
+        reset_corrections: Remove the corrections that earlier runs were given.
         council: The council of papers that do not print theirs, such as separately published reports.
         profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
             with none, are parsed again. Its `council` is the default for the argument `council`.
@@ -105,10 +107,11 @@ def run_batch(
             reporter.count(lambda: find(sources, listed))
             empty: list[str] = []
             summary = BatchRun(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
-                reporter.passing(_find_tracking_empty(sources, listed, empty)), redo=redo, retry=retry
-            )
+                reporter.passing(_find_tracking_empty(sources, listed, empty)), redo=redo, retry=retry,
+                reset_corrections=reset_corrections,
+            )  # fmt: skip
             rejected = summary.failed or summary.left
-            accepted = summary.parsed or summary.duplicates or summary.skipped
+            accepted = summary.parsed or summary.duplicates or summary.skipped or summary.corrections_missing
             summary.empty = tuple(sources if rejected and not accepted else empty)
             return summary
     finally:

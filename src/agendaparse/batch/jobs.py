@@ -67,7 +67,7 @@ class Setup:
     def version_for(self, pack: str | None) -> str:
         """The value of `files.version` for a paper: the parser version, and a mark of its corrections."""
         saved = self.corrections.get(pack or "")
-        return self.version if saved is None else f"{self.version}{CORRECTED}{saved.mark}"
+        return f"{self.version}{CORRECTED}{saved.mark}" if saved and saved.changes else self.version
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +147,11 @@ class Outcome:
 def profile_digest(version: str | None) -> str:
     """The digest of the profile in a value of `files.version`; empty if no profile was used."""
     return (version or "").partition(PROFILED)[2].partition("+")[0]
+
+
+def corrections_mark(version: str | None) -> str:
+    """The mark of the corrections in a value of `files.version`; empty if none were applied."""
+    return (version or "").partition(CORRECTED)[2].partition("+")[0]
 
 
 def file_id(source: str, pack: str | None) -> str:

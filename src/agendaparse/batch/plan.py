@@ -6,7 +6,7 @@ import re
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import Future
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 from itertools import islice
 from typing import Any
@@ -14,12 +14,24 @@ from typing import Any
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import read_part
-from agendaparse.batch.jobs import Job, Outcome, file_id, profile_digest
+from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.batch.jobs import Job, Outcome, corrections_mark, file_id, profile_digest
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
-_COLUMNS = ("id", "source", "size", "modified", "pack", "status", "version", "council", "council_from")
+_COLUMNS = (
+    "id",
+    "source",
+    "size",
+    "modified",
+    "pack",
+    "status",
+    "reason",
+    "version",
+    "council",
+    "council_from",
+    "text_layer",
+)
 _NUMBERS = re.compile(r"\d+")
 _FILES_PER_HASH_CALL = 16
 
@@ -37,6 +49,8 @@ class Planner:
         ahead: Number of hashing calls to keep in flight.
         skipped: Number of files that need no work.
         reassigned: Ids of files that need only the user's council, not another parse.
+        superseded: Ids of the rows that say that a file could not be read, although it now can.
+        corrections_missing: Number of outdated files that are not parsed again, because that would undo corrections.
     """
 
     known: KnownFiles
@@ -45,7 +59,8 @@ class Planner:
     ahead: int = 4
     skipped: int = 0
     reassigned: list[str] = field(default_factory=list)
-    _seen: set[str] = field(default_factory=set)
+    superseded: list[str] = field(default_factory=list)
+    corrections_missing: int = 0
 
     def __call__(self, found: Iterable[FoundFile]) -> Iterator[Job | Outcome]:
         """Yield, in order, a job for each file that needs parsing, or an outcome if that is already known."""
@@ -59,7 +74,10 @@ class Planner:
     def _decide(self, file: FoundFile, sha: str) -> Iterator[Job | Outcome]:
         job = Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
         first_with_content = self.known.first_with_content(sha)
-        if self.known.has(job.id):
+        self._supersede_failure(file)
+        if job.id in self.known.lacking_corrections:
+            self.corrections_missing += 1
+        elif self.known.has(job.id):
             self.skipped += 1
         elif first_with_content is not None and first_with_content != job.id:
             yield from self._unless_known(Outcome(job, "duplicate", duplicate_of=first_with_content, attempts=0))
@@ -67,6 +85,10 @@ class Planner:
             self.known.add(job.id, sha)
             done = self.staged.get(job.id)
             yield done if done is not None and self.known.has_current_profile(done) else job
+
+    def _supersede_failure(self, file: FoundFile) -> None:
+        if failure := self.known.unread.pop(file.source, None):
+            self.superseded.append(failure)
 
     def _unless_known(self, outcome: Outcome) -> Iterator[Outcome]:
         if self.known.has(outcome.job.id):
@@ -78,7 +100,7 @@ class Planner:
     def _hashed(self, found: Iterable[FoundFile]) -> Iterator[tuple[FoundFile, str | SourceError]]:
         """Yield the files in order with their hashes, which are computed ahead in the engine."""
         waiting: deque[tuple[list[FoundFile], Future[list[str | SourceError]]]] = deque()
-        fresh = (file for file in found if not self._can_skip(file))
+        fresh = (file for file in map(self._as_before, found) if not self._can_skip(file))
         while True:
             while len(waiting) < self.ahead and (batch := list(islice(fresh, _FILES_PER_HASH_CALL))):
                 waiting.append((batch, self.submit(hash_files, [file for file in batch if not file.reason])))
@@ -89,10 +111,18 @@ class Planner:
             for file in batch:
                 yield file, "" if file.reason else next(hashes)
 
+    def _as_before(self, file: FoundFile) -> FoundFile:
+        """A working file that an earlier run took for a paper stays one, so that its result is kept up to date."""
+        if file.kind and self.known.was_read(file.source):
+            return replace(file, reason=None, message=None, kind=None)
+        return file
+
     def _can_skip(self, file: FoundFile) -> bool:
         self.reassigned += self.known.of_other_council.pop(file.source, [])
         is_unchanged = self.known.is_unchanged(file)
-        self.skipped += is_unchanged
+        if is_unchanged:
+            self.skipped += 1
+            self._supersede_failure(file)
         return is_unchanged
 
 
@@ -105,6 +135,9 @@ class KnownFiles:
         from_older_parser: The outdated files that an older parser stored.
         outdated_in: Chunk → its number of outdated files.
         of_other_council: Source → its current files that print no council and do not yet have the user's.
+        lacking_corrections: Ids of outdated files whose corrections an earlier release applied but did not store.
+        dropped: Id of an outdated file → what it was parsed with and this run lacks, such as "a profile".
+        unread: Source → id of the row that says that it could not be read.
     """
 
     def __init__(
@@ -117,31 +150,44 @@ class KnownFiles:
             version: The current parser version.
             redo: Treat every file as outdated.
             retry: Treat failed files as outdated.
-            marks: Pack → mark of its corrections. A paper that was parsed with other corrections or none is outdated.
+            marks: Pack → mark of its corrections, empty if they were removed. A paper with another mark is outdated.
             council: The council that the user names for papers that do not print theirs.
         """
         self._version, self._redo, self._retry = version, redo, retry
         self._marks, self._council = marks or {}, canonical_name(council)
         self._unchanged: set[bytes] = set()
         self._files: set[bytes] = set()
+        self._read: set[bytes] = set()
         self._packs: dict[bytes, bytes] = {}
         self.outdated: dict[str, str] = {}
         self.parsed: set[str] = set()
         self.of_other_council: dict[str, list[str]] = {}
         self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
+        self.lacking_corrections: set[str] = set()
+        self.dropped: dict[str, list[str]] = {}
+        self.unread: dict[str, str] = {}
 
     def load(self, catalogue: Catalogue) -> KnownFiles:
         """Index the table `files` of an archive, and return this object."""
         for chunk in catalogue.chunks_with("files"):
             for row in read_part(catalogue.store, "files", chunk, _COLUMNS).to_pylist():
-                if row["pack"] is not None and row["status"] != "duplicate":
-                    self._packs[bytes.fromhex(row["pack"][:32])] = bytes.fromhex(row["id"])
-                if self._is_outdated(row):
-                    self._add_outdated(row, chunk)
-                else:
+                self._add_content(row)
+                if not self._is_outdated(row):
                     self._add_current(row)
+                elif corrections_mark(row["version"]) and row["pack"] not in self._marks:
+                    self.lacking_corrections.add(row["id"])
+                else:
+                    self._add_outdated(row, chunk)
         return self
+
+    def _add_content(self, row: Mapping[str, Any]) -> None:
+        if row["pack"] is None:
+            self.unread[row["source"]] = row["id"]
+            return
+        self._read.add(_stat_key(row["source"]))
+        if row["status"] != "duplicate":
+            self._packs[bytes.fromhex(row["pack"][:32])] = bytes.fromhex(row["id"])
 
     def _is_outdated(self, row: Mapping[str, Any]) -> bool:
         if row["status"] == "duplicate":
@@ -149,18 +195,26 @@ class KnownFiles:
         if self._redo or is_older(row["version"], self._version):
             return True
         if row["status"] == "failed":
-            return self._retry
+            return self._retry or (row["pack"] is not None and row["reason"] == "unreadable")  # a failed download
         if profile_digest(row["version"]) != profile_digest(self._version):
             return True
-        return not (row["version"] or "").endswith(self._marks.get(row["pack"], ""))
+        return row["pack"] in self._marks and self._marks[row["pack"]] != corrections_mark(row["version"])
 
     def _add_outdated(self, row: Mapping[str, Any], chunk: str) -> None:
         self.outdated[row["id"]] = chunk
         self.outdated_in[chunk] += 1
         if row["status"] == "parsed":
             self.parsed.add(row["id"])
+            if dropped := list(self._dropped_options(row)):
+                self.dropped[row["id"]] = dropped
         if is_older(_without_options(row["version"]), _without_options(self._version) or ""):
             self.from_older_parser.add(row["id"])
+
+    def _dropped_options(self, row: Mapping[str, Any]) -> Iterator[str]:
+        if profile_digest(row["version"]) and not profile_digest(self._version):
+            yield "a profile"
+        if _has_ocr(row["version"]) and not _has_ocr(self._version) and row["text_layer"] in ("ocr", "mixed"):
+            yield "OCR"
 
     def _add_current(self, row: Mapping[str, Any]) -> None:
         self._files.add(bytes.fromhex(row["id"]))
@@ -180,6 +234,10 @@ class KnownFiles:
     def is_unchanged(self, found: FoundFile) -> bool:
         """Return whether a file is up to date, judging only by its size and modification time."""
         return found.modified is not None and _stat_key(found.source, found.size, found.modified) in self._unchanged
+
+    def was_read(self, source: str) -> bool:
+        """Return whether the archive has any content from this location."""
+        return _stat_key(source) in self._read
 
     def has(self, file: str) -> bool:
         """Return whether the file with this id needs no work."""
@@ -209,7 +267,17 @@ def is_older(version: str | None, than: str) -> bool:
     before, after = version.split("+"), than.split("+")
     if _numbers(before[0]) != _numbers(after[0]):
         return _numbers(before[0]) < _numbers(after[0])
-    return "ocr" in after and "ocr" not in before
+    return _has_ocr(than) and not _has_ocr(version)
+
+
+def _has_ocr(version: str | None) -> bool:
+    return "ocr" in (version or "").split("+")
+
+
+def corrected_papers(catalogue: Catalogue) -> set[str]:
+    """Return the hashes of the papers whose stored result has corrections."""
+    rows = (row for part in read_parts(catalogue, "files", ("pack", "version")) for row in part.to_pylist())
+    return {row["pack"] for row in rows if corrections_mark(row["version"])}
 
 
 def _without_options(version: str | None) -> str | None:
@@ -221,6 +289,6 @@ def _numbers(version: str) -> tuple[int, ...]:
     return tuple(int(number) for number in _NUMBERS.findall(version))
 
 
-def _stat_key(source: str, size: int | None, modified: str | None) -> bytes:
+def _stat_key(source: str, size: int | None = None, modified: str | None = None) -> bytes:
     text = f"{source}\0{size}\0{modified}"
     return blake2b(text.encode(errors="surrogatepass"), digest_size=16).digest()

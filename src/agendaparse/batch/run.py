@@ -11,15 +11,16 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from agendaparse.archive.inputs.sources import FoundFile
+from agendaparse.archive.storage.corrections import papers_with_corrections, update_corrections
 from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.lock import locked
-from agendaparse.archive.storage.manifest import begin_run, end_run, load_catalogue, new_chunk, sweep
+from agendaparse.archive.storage.manifest import Catalogue, begin_run, end_run, load_catalogue, new_chunk, sweep
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup
-from agendaparse.batch.plan import KnownFiles, Planner
+from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.supervisor import Killed
-from agendaparse.batch.work import commit, link, process, read_staged, reassign
+from agendaparse.batch.work import commit, link, process, read_staged, reassign, remove_failures
 from agendaparse.errors import SourceError
 
 FILES_PER_CHUNK = 64
@@ -47,6 +48,9 @@ class Summary:
         upgraded: How many of the parsed files replace the result of an older parser.
         reassigned: How many of the skipped files were given the council that the user named.
         needs_review: How many of the parsed files need review.
+        corrections_missing: Files that keep the result of an earlier release, which applied corrections to them but
+            did not store these. They are parsed again when a run is given the corrections.
+        dropped: "a profile" or "OCR" → number of files that were stored with it, and parsed again without.
     """
 
     parsed: int = 0
@@ -62,6 +66,8 @@ class Summary:
     upgraded: int = 0
     reassigned: int = 0
     needs_review: int = 0
+    corrections_missing: int = 0
+    dropped: dict[str, int] = field(default_factory=dict)
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -103,7 +109,8 @@ class BatchRun:
         """Prepare a run that commits `chunk` files at a time."""
         self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
         self._summary = Summary()
-        self._from_older_parser: set[str] = set()
+        self._known = KnownFiles(setup.version)
+        self._warned: set[str] = set()
         self._stop = threading.Event()
         self._jobs: dict[Future[Outcome], tuple[Job, _Chunk]] = {}
         self._commits: dict[Future[list[str]], list[Outcome]] = {}
@@ -111,19 +118,21 @@ class BatchRun:
         self._full: list[_Chunk] = []
         self._replacements: dict[str, _Chunk] = {}
         self._retries: list[tuple[Job, _Chunk]] = []
-        self._parsed_before: set[str] = set()
 
     def stop(self) -> None:
         """Ask the run to stop. Finished files are committed, and running jobs are abandoned."""
         self._stop.set()
 
-    def execute(self, found: Iterable[FoundFile], *, redo: bool = False, retry: bool = False) -> Summary:
+    def execute(
+        self, found: Iterable[FoundFile], *, redo: bool = False, retry: bool = False, reset_corrections: bool = False
+    ) -> Summary:
         """Parse the files that are new, changed or outdated.
 
         Args:
             found: The input files.
             redo: Parse every file again.
             retry: Also parse the files that failed before.
+            reset_corrections: Remove the corrections of earlier runs.
 
         Raises:
             SourceError: The archive cannot be written.
@@ -136,20 +145,21 @@ class BatchRun:
             begin_run(store)
             if store.local is not None:  # without a lock, another run could still be writing
                 sweep(store, catalogue)
-            marks = {pack: one.mark for pack, one in self._setup.corrections.items()}
-            known = KnownFiles(
+            marks = self._store_corrections(catalogue, reset=reset_corrections)
+            known = self._known = KnownFiles(
                 self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council
             ).load(catalogue)
-            self._parsed_before, self._from_older_parser = known.parsed, known.from_older_parser
             plan = Planner(
                 known, {} if redo or retry else read_staged(store), self._engine.submit, ahead=2 * self._engine.width
             )
             try:
-                self._run_jobs(plan(found), known)
+                self._run_jobs(plan(found))
                 self._retry_killed()
             finally:
                 self._finish()
-            self._summary.skipped = plan.skipped
+            self._summary.skipped, self._summary.corrections_missing = plan.skipped, plan.corrections_missing
+            if plan.superseded and not self._stop.is_set():
+                self._engine.submit(remove_failures, self._setup, plan.superseded).result()
             if plan.reassigned and not self._stop.is_set():
                 self._engine.submit(reassign, self._setup, plan.reassigned).result()
                 self._summary.reassigned = len(plan.reassigned)
@@ -159,7 +169,15 @@ class BatchRun:
             self._summary.interrupted = self._stop.is_set()
         return self._summary
 
-    def _run_jobs(self, planned: Iterator[Job | Outcome], known: KnownFiles) -> None:
+    def _store_corrections(self, catalogue: Catalogue, *, reset: bool) -> dict[str, str]:
+        """Add this run's corrections to the archive's, use them all, and return their marks by paper."""
+        store = self._setup.store
+        removed = {*papers_with_corrections(store), *corrected_papers(catalogue)} if reset else ()
+        stored = update_corrections(store, self._setup.corrections, removed)
+        self._setup = replace(self._setup, corrections={pack: one for pack, one in stored.items() if one.changes})
+        return {pack: one.mark if one.changes else "" for pack, one in stored.items()}
+
+    def _run_jobs(self, planned: Iterator[Job | Outcome]) -> None:
         """Keep the engine busy until all planned jobs are finished."""
         more = True
         while (more or self._jobs) and not self._stop.is_set():
@@ -168,22 +186,33 @@ class BatchRun:
                 if item is None:
                     more = False
                 else:
-                    self._start(item, known)
+                    self._start(item)
             self._collect()
 
-    def _start(self, item: Job | Outcome, known: KnownFiles) -> None:
+    def _start(self, item: Job | Outcome) -> None:
         job = item if isinstance(item, Job) else item.job
-        chunk = self._chunk_of(job, known)
+        chunk = self._chunk_of(job)
         chunk.pending += 1
+        self._warn_of_dropped_options(job)
         if isinstance(item, Job):
             self._jobs[self._engine.submit(process, item, self._setup)] = (item, chunk)
         else:
             self._record(item, chunk)
 
-    def _chunk_of(self, job: Job, known: KnownFiles) -> _Chunk:
-        old = known.outdated.pop(job.id, None)
+    def _warn_of_dropped_options(self, job: Job) -> None:
+        """Warn once for each option, before the first file loses it."""
+        for option in self._known.dropped.get(job.id, ()):
+            if option not in self._warned:
+                self._warned.add(option)
+                self._progress.note(
+                    f"Warning: files that were stored with {option} will be parsed again without, starting with "
+                    f"{job.source}. Press Ctrl-C to stop."
+                )
+
+    def _chunk_of(self, job: Job) -> _Chunk:
+        old = self._known.outdated.pop(job.id, None)
         if old is not None:
-            chunk = self._replacements.setdefault(old, _Chunk(old, known.outdated_in[old]))
+            chunk = self._replacements.setdefault(old, _Chunk(old, self._known.outdated_in[old]))
             assert chunk.expected is not None
             chunk.expected -= 1
             return chunk
@@ -229,9 +258,12 @@ class BatchRun:
             self._retries.append((outcome.job, chunk))
             return
         self._summary.count(outcome)
-        self._summary.upgraded += outcome.status == "parsed" and outcome.job.id in self._from_older_parser
+        if outcome.status == "parsed":
+            self._summary.upgraded += outcome.job.id in self._known.from_older_parser
+            for option in self._known.dropped.get(outcome.job.id, ()):
+                self._summary.dropped[option] = self._summary.dropped.get(option, 0) + 1
         self._progress.done(outcome)
-        if outcome.status == "failed" and outcome.job.id in self._parsed_before:
+        if outcome.status == "failed" and outcome.job.id in self._known.parsed:
             self._setup.store.remove(staged_name(outcome.job.id))  # keep the earlier result
         else:
             chunk.outcomes.append(outcome)

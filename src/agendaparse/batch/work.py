@@ -10,7 +10,7 @@ from importlib import import_module
 from typing import Any, TypeVar
 
 from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.writer import set_council, write_chunk
+from agendaparse.archive.build.writer import remove_files, set_council, write_chunk
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
@@ -115,6 +115,11 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
 def reassign(setup: Setup, files: list[str]) -> None:
     """Set the user's council on stored papers, without parsing them again."""
     _write(setup, set_council, files, setup.council)
+
+
+def remove_failures(setup: Setup, files: list[str]) -> None:
+    """Remove the rows of files that could not be read before, and have now been."""
+    _write(setup, remove_files, files)
 
 
 def link(setup: Setup) -> int:

@@ -41,6 +41,9 @@ def batch(
     retry: Annotated[bool, typer.Option("--retry-failed", help="Retry the files that failed before.")] = False,
     ocr: OcrOption = None,
     corrections: CorrectionsOption = None,
+    reset_corrections: Annotated[
+        bool, typer.Option("--reset-corrections", help="Remove the corrections that earlier runs were given.")
+    ] = False,
     profile: ProfileOption = None,
     council: Annotated[
         str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
@@ -73,6 +76,7 @@ def batch(
         summary = run_batch(
             sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
+            reset_corrections=reset_corrections,
         )  # fmt: skip
         for line in _closing_lines(summary, out, council):
             typer.echo(escape_controls(line))
@@ -89,10 +93,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
         f"{sum(summary.failed.values())} failed{reasons}; {summary.pages} pages; {summary.links} links"
     )
-    if summary.upgraded:
-        yield f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}."
-    if summary.reassigned:
-        yield f"{summary.reassigned} of the unchanged files are now assigned to {council}."
+    yield from _lines_on_stored_files(summary, council)
     if summary.left:
         kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
         yield f"Skipped because they are not papers: {kinds}."
@@ -108,6 +109,21 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         yield "None of the papers parsed needs review."
     if summary.empty and not summary.interrupted:
         yield f"Nothing could be read in {', '.join(map(repr, summary.empty))}."
+
+
+def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[str]:
+    """Describe what happened to the results of earlier runs."""
+    if summary.upgraded:
+        yield f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}."
+    for option, number in summary.dropped.items():
+        yield f"Stored with {option}, and now parsed without: {number}. To undo this, run again with {option}."
+    if summary.corrections_missing:
+        yield (
+            f"Not parsed again, because their corrections would be lost: {summary.corrections_missing}. "
+            "Run once with --corrections FOLDER, or remove them with --reset-corrections."
+        )
+    if summary.reassigned:
+        yield f"{summary.reassigned} of the unchanged files are now assigned to {council}."
 
 
 def _counted(number: int, noun: str) -> str:

@@ -15,6 +15,7 @@ from agendaparse.archive.open import open_archive
 from agendaparse.checks.quality import warnings_in
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.models import AgendaPack
+from agendaparse.readers.source import HEAD_SIZE
 from agendaparse.triage.report import CheckedPaper, CheckReport
 
 if TYPE_CHECKING:
@@ -78,13 +79,18 @@ def _from_path(path: Path, parser: Parser, password: str | None, *, named: bool 
                     yield from _from_path(child, parser, password, named=False)
         elif path.suffix.lower() in _STORED_RESULTS:
             yield from _from_json(path, named=named)
-        elif named or working_file_kind(path.name, str(path)) is None:
+        elif named or working_file_kind(path.name, partial(_head, path)) is None:
             path.stat()  # a mistyped name is an error, not a paper that needs review
             yield from _from_paper(str(path), parser, password, named=named)
     except OSError as error:
         if named:
             raise SourceError.for_path(path, error) from error
         yield _failed(str(path), SourceError.for_path(path, error))
+
+
+def _head(path: Path) -> bytes:
+    with path.open("rb") as file:
+        return file.read(HEAD_SIZE)
 
 
 def _from_archive(archive: Archive) -> Iterator[CheckedPaper]:

@@ -81,6 +81,14 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
     update_files(store, selected, lambda _: columns, run)
 
 
+def remove_files(store: Store, files: Collection[str], run: str | None = None) -> None:
+    """Remove rows that have no pack from `files`, by id. `run` is the run's token, from `lock.locked`."""
+    for chunk in select_files(load_catalogue(store), pc.field("id").isin(pa.array(sorted(files), pa.string()))):
+        parts: Parts = {}
+        _carry_over(store, chunk, parts, (), files)
+        commit_tables(store, new_chunk(), parts, [chunk], run)
+
+
 def select_files(catalogue: Catalogue, condition: pc.Expression) -> dict[str, list[Row]]:
     """Return the rows of `files` that match a condition, by chunk."""
     parts = ((chunk, read_part(catalogue.store, "files", chunk)) for chunk in catalogue.chunks_with("files"))

@@ -9,16 +9,19 @@ import glob
 import hashlib
 import os
 import stat
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
+from functools import partial
 from io import BytesIO
 from typing import Any, BinaryIO, Final
+from zipfile import ZipFile, ZipInfo
 
 from agendaparse.archive.inputs.files import address, filesystem_of, members, opened, opened_zip
 from agendaparse.archive.inputs.working_files import working_file_kind
 from agendaparse.archive.storage.folder import FORMAT
 from agendaparse.errors import SourceError
-from agendaparse.readers.source import readable_name
+from agendaparse.readers.containers import BROKEN
+from agendaparse.readers.source import HEAD_SIZE, readable_name
 
 MAX_FILE_BYTES: Final = 1 << 30
 """Larger files are refused."""
@@ -164,21 +167,26 @@ def _folder(path: str) -> Iterator[FoundFile]:
                 yield from map(_unless_working_file, _file(os.path.join(folder, name)))
 
 
-def _unless_working_file(found: FoundFile) -> FoundFile:
+def _unless_working_file(found: FoundFile, read_head: Callable[[], bytes] | None = None) -> FoundFile:
     """Give a README, a profile or the like a `reason`, so that it is recorded but not parsed."""
-    kind = None if found.reason else working_file_kind(found.name, None if "://" in found.source else found.source)
+    kind = None if found.reason else working_file_kind(found.name, read_head or partial(_head, found.source))
     if kind is None:
         return found
     return replace(found, reason="not-a-pdf", message=f"{found.name!r} is a {kind}, not a paper.", kind=kind)
 
 
-def _is_archive(path: str) -> bool:
-    """Whether a file is the `archive.json` of an agendaparse archive."""
+def _head(source: str) -> bytes:
+    """The first bytes of a file, or none if it cannot be read."""
     try:
-        with open(path, "rb") as file:
-            return FORMAT.encode() in file.read(1000)
-    except OSError:
-        return False
+        with opened(source) as file:
+            return file.read(HEAD_SIZE)
+    except SourceError:
+        return b""
+
+
+def _is_archive(source: str) -> bool:
+    """Whether a file is the `archive.json` of an agendaparse archive."""
+    return FORMAT.encode() in _head(source)
 
 
 def _is_hidden(path: str) -> bool:
@@ -208,10 +216,22 @@ def _zip(source: str, size: int | None) -> Iterator[FoundFile]:
     """List the files in a zip file. Nested zip files are not opened."""
     try:
         with opened_zip(source) as archive:
-            entries = members(archive)
+            found = list(_zip_members(archive, source, size))
     except SourceError as error:
-        yield _problem(source, "damaged", str(error))
-        return
+        found = [_problem(source, "damaged", str(error))]
+    yield from found
+
+
+def _member_head(archive: ZipFile, member: ZipInfo) -> bytes:
+    try:
+        with archive.open(member) as file:
+            return file.read(HEAD_SIZE)
+    except BROKEN:
+        return b""
+
+
+def _zip_members(archive: ZipFile, source: str, size: int | None) -> Iterator[FoundFile]:
+    entries = members(archive)
     unpacked = sum(member.file_size for member in entries.values())
     packed = size if size is not None else sum(member.compress_size for member in entries.values())
     if len(entries) > MAX_MEMBERS or (unpacked > MIN_BOMB_BYTES and unpacked > MAX_RATIO * packed):
@@ -232,7 +252,8 @@ def _zip(source: str, size: int | None) -> Iterator[FoundFile]:
         elif member.file_size > MAX_FILE_BYTES:
             yield _problem(location, "too-large", f"{name!r} would unpack to {member.file_size >> 20} MB.")
         else:
-            yield _unless_working_file(FoundFile(location, _name(name), member.file_size, f"crc:{member.CRC:08x}"))
+            found = FoundFile(location, _name(name), member.file_size, f"crc:{member.CRC:08x}")
+            yield _unless_working_file(found, partial(_member_head, archive, member))
 
 
 def _remote(url: str) -> Iterator[FoundFile]:

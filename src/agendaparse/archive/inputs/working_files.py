@@ -5,8 +5,11 @@ They are text, so their content alone would make them papers. A file that is nam
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import PurePosixPath
 from typing import Final
+
+from agendaparse.readers import FORMS, identify
 
 _README_NAMES: Final = frozenset({"readme", "readme.md", "readme.rst", "readme.txt"})
 _KIND_BY_EXTENSION: Final = {
@@ -14,29 +17,22 @@ _KIND_BY_EXTENSION: Final = {
     **dict.fromkeys((".py", ".ipynb", ".r", ".sql", ".sh", ".bat", ".ps1"), "script"),
     ".log": "log file",
 }
+_DOCUMENT_TYPES: Final = {*FORMS.values(), "application/zip"} - {FORMS["text"], FORMS["markdown"]}
+"""The formats that no working file has. The first bytes of a Word file are those of a zip file."""
 _REVIEW_PAGE_TAG: Final = b'<meta name="generator" content="agendaparse">'
-_HEAD_BYTES: Final = 200  # the tag comes before anything of varying length
 
 
-def working_file_kind(name: str, local_path: str | None = None) -> str | None:
+def working_file_kind(name: str, read_head: Callable[[], bytes]) -> str | None:
     """Return the kind of a working file, such as "settings file", or None for a file that may be a paper.
+
+    The content decides: "Decision.log" can be a PDF, and "budget-review.html" a paper.
 
     Args:
         name: The file's name.
-        local_path: Its path, if it is a regular file on this machine. Review pages are recognised by their content,
-            because "budget-review.html" can be a paper.
+        read_head: Returns its first bytes. It is called only if the name could be that of a working file.
     """
-    if name.lower() in _README_NAMES:
-        return "README file"
     extension = PurePosixPath(name.lower()).suffix
-    if extension == ".html" and local_path is not None and _is_review_page(local_path):
-        return "review page"
-    return _KIND_BY_EXTENSION.get(extension)
-
-
-def _is_review_page(path: str) -> bool:
-    try:
-        with open(path, "rb") as file:
-            return _REVIEW_PAGE_TAG in file.read(_HEAD_BYTES)
-    except OSError:  # reported when the file is parsed
-        return False
+    if extension == ".html":
+        return "review page" if _REVIEW_PAGE_TAG in read_head() else None
+    kind = "README file" if name.lower() in _README_NAMES else _KIND_BY_EXTENSION.get(extension)
+    return kind if kind and identify(read_head()) not in _DOCUMENT_TYPES else None

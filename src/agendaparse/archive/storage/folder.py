@@ -5,6 +5,7 @@ archive.json                          format and schema version
 manifests/CHUNK.json                  the contents of a chunk; a chunk without one is ignored
 tables/TABLE/CHUNK.parquet            its rows
 packs/AB/HASH-VERSION.json.zst        the full JSON of each pack
+corrections/HASH.json                 the corrections that every run applies to a paper
 runs/BEGAN, runs/BEGAN.ended          markers for the start and end of each run
 staging/FILE.json                     outcomes of finished files whose chunk is not yet committed
 ```

@@ -1,0 +1,104 @@
+"""A later run loses nothing that an earlier one stored, and leaves one row for each file."""
+
+import json
+import shutil
+import zipfile
+from hashlib import sha256
+
+import pytest
+
+from agendaparse.archive.inputs.sources import find
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.batch.plan import KnownFiles
+from tests.batch.archives import table
+from tests.cli.commands import run
+from tests.readers.word.build import docx, p
+
+pytestmark = pytest.mark.usefixtures("shared_workers")
+
+AGENDA = b"# Elmbury Town Council\n\n## Agenda\n\n3 May 2031\n\n1. Apologies\n2. Budget\n"
+
+
+@pytest.fixture(autouse=True)
+def papers(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "papers").mkdir()
+    (tmp_path / "papers/agenda.md").write_bytes(AGENDA)
+    change = {"action": "correct", "path": "agenda[1].title", "read": "Budget", "value": "Precept"}
+    saved = {"sha256": sha256(AGENDA).hexdigest(), "changes": [change | {"record": {"number": "2"}}]}
+    (tmp_path / "saved.json").write_text(json.dumps(saved))
+    return tmp_path / "papers"
+
+
+def batch(*options, source="papers"):
+    return run("batch", source, "--out", "archive", "--no-ocr", *options).output
+
+
+def titles():
+    return {row["title"] for row in table(open_store("archive"), "agenda_items")} - {"Apologies"}
+
+
+def rows():
+    return sorted((row["name"], row["status"]) for row in table(open_store("archive"), "files"))
+
+
+def test_corrections_stay_until_they_are_removed():
+    batch("--corrections", "saved.json")
+    assert "1 parsed" in batch("--redo")
+    assert titles() == {"Precept"}
+    assert "1 unchanged" in batch("--reset-corrections", "--corrections", "saved.json")
+    assert "1 parsed" in batch("--reset-corrections")
+    assert titles() == {"Budget"}
+    assert "1 unchanged" in batch()
+
+
+@pytest.mark.parametrize(
+    ("options", "title"), [(["--corrections", "saved.json"], "Precept"), (["--reset-corrections"], "Budget")]
+)
+def test_corrections_that_an_earlier_release_did_not_store_are_not_undone(options, title):
+    batch("--corrections", "saved.json")
+    shutil.rmtree("archive/corrections")
+    assert "Not parsed again, because their corrections would be lost: 1." in batch("--redo")
+    assert titles() == {"Precept"}
+    assert "1 parsed" in batch("--redo", *options)
+    assert titles() == {title}
+
+
+def test_a_run_warns_before_it_drops_a_profile(tmp_path):
+    (tmp_path / "elmbury.toml").write_text('members = ["Ann Ash"]')
+    assert "Warning" not in batch("--profile", "elmbury.toml")
+    output = batch()
+    assert output.index("Warning: files that were stored with a profile") < output.index("1 parsed")
+    assert "Stored with a profile, and now parsed without: 1." in output
+
+
+@pytest.mark.parametrize(
+    ("version", "text_layer", "dropped"), [("2", "mixed", ["OCR"]), ("2", "native", []), ("2+ocr", "ocr", [])]
+)
+def test_only_a_scan_loses_by_a_run_without_ocr(version, text_layer, dropped):
+    assert list(KnownFiles(version)._dropped_options({"version": "1+ocr", "text_layer": text_layer})) == dropped
+
+
+def test_a_document_is_a_paper_whatever_its_name(papers):
+    contents = {"Decision.log": b"%PDF-1.7\n", "README": docx(p("Agenda")), "fetch.log": b"Fetched 2 files\n"}
+    with zipfile.ZipFile(papers / "old.zip", "w") as packed:
+        for name, data in contents.items():
+            (papers / name).write_bytes(data)
+            packed.writestr(name, data)
+    assert [found.name for found in find([str(papers)]) if found.kind] == ["fetch.log"] * 2
+
+
+def test_a_working_file_that_is_stored_as_a_paper_stays_one(papers):
+    (papers / "README.md").write_text("# Papers\n\nMinutes, downloaded in March 2031.\n")
+    batch()
+    batch(source="papers/README.md")
+    assert "2 parsed" in batch("--redo")
+    assert rows() == [("README.md", "parsed"), ("agenda.md", "parsed")]
+
+
+def test_a_failure_is_removed_once_the_file_is_read(papers):
+    batch(source="papers/late.md")
+    assert rows() == [("late.md", "failed")]
+    (papers / "late.md").write_bytes(AGENDA + b"3. Close\n")
+    batch()
+    assert rows() == [("agenda.md", "parsed"), ("late.md", "parsed")]
