@@ -1,12 +1,19 @@
-"""Packages import in one direction: no cycles, and no stage imports a later one."""
+"""Data flows one way: no import cycles, no stage imports a later one, and no stage changes its input."""
 
 from __future__ import annotations
 
 import ast
+from copy import deepcopy
+from dataclasses import fields
 from graphlib import TopologicalSorter
+from pathlib import Path
 
 import pytest
 
+from agendaparse.api import gather
+from agendaparse.document.texts import blocks_in
+from agendaparse.layout import lay_out
+from agendaparse.readers import read
 from tests.source_files import source_nodes, source_trees
 
 
@@ -36,6 +43,18 @@ STYLE_ATTRIBUTES = {
 }  # fmt: skip
 TABLES = ("rag/", "workplans/", "printed_tables.py")  # these read table cells directly
 
+PACKS = Path(__file__).parents[1] / "fixtures" / "packs"
+UNPAGED = b"""# Pier Committee
+A meeting will be held in the Town Hall on 4 June 2031 at 7 pm.
+# Agenda
+1. Apologies
+2. Minutes
+# Minutes of a meeting of the Pier Committee held on 7 May 2031
+Present: Councillors Ash and Elm
+## 1. Letting
+RESOLVED that the pier be let.
+"""
+
 
 def trees(package: str) -> dict[str, ast.Module]:
     prefix = f"{package}/"
@@ -56,6 +75,20 @@ def test_extractors_do_not_read_styles() -> None:
         if isinstance(node, ast.Attribute) and node.attr in STYLE_ATTRIBUTES and not name.startswith(TABLES)
     ]
     assert found == []
+
+
+def state_of(layout):
+    """Every attribute of every block, also those that equality ignores, and the pages that hold them."""
+    blocks = (block for page in layout.pages for block in blocks_in(page.items))
+    return [[getattr(block, field.name) for field in fields(block)] for block in blocks], layout.pages
+
+
+@pytest.mark.parametrize("file", ["brackenshire-scrutiny/pack.pdf", "ashlow-plans/plans.pdf", None])
+def test_the_stages_after_layout_leave_it_unchanged(file: str | None) -> None:
+    layout = lay_out(read(PACKS / file) if file else read(UNPAGED, form="markdown"))
+    before = deepcopy(state_of(layout))
+    assert gather(layout).sections
+    assert state_of(layout) == before
 
 
 def test_there_is_one_type_of_block() -> None:

@@ -6,7 +6,7 @@ import gc
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, NamedTuple, cast
 
 from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout, Notice
@@ -20,7 +20,7 @@ from agendaparse.pipeline.agenda import index_agenda
 from agendaparse.pipeline.check import checked
 from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.kinds import resolve_kinds
-from agendaparse.pipeline.label import label_pack
+from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS, FRONT_PARTS, checked_parts, lay_out_front, needs_later_pages
 from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
 from agendaparse.readers import (
@@ -125,9 +125,21 @@ def assemble(document: Document, second: TableReader | None = None) -> AgendaPac
 
 
 def gather(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
-    """Run the stages after layout, for the given parts or for all."""
-    break_pages_at_papers(layout)
-    infer_printed_pages(layout.pages)
+    """Parse a document after layout, for the given parts or for all."""
+    return run_stages(layout, parts).pack
+
+
+class Stages(NamedTuple):
+    """The result of a parse, with the pages and the structure that it was read from."""
+
+    layout: DocumentLayout
+    labelled: LabelledPack
+    pack: AgendaPack
+
+
+def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> Stages:
+    """Run the stages after layout. Each returns a value and leaves its input unchanged."""
+    layout = infer_printed_pages(break_pages_at_papers(layout))
     document, ctx = layout.source, _context(layout)
 
     index = index_agenda(layout, ctx)
@@ -139,7 +151,7 @@ def gather(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) ->
     pack = with_profile_names(pack, ctx)
 
     notes = (*document.notes, *layout.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
-    return checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx)
+    return Stages(layout, labelled, checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx))
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:

@@ -8,6 +8,7 @@ from agendaparse.checks.coverage import _is_boilerplate, check_coverage
 from agendaparse.document import Block, PageLayout, Role, RoleName
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaItem, AgendaPack, Source
+from agendaparse.roles.source_roles import SourceRoles
 from agendaparse.split import Paper
 
 SOURCE = Source(name="pack.pdf", sha256="0" * 64, media_type="application/pdf", page_count=1)
@@ -19,7 +20,7 @@ def messages(*texts: str, held: str = "") -> list[str]:
     paper = Paper("report", "Flood Relief", "5", [PageLayout(1, 595, 842)], list(blocks))
     agenda = (AgendaItem(title=held),) if held else ()
     ctx = Context()
-    check_coverage(AgendaPack(source=SOURCE, agenda=agenda), [paper], ctx)
+    check_coverage(AgendaPack(source=SOURCE, agenda=agenda), [paper], SourceRoles(), ctx)
     assert all(d.code == "unclaimed-text" for d in ctx.diagnostics)
     return [d.message for d in ctx.diagnostics]
 
@@ -65,12 +66,10 @@ def test_an_empty_paper_is_not_reported() -> None:
 
 
 def test_boilerplate_is_not_lost() -> None:
-    closing = Block(
-        "paragraph", "There being no further business the meeting closed", pages=(1,), role=Role(RoleName.CLOSING)
-    )
-    label = Block("paragraph", "In Attendance", pages=(1,), role=Role(RoleName.ATTENDANCE_LABEL))
-    visitor = Block("paragraph", "In Attendance Ivor Dunmore", pages=(1,), role=Role(RoleName.ATTENDANCE_LABEL))
-    assert [_is_boilerplate(block) for block in (closing, label, visitor)] == [True, True, False]
+    closing = Block(text="There being no further business the meeting closed"), Role(RoleName.CLOSING)
+    label = Block(text="In Attendance"), Role(RoleName.ATTENDANCE_LABEL)
+    visitor = Block(text="In Attendance Ivor Dunmore"), Role(RoleName.ATTENDANCE_LABEL)
+    assert [_is_boilerplate(*one) for one in (closing, label, visitor)] == [True, True, False]
 
 
 def test_a_date_that_wraps_to_the_next_line_is_not_reported() -> None:

@@ -1,20 +1,24 @@
-"""Labelling works on copies of blocks. Only a copy's role is recorded on the original."""
+"""Labelling works on copies of blocks. The originals are left unchanged."""
 
 from __future__ import annotations
 
 from agendaparse.document import Block, Box, Cell, Position, Role, RoleName, Table
 from agendaparse.document.texts import sources_of
+from agendaparse.roles.source_roles import SourceRoles
 
 
-def test_a_copy_starts_without_a_role_and_records_its_role_on_its_sources() -> None:
+def test_a_copy_starts_without_a_role_and_gives_its_role_to_its_sources() -> None:
     number, title = Block(text="4."), Block(text="Trees", bold=True, role=Role(RoleName.TITLE))
     copy = title.copy()
     assert (copy.text, copy.bold, copy.role) == ("Trees", True, None)
     copy.text, copy.sources = "4. Trees", (number, *copy.sources)
     copy.set_role(Role(RoleName.ITEM, runner_up=RoleName.PARAGRAPH))
-    assert number.has_role(RoleName.ITEM)
-    assert title.may_have_role(RoleName.PARAGRAPH)
-    assert not title.has_role(RoleName.PARAGRAPH)
+    roles = SourceRoles()
+    roles.add_copies([copy])
+    assert roles.of(number) == roles.of(title) == copy.role
+    assert copy.may_have_role(RoleName.PARAGRAPH)
+    assert not copy.has_role(RoleName.PARAGRAPH)
+    assert (number.role, title.role) == (None, Role(RoleName.TITLE))
     assert title.text == "Trees"
 
 

@@ -135,7 +135,7 @@ class TestSourcesOfStarts:
             "Resolved: to note it.",
         )
         pages = [page(1, *AGENDA), page(2, *minutes, own=1), page(3, *REPORT, own=2), page(4, *TEXT, own=3)]
-        infer_printed_pages(pages)
+        pages = infer_printed_pages(document(*pages)).pages
         assert [one.printed_number for one in pages] == [None, "1", "2", "3"]
         assert [p.first_page for p in split(document(*pages), {}).papers] == [1, 2, 3]
 

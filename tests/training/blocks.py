@@ -8,7 +8,7 @@ from pathlib import Path
 from statistics import fmean
 from typing import NamedTuple
 
-from agendaparse.api import gather
+from agendaparse.api import run_stages
 from agendaparse.document import DocumentLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.roles.papers.kinds import ranked
@@ -51,7 +51,8 @@ def labelled_blocks(cache: Path | None = None) -> dict[str, list[Sample]]:
 
 def samples_of(council: str, layout: DocumentLayout, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
     """Return the blocks of one file for each role that its gold covers."""
-    sections = gather(layout).sections  # this sets each block's role
+    layout, labelled, pack = run_stages(layout)
+    sections, roles = pack.sections, labelled.source_roles()
     for role, task in TASKS.items():
         spans = [(one.first_page, one.last_page) for one in sections if one.kind == task.kind]
         pages = [
@@ -62,10 +63,11 @@ def samples_of(council: str, layout: DocumentLayout, gold: Gold) -> Iterator[tup
         blocks = [block for page in pages for block in blocks_in(page.items) if sum(map(str.isalpha, block.text)) > 2]
         if blocks and (labels := task.label(gold, blocks)):
             found = block_features(blocks)
+            terms = [one and one.term for one in map(roles.of, blocks)]
             yield (
                 role,
                 [
-                    Sample(council, found[index], is_gold, blocks[index].has_role(*task.roles))
+                    Sample(council, found[index], is_gold, terms[index] in task.roles)
                     for index, is_gold in labels.items()
                 ],
             )

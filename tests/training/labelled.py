@@ -58,7 +58,7 @@ def labelled(cache: Path | None = None) -> Iterator[LabelledPaper]:
         layout = cached_layout(path, cache)
         if layout is None:
             continue
-        break_pages_at_papers(layout)
+        layout = break_pages_at_papers(layout)
         for index, (kind, first, last) in enumerate(spans):
             pages = [page for page in layout.pages if first <= page.number <= (last or page.number)]
             if kind != "blank" and any(page.items for page in pages):

@@ -11,7 +11,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Block, RoleName
+from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
@@ -20,6 +20,7 @@ from agendaparse.grammar.text import words_in
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
+from agendaparse.roles.source_roles import SourceRoles
 from agendaparse.split import Paper
 
 MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result
@@ -63,16 +64,16 @@ class Coverage(NamedTuple):
         return round(1 - self.unclaimed / self.words, 3) if self.words else None
 
 
-def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> list[Coverage]:
+def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles, ctx: Context) -> list[Coverage]:
     """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds."""
     index = RecordIndex(pack)
-    return [_check_paper(paper, index, ctx) for paper in papers]
+    return [_check_paper(paper, index, roles, ctx) for paper in papers]
 
 
-def _check_paper(paper: Paper, index: RecordIndex, ctx: Context) -> Coverage:
+def _check_paper(paper: Paper, index: RecordIndex, roles: SourceRoles, ctx: Context) -> Coverage:
     if paper.kind == "appendix":  # only its tables become records
         return Coverage()
-    blocks = [block for block in paper.blocks if block.text and not _is_boilerplate(block)]
+    blocks = [block for block in paper.blocks if block.text and not _is_boilerplate(block, roles.of(block))]
     missing = index.lacks({block.text for block in blocks})
     lost = [block for block in blocks if block.text in missing]
     words, unclaimed = sum(block.word_count for block in blocks), sum(block.word_count for block in lost)
@@ -84,10 +85,11 @@ def _check_paper(paper: Paper, index: RecordIndex, ctx: Context) -> Coverage:
     return Coverage() if paper.kind == "other" else Coverage(words, unclaimed)
 
 
-def _is_boilerplate(block: Block) -> bool:
+def _is_boilerplate(block: Block, role: Role | None) -> bool:
     """Whether a block says no more than the name of a field does: "In attendance", "The meeting closed"."""
-    is_label = block.has_role(RoleName.ATTENDANCE_LABEL) or block.text.endswith(":")
-    return block.has_role(*_BOILERPLATE_ROLES) or (is_label and len(words_in(block.text)) <= MAX_LABEL_WORDS)
+    name = role.name if role else None
+    is_label = name is RoleName.ATTENDANCE_LABEL or block.text.endswith(":")
+    return name in _BOILERPLATE_ROLES or (is_label and len(words_in(block.text)) <= MAX_LABEL_WORDS)
 
 
 class RecordIndex:

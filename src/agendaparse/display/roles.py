@@ -8,11 +8,11 @@ from itertools import cycle
 from textwrap import fill, shorten
 from typing import NamedTuple
 
-from agendaparse.api import gather
+from agendaparse.api import run_stages
 from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
-from agendaparse.document import Block, DocumentLayout, PageLayout
+from agendaparse.document import Block, DocumentLayout, PageLayout, Role
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
 from agendaparse.extractors.rag import cell_roles
@@ -44,12 +44,13 @@ class ExplainedBlock(NamedTuple):
     number: int
     page: int | None
     block: Block
+    role: Role | None
     fields: list[str]
 
     @property
     def name(self) -> str:
         """Its role, or else the field that matches it best."""
-        role = self.block.role
+        role = self.role
         return role.term if role is not None else _INDEX.sub("", self.fields[0]) if self.fields else UNCLAIMED
 
 
@@ -57,18 +58,15 @@ class Roles:
     """The roles and fields of a document's blocks."""
 
     def __init__(self, layout: DocumentLayout) -> None:
-        """Parse the document, which gives every block its role."""
-        self._layout = layout
-        self._pack = gather(layout)
-        if self._pack.rag_tables:
-            self._label_rag_cells()
-
-    def _label_rag_cells(self) -> None:
-        """Give the cells of RAG tables their roles, which extraction does not record."""
+        """Parse the document."""
+        self._layout, self._labelled, self._pack = run_stages(layout)
+        self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
-        roles = cell_roles(stitch(items))
-        for block in blocks_in(items):
-            block.role = block.role or roles.get(id(block))
+        self._rag_roles = cell_roles(stitch(items)) if self._pack.rag_tables else {}
+
+    def role_of(self, block: Block) -> Role | None:
+        """The role of a block, or None if it is running text."""
+        return self._roles.of(block) or self._rag_roles.get(id(block))
 
     @cached_property
     def _fields(self) -> Fields:
@@ -78,13 +76,16 @@ class Roles:
         """The blocks of a PDF page in reading order, or all blocks if `page` is None."""
         blocks = (block for one in self._layout.pages for block in blocks_in(one.items))
         found = (block for block in blocks if page is None or page in block.pages)
-        return [ExplainedBlock(number, page, block, self._fields.of(block)) for number, block in enumerate(found, 1)]
+        return [
+            ExplainedBlock(number, page, block, self.role_of(block), self._fields.of(block))
+            for number, block in enumerate(found, 1)
+        ]
 
     def text(self, page: int | None) -> str:
         """List the blocks of a page, each with its role, the reason for it and its fields."""
         lines = [self._paper(section) for section in self._sections(page)]
         for explained in self.on(page):
-            role, block = explained.block.role, explained.block
+            role, block = explained.role, explained.block
             lines.append(
                 f"{explained.number:>4}  {role.term if role else _kind(block):<16} {_text(block, LINE_WIDTH - 24)}"
             )
@@ -134,7 +135,7 @@ class Roles:
         block = explained.block
         yield "block", f"{explained.number}{f' on PDF page {explained.page}' if explained.page else ''}"
         yield "text", _text(block)
-        yield "role", f"{block.role.term}: {_reason(explained)}" if block.role else "none (running text)"
+        yield "role", f"{explained.role.term}: {_reason(explained)}" if explained.role else "none (running text)"
         yield from (("field", field) for field in _collapsed(explained.fields) or [UNCLAIMED])
         yield "style", _style(block)
         yield "matches", "; ".join(_vocabulary_matches(block)) or "no vocabulary"
@@ -208,7 +209,7 @@ def _collapsed(fields: list[str]) -> list[str]:
 
 
 def _reason(explained: ExplainedBlock) -> str:
-    role = explained.block.role
+    role = explained.role
     if role is None:
         return ""
     return f"{role.reason or 'no reason recorded'}{f'; runner-up: {role.runner_up}' if role.runner_up else ''}"

@@ -93,7 +93,7 @@ class Block:
         pages: The PDF pages it is on; (None,) for sources without pages.
         tag: Its type in the structure tree, or None if it was found from geometry alone.
         links: The targets of its hyperlinks.
-        role: Its function in its paper.
+        role: Its function in its paper; None on layout's own blocks.
         sources: The blocks of the page that it was copied from.
         number: Its parsed label; None for a bullet.
         position: Its position in a table or row.
@@ -209,10 +209,8 @@ class Block:
         return copy
 
     def set_role(self, role: Role) -> None:
-        """Record its role, also on the blocks it was copied from."""
+        """Record its role. Only a copy is given one."""
         self.role = role
-        for source in self.sources:
-            source.role = role
 
     def has_role(self, *roles: RoleName) -> bool:
         """Whether it has one of these roles."""

@@ -5,10 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
-from agendaparse.document import Role
 from agendaparse.document.blocks import Block, Item, Table
 from agendaparse.document.layout import PageLayout
-from agendaparse.document.role import RoleName
 
 OPENING_BLOCKS = 45  # blocks at the top of a page that are used to classify it
 
@@ -35,10 +33,3 @@ def opening_texts(page: PageLayout) -> list[str]:
 def sources_of(blocks: Iterable[Block]) -> tuple[Block, ...]:
     """Return the original blocks that these were copied from, each once."""
     return tuple({id(source): source for block in blocks for source in block.sources}.values())
-
-
-def set_source_roles(blocks: Iterable[Block], role: Role) -> None:
-    """Set a role on the originals of these blocks, unless they already have a more specific one."""
-    for source in sources_of(blocks):
-        if source.role is None or source.has_role(RoleName.PARAGRAPH, RoleName.VALUE):
-            source.role = role

@@ -26,7 +26,8 @@ def checked(pack: AgendaPack, labelled: LabelledPack, notes: Sequence[Diagnostic
         ctx: Holds the diagnostics of labelling and extraction.
     """
     papers = labelled.papers
-    coverages = ctx.guarded(check_coverage, pack, papers, ctx) if pack.parts is None else None
+    roles = labelled.source_roles(reports=False)  # a report has no boilerplate
+    coverages = ctx.guarded(check_coverage, pack, papers, roles, ctx) if pack.parts is None else None
     ctx.guarded(check_rag_tables, pack, ctx)
     if pack.sections:
         ctx.guarded(check_counted_pages, papers, ctx)

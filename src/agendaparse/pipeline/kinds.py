@@ -1,6 +1,6 @@
 """Decide the final kind of each paper from the classifier's probabilities and the structure that the paper has.
 
-The structure is found on copies, at most once for each kind, and only for papers whose kind is open.
+The structure is found at most once for each kind, and only for papers whose kind is open.
 """
 
 from __future__ import annotations
@@ -100,18 +100,18 @@ class KindEvidence:
     def _report(self) -> ReportStructure | None:
         from agendaparse.roles.report import label_report  # slow to import
 
-        return self._ctx.guarded(label_report, self.paper.copy_as("report").items)
+        return self._ctx.guarded(label_report, self.paper.items)
 
     @cached_property
     def _front_sheet(self) -> FrontSheet:
-        copy = self.paper.copy_as("front_sheet")
+        copy = replace(self.paper, kind="front_sheet")
         return self._ctx.guarded(label_front_sheet, [copy], self._ctx.properties) or FrontSheet()
 
     @cached_property
     def _minutes_support(self) -> float:
         from agendaparse.roles.minutes import label_minutes  # slow to import
 
-        outline = self._ctx.guarded(label_minutes, self.paper.copy_as("minutes").items)
+        outline = self._ctx.guarded(label_minutes, self.paper.items)
         if outline is None:
             return 0.0
         dated = any(find_dates(block.text) for block in outline.preamble)

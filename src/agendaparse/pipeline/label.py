@@ -14,6 +14,7 @@ from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
 from agendaparse.roles.agenda import Agenda
 from agendaparse.roles.front import FrontSheet, label_agenda, label_front_sheet
+from agendaparse.roles.source_roles import SourceRoles
 from agendaparse.split import Paper, cases_in
 
 if TYPE_CHECKING:
@@ -47,6 +48,17 @@ class LabelledPack:
     front: FrontSheet
     minutes: Sequence[tuple[Paper, Outline]]
     reports: Sequence[LabelledReport]
+
+    def source_roles(self, *, reports: bool = True) -> SourceRoles:
+        """The roles of layout's blocks; `reports` says whether to include those of reports, which are the most."""
+        roles = SourceRoles()
+        roles.add_agenda(self.front.agenda if self.front.agenda.entries else self.agenda)
+        roles.add_front_sheet(self.front)
+        for _, outline in self.minutes:
+            roles.add_minutes(outline)
+        for report in self.reports if reports else ():
+            roles.add_report(report.structure, report.appendix_tables)
+        return roles
 
 
 def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartName], ctx: Context) -> LabelledPack:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from copy import copy
+from dataclasses import dataclass, replace
 
-from agendaparse.document import PageLayout
+from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.grammar.values import parse_int
 from agendaparse.roles.papers.continuity import own_number
 
@@ -31,13 +32,16 @@ class Paging:
         return page if 1 <= page <= self.pages else None
 
 
-def infer_printed_pages(pages: Sequence[PageLayout]) -> None:
+def infer_printed_pages(layout: DocumentLayout) -> DocumentLayout:
     """In a pack without stamps, use as printed pages the page numbers that run from the end of the front sheet."""
-    own = {page.number: number for page in pages if (number := own_number(page)) is not None}
+    own = {page.number: number for page in layout.pages if (number := own_number(page)) is not None}
     shifts = {page - number for page, number in own.items()}
-    if len(own) > 1 and len(shifts) == 1 and min(shifts) > 0 and not any(page.printed_number for page in pages):
-        for page in pages:
-            page.printed_number = str(own[page.number]) if page.number in own else None
+    if len(own) < 2 or len(shifts) > 1 or min(shifts) <= 0 or any(page.printed_number for page in layout.pages):
+        return layout
+    pages = [copy(page) for page in layout.pages]  # `replace` would lose `starts_paper`
+    for page in pages:
+        page.printed_number = str(own[page.number]) if page.number in own else None
+    return replace(layout, pages=pages)
 
 
 def read_paging(pages: Sequence[PageLayout]) -> Paging:

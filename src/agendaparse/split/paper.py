@@ -54,23 +54,6 @@ class Paper:
         """Every block in reading order, those in table cells included."""
         return blocks_in(self.items)
 
-    def copy_as(self, kind: SectionKind) -> Paper:
-        """A copy of another kind. It has blocks of its own, so labelling it leaves this paper unchanged."""
-        copies: dict[int, Block] = {}
-
-        def copy_block(block: Block) -> Block:
-            return copies.setdefault(id(block), replace(block))
-
-        def copy_item(item: Item) -> Item:
-            if isinstance(item, Block):
-                return copy_block(item)
-            return replace(
-                item, cells=[replace(cell, blocks=list(map(copy_block, cell.blocks))) for cell in item.cells]
-            )
-
-        pages = [replace(page, items=list(map(copy_item, page.items))) for page in self.pages]
-        return replace(self, kind=kind, pages=pages, items=list(map(copy_item, self.items)))
-
 
 def revise_papers(papers: Sequence[Paper], revise: Callable[[Paper], Paper]) -> list[Paper]:
     """Apply a change to each paper, and point each appendix at the changed version of its report."""

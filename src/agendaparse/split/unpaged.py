@@ -14,10 +14,10 @@ from agendaparse.layout.conversion.pages import on_page
 from agendaparse.roles.papers.unpaged_starts import find_paper_starts
 
 
-def break_pages_at_papers(layout: DocumentLayout) -> None:
-    """Start a new page at each paper of a source without pages, and renumber the pages."""
+def break_pages_at_papers(layout: DocumentLayout) -> DocumentLayout:
+    """Return a source without pages with a new page at each paper, and its pages renumbered."""
     if layout.paged:
-        return
+        return layout
     items = [item for page in layout.pages for item in page.items]
     first_items = {id(items[index]) for index in find_paper_starts(items)}
     first_items.update(id(item) for item in items if isinstance(item, Block) and item.tag == "Document")
@@ -28,7 +28,7 @@ def break_pages_at_papers(layout: DocumentLayout) -> None:
             part = page if first == 0 else PageLayout(0, page.width, page.height)
             starts_paper = first < last and id(page.items[first]) in first_items
             pages.append(_numbered(part, page.items[first:last], len(pages) + 1, starts_paper))
-    layout.pages = pages
+    return replace(layout, pages=pages)
 
 
 def _numbered(page: PageLayout, items: Sequence[Item], number: int, starts_paper: bool) -> PageLayout:

@@ -6,6 +6,8 @@ from dataclasses import replace
 
 import pytest
 
+from agendaparse.roles.report import label_report
+from agendaparse.roles.source_roles import SourceRoles
 from tests.extractors.reports import build
 from tests.layout.build import layout_pages, page, run
 
@@ -107,8 +109,9 @@ def test_a_job_title_before_a_colon_is_not_a_label() -> None:
 
 def test_each_block_records_its_role() -> None:
     blocks = build.items(f"{HEAD}# Recommendation\nThat it be agreed.\n# Contact officer\nAda Brook, Engineer")
-    build.report_of(blocks)
-    roles = [block.role.term for block in blocks]
+    found = SourceRoles()
+    found.add_report(label_report(blocks))
+    roles = [found.of(block).term for block in blocks]
     assert roles == ["title", "report label", "heading of recommendations", "recommendations",
                      "heading of contacts", "contacts"]  # fmt: skip
 

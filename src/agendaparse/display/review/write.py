@@ -14,7 +14,7 @@ from string import Template
 from typing import Any, cast
 
 from agendaparse import __version__
-from agendaparse.api import gather
+from agendaparse.api import run_stages
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
@@ -76,7 +76,9 @@ def review(
             if document.media_type == FORMS["pdf"]:
                 images = page_images(file, password, document.pages, progress)
             layout = lay_out(document)
-            read_pack = pack or gather(layout)
+            read_pack = pack
+            if read_pack is None:
+                layout, _, read_pack = run_stages(layout)
             parts.append(ReviewData(read_pack, page_blocks(layout, read_pack), images))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
     return _render_html(*combined, corrections, page)

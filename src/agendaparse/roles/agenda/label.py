@@ -6,8 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise, takewhile
 
-from agendaparse.document import Block, Item, Role, RoleName
-from agendaparse.document.texts import sources_of
+from agendaparse.document import Block, Item, RoleName
 from agendaparse.grammar.meetings.agenda_words import (
     is_agenda_heading,
     is_standing_title,
@@ -45,6 +44,7 @@ class Agenda:
         printed: The blocks and tables it was read from.
         outline: Its items, with the headings of parts and the motions to exclude the public between them.
         choice: The chosen outline, its runner-up and the margin between them.
+        heading: The entry that heads it, or None.
     """
 
     entries: Sequence[Block] = ()
@@ -53,6 +53,7 @@ class Agenda:
     printed: Sequence[Item] = ()
     outline: Sequence[ListedItem | Block] = ()
     choice: Choice[Sequence[Numbered]] | None = None
+    heading: Block | None = None
 
     @property
     def listed(self) -> list[ListedItem]:
@@ -92,8 +93,6 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     """
     entries = _in_one_language(_without_repeat(with_running_numbers(entries_of(items))))
     heading = _find_heading(entries)
-    for block in entries[heading].sources if heading is not None else ():
-        block.role = Role(RoleName.AGENDA_HEADING, "is worded as one")
     masthead = takewhile(lambda entry: entry.label is None, entries[:MASTHEAD_ENTRIES])  # "2. Late items" is an item
     supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
     breaks = {index for index, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
@@ -105,23 +104,14 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     if series:
         EntryClassifier(entries, series, heading).mark()
         mark_sub_items(entries, partial=supplement)
-    _copy_roles(entries)
-    return Agenda(entries, series, supplement, items, list_items(entries), choice)
+    return Agenda(
+        entries, series, supplement, items, list_items(entries), choice, None if heading is None else entries[heading]
+    )
 
 
 def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bool:
     """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
     return bool(series) and series[0].count >= 2 and all(has_page_range(entries[one.index]) for one in series)
-
-
-def _copy_roles(entries: Sequence[Block]) -> None:
-    """Copy roles to the printed blocks. A block with a title and its description counts as the title."""
-    for entry in entries:
-        if entry.role is not None and entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM):
-            entry.set_role(entry.role)
-    for column in (RoleName.PAGES, RoleName.CONTACT):
-        for block in sources_of(one for entry in entries if entry.role for one in entry.attached(column)):
-            block.role = Role(column, "is in that column beside an item")
 
 
 def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:

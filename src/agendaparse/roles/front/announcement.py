@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Role, RoleName
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DateText, TimeText
 from agendaparse.grammar.meetings.bodies import PackTitle, parse_pack_title
@@ -23,7 +23,7 @@ from agendaparse.roles.front.dates import (
     published_on,
     time_of,
 )
-from agendaparse.roles.front.lines import FrontMatter, is_before_items, set_role
+from agendaparse.roles.front.lines import FrontMatter, is_before_items
 from agendaparse.roles.front.notices import notices_of
 from agendaparse.roles.front.signatures import SummonsSignature, signatures_of
 from agendaparse.roles.front.venue import venue_of
@@ -106,7 +106,7 @@ def find_announcement(
     if date is None and committee is None and council is None:
         return None
     signatures, notices = signatures_of(front), notices_of(front)
-    found = Announcement(
+    return Announcement(
         council=council,
         committee=committee,
         date=chosen,
@@ -120,22 +120,11 @@ def find_announcement(
         contact_lines=_contact_lines(front, signatures, [block for _, block in notices]),
         pack_title=title,
     )
-    _assign_roles(found)
-    return found
 
 
 def pack_title_of(properties: Mapping[str, str]) -> PackTitle | None:
     """The meeting named in the document's title or subject."""
     return next(filter(None, (parse_pack_title(properties.get(key, "")) for key in ("Title", "Subject"))), None)
-
-
-def _assign_roles(found: Announcement) -> None:
-    """Record on the blocks what they were read as, for `agendaparse inspect`."""
-    for name, lines in (*found.evidence(), *((RoleName.SIGNATURE, one.lines) for one in found.signatures)):
-        for line in lines:
-            set_role(line, name)
-    for _, block in found.notices:
-        block.role = Role(RoleName.NOTICE, "information for people who attend")
 
 
 def _kind(front: FrontMatter) -> MeetingKind | None:

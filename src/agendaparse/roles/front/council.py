@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from agendaparse.document import Block, Box, RoleName
+from agendaparse.document import Block, Box
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
@@ -103,7 +103,11 @@ def _printed_council(front: FrontMatter) -> NamedBody | None:
         in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.before_items)
         return _respaced(named[0] if in_welsh and not in_english else [*english, *named][0], front)
     for statement in statements_of(front):
-        if statement.before_items and len(statement.text) < MAX_TITLE_CHARS and not _lists_member(statement.lines[0]):
+        if (
+            statement.before_items
+            and len(statement.text) < MAX_TITLE_CHARS
+            and not front.lists_member(statement.lines[0])
+        ):
             found = _council_in_title(statement.text)
             if found is not None:
                 return NamedBody(found, "printed", statement.lines)
@@ -122,11 +126,6 @@ def _respaced(body: NamedBody, front: FrontMatter) -> NamedBody:
         if other and len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words):
             return NamedBody(other, "printed", statement.lines)
     return body
-
-
-def _lists_member(line: Block) -> bool:
-    """Whether a line is in the membership, where other councils are named beside their representatives."""
-    return any(block.has_role(RoleName.MEMBER) for block in (line, *line.sources))
 
 
 def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
@@ -154,7 +153,7 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
 def _represents(front: FrontMatter, line: Block) -> bool:
     """Whether a line is beside a member, and names the council that they sit for."""
     before = front.left_of(line) if "council" in line.text.lower() else None
-    return before is not None and _lists_member(before)
+    return before is not None and front.lists_member(before)
 
 
 def bilingual_name_lines(front: FrontMatter) -> list[Block]:
@@ -203,7 +202,7 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> Named
         text = block.text
         if "@" in text:
             domains.update(found.value.partition("@")[2].casefold() for found in find_emails(text))
-        if _lists_member(block) or not any(cue in text for cue in ("ouncil", "OUNCIL", "Borough of")):
+        if front.lists_member(block) or not any(cue in text for cue in ("ouncil", "OUNCIL", "Borough of")):
             continue
         name = find_council_name(text)
         if name is not None:

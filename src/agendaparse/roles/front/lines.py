@@ -22,7 +22,7 @@ from agendaparse.document import (
     Segment,
 )
 from agendaparse.document.rows import with_positions
-from agendaparse.document.texts import blocks_in, set_source_roles
+from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.meetings.agenda_words import is_supplement_heading
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.text import join_lines
@@ -52,11 +52,6 @@ def is_before_items(line: Block) -> bool:
     return line.role is BEFORE_ITEMS
 
 
-def set_role(line: Block, name: RoleName) -> None:
-    """Give a role to the block that a line is from, unless it already has one."""
-    set_source_roles([line], Role(name, "read on the front sheet"))
-
-
 @dataclass(slots=True)
 class FrontMatter:
     """The text around the list of items.
@@ -68,6 +63,7 @@ class FrontMatter:
         listed: Whether the papers hold a list of items.
         statements: A cache for `statements_of`.
         column_order: Its lines in the order a reader takes them, one column after the other.
+        member_blocks: The identities of the blocks that list members.
     """
 
     lines: list[Block] = field(default_factory=list)
@@ -76,6 +72,7 @@ class FrontMatter:
     listed: bool = False
     statements: list[FrontStatement] | None = None
     column_order: Sequence[Block] = ()
+    member_blocks: frozenset[int] = frozenset()
 
     @property
     def before_items(self) -> list[Block]:
@@ -124,6 +121,10 @@ class FrontMatter:
         return (
             list(lines) for _, lines in groupby(self.column_order or self.lines, key=lambda line: id(line.sources[0]))
         )
+
+    def lists_member(self, line: Block) -> bool:
+        """Whether a line is in the membership, where other councils are named beside their representatives."""
+        return any(id(block) in self.member_blocks for block in (line, *line.sources))
 
     def right_of(self, line: Block) -> Block | None:
         """The line to the right of a line, such as the value beside a label."""

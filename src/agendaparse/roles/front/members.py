@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.document import Block, Box, RoleName
+from agendaparse.document import Block, Box
 from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
 from agendaparse.grammar.names.members import (
@@ -30,7 +30,7 @@ from agendaparse.grammar.names.members import (
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
-from agendaparse.roles.front.lines import is_before_items, set_role
+from agendaparse.roles.front.lines import is_before_items
 from agendaparse.roles.front.member_rows import SAME_EDGE, rows_of_lines
 
 if TYPE_CHECKING:
@@ -107,8 +107,6 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     for found in sorted(lists, key=lambda one: not one.headed):
         members = _members(found)
         if len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING):
-            for member in members:
-                set_role(member.line, RoleName.MEMBER)
             return members
     return []
 

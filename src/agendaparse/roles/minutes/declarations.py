@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Cell, Role, RoleName, Table
-from agendaparse.document.texts import set_source_roles
+from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import (
     NAMED_INTEREST,
@@ -85,7 +84,6 @@ def _in_declarations_item(
 
 def _in_block(block: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[SourcedDeclaration]:
     for declaration in find_declarations(block.text, strict=strict, names=names):
-        set_source_roles([block], Role(RoleName.DECLARATION, "somebody declares an interest"))
         yield declaration, block.sources
 
 

@@ -80,6 +80,7 @@ class Outline:
         meeting: The council, committee, date and venue.
         choice: The outline that was used, the runner-up and the margin between them.
         attendance: Who was present or absent.
+        blocks: Every block with its role, in reading order.
     """
 
     preamble: list[Block]
@@ -89,6 +90,7 @@ class Outline:
     meeting: MinutesHeading = field(default_factory=MinutesHeading)
     choice: Choice[Headings] | None = None
     attendance: Roster = field(default_factory=Roster)
+    blocks: Sequence[Block] = ()
 
 
 def find_outline(items: Sequence[Item]) -> Outline:
@@ -96,7 +98,7 @@ def find_outline(items: Sequence[Item]) -> Outline:
     blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
     number_items_from_text(blocks)
     outline = _group_blocks(blocks)
-    outline.choice = choice
+    outline.choice, outline.blocks = choice, blocks
     if not outline.items:
         _add_untitled_item(outline)
     if outline.items:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Item, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.roles.applications import label_report_applications
 from agendaparse.roles.report.body import body_parts
 from agendaparse.roles.report.captions import find_captions
@@ -39,6 +39,7 @@ def label_report(
         listed_title: Its title in the bookmarks or on the agenda. It helps to choose between printed lines.
     """
     flow, title_choice = choose_reading(flow_of(items), listed_title)
+    blocks = [item for item in flow if isinstance(item, Block)]
     captions = find_captions(flow)
     signatures = take_signatures(flow)
     explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
@@ -55,6 +56,7 @@ def label_report(
     advice = [one.text for one in recommendations]
     return ReportStructure(
         title_block=title_block,
+        blocks=blocks,
         title_choice=title_choice,
         outline_choice=outline_choice,
         summary=_first_text(sections, "summary"),

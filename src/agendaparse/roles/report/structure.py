@@ -104,12 +104,14 @@ class TitleBlock:
     """The fields of the title block, named as in `models.Report`; None where the report does not print one.
 
     Attributes:
+        title_lines: The blocks that print the title.
         site: The address of a planning application, which names a report that has no title.
         also_considered: Lines that name other bodies and their meeting dates.
         portfolio_holders: Lines that name the responsible members.
     """
 
     title: str | None = None
+    title_lines: Sequence[Block] = ()
     site: str | None = None
     reference: str | None = None
     committee: str | None = None
@@ -131,6 +133,7 @@ class ReportStructure:
     """Everything that is needed to build a `models.Report`.
 
     Attributes:
+        blocks: Every block with its role, in reading order.
         title_choice: Which reading of the title block was chosen.
         outline_choice: Which outline of the main headings was chosen.
         contacts: Groups of lines that name contact officers; each group is read on its own.
@@ -139,6 +142,7 @@ class ReportStructure:
     """
 
     title_block: TitleBlock
+    blocks: Sequence[Block]
     title_choice: Choice[object]
     outline_choice: Choice[Headings]
     summary: str | None

@@ -31,7 +31,7 @@ from agendaparse.roles.minutes.attendance.chair import (
     apply_elections,
 )
 from agendaparse.roles.minutes.attendance.elections import Election, elections_in
-from agendaparse.roles.minutes.attendance.list_lines import classify_lines, has_verb, record_name_roles
+from agendaparse.roles.minutes.attendance.list_lines import classify_lines, has_verb
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.readings import choose_attendance
@@ -123,7 +123,6 @@ def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster)
 def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
     """The roster of the best reading of the block before the first item."""
     choice = choose_attendance(blocks, _tables_of(blocks, tables))
-    record_name_roles(choice.best.value.lines)
     roster = choice.best.value.roster
     roster.choice = choice
     return roster
@@ -203,7 +202,6 @@ def _read_lists_in_item(
         lines = choose_attendance(body, tables, kind).best.value.lines
     else:
         lines = classify_lines(paragraph_lines(body))
-    record_name_roles(lines)
     read_lists(lines, roster, kind)
 
 

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from itertools import dropwhile, zip_longest
+from itertools import zip_longest
 
-from agendaparse.document import Block, Role, RoleName
+from agendaparse.document import Block
 from agendaparse.document.position import SECOND_IN_ROW
-from agendaparse.document.texts import set_source_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import (
     AttendanceKind,
@@ -178,14 +177,6 @@ def is_qualified_apology(names: str) -> bool:
 def has_verb(text: str) -> bool:
     """Whether a text has a word, outside brackets, that shows it to be a sentence."""
     return _VERB.search(_BRACKETS.sub("", text)) is not None
-
-
-def record_name_roles(lines: Sequence[ListLine]) -> None:
-    """Record on the page's blocks which of them are names under a label, for `agendaparse inspect`."""
-    labelled = dropwhile(lambda one: one.label is None, lines)
-    set_source_roles(
-        (one.block for one in labelled if one.is_names), Role(RoleName.ATTENDANCE, "names under a label of attendance")
-    )
 
 
 def names_councillors(text: str) -> bool:

@@ -6,8 +6,7 @@ from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
 from itertools import takewhile, zip_longest
 
-from agendaparse.document import Block, Role, RoleName
-from agendaparse.document.texts import sources_of
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.advice import (
     adopts_advice,
@@ -122,7 +121,6 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[ItemParagraph]) -
     found = _without_advice(_without_narrative(found, body), body)
     for decision in found:
         decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
-    _set_roles(body, found)
     return found
 
 
@@ -353,13 +351,3 @@ def _is_prominent(decision: Decision) -> bool:
     return decision.cue.capitals or (
         decision.cue.starts_paragraph and (decision.cue.punctuated or not decision.inline_text)
     )
-
-
-def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
-    """Record on the source blocks which of them belong to a decision, for `inspect --roles`."""
-    included = {id(block) for one in decisions for block in sources_of([one.first, *one.continuation])}
-    for block in sources_of(body):
-        if id(block) in included and not block.has_role(RoleName.DECISION, RoleName.ITEM):
-            block.role = Role(RoleName.DECISION, "introduces or continues a decision", RoleName.PARAGRAPH)
-        elif id(block) not in included and block.has_role(RoleName.DECISION):
-            block.role = Role(RoleName.PARAGRAPH, "its cue is narrative or quoted", RoleName.DECISION)

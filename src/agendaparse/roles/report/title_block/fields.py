@@ -130,6 +130,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     status, release = _status(labels, identity.committee)
     block = TitleBlock(
+        title_lines=identity.title_blocks,
         title=(item_title if item and not prefix else title) or None,
         site=site_of(labels),
         reference=_reference(segments),
