@@ -168,6 +168,15 @@ class SourceError(AgendaParseError):
         )
 
 
+class DownloadTimeoutError(SourceError):
+    """A file was not downloaded within the time limit."""
+
+    @classmethod
+    def after(cls, url: str, seconds: float) -> DownloadTimeoutError:
+        """Create the error for a URL and its time limit."""
+        return cls(f"{url!r} was not downloaded in {seconds:g} seconds.", remedy="Run again with a longer --timeout.")
+
+
 class NotAPdfError(AgendaParseError):
     """The file is empty, or in a format that is unsupported or unknown.
 
@@ -252,6 +261,7 @@ _FAILURE_REASONS: tuple[tuple[type[BaseException], str], ...] = (
     (EncryptedError, "encrypted"),
     (DamagedError, "damaged"),
     (NotAPdfError, "not-a-pdf"),
+    (DownloadTimeoutError, "timeout"),
     (SourceError, "unreadable"),
     (MemoryError, "memory"),
 )

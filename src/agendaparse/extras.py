@@ -14,7 +14,7 @@ EXTRAS: dict[str, tuple[str, ...]] = {
     "s3": (*_ARCHIVE, "s3fs>=2024.6"),
     "gcs": (*_ARCHIVE, "gcsfs>=2024.6"),
     "azure": (*_ARCHIVE, "adlfs>=2024.4"),
-    "http": (*_ARCHIVE, "aiohttp>=3.9"),
+    "http": (*_ARCHIVE, "aiohttp>=3.9", "tenacity>=8.3"),
     "excel": ("openpyxl>=3.1",),
     "pandas": ("pandas>=2.2.2",),
     "polars": ("polars>=1",),

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import logging
+import os
 from collections.abc import Iterator
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
 
 import agendaparse
+from agendaparse.archive.inputs.sources import digest, find
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.engines import Local
@@ -18,6 +21,7 @@ from tests.archive import small
 pytest.importorskip("s3fs", reason="needs agendaparse[s3]")
 moto = pytest.importorskip("moto.server", reason="needs moto's S3 server")
 QUICK = "tests.batch.parsers:quick"
+KEPT_WITHOUT_CREDENTIALS = ("AWS_ENDPOINT_URL", "AWS_DEFAULT_REGION", "AWS_EC2_METADATA_DISABLED")
 
 
 @pytest.fixture(scope="module")
@@ -79,3 +83,44 @@ def test_runs_from_a_bucket_into_a_bucket(bucket: str, tmp_path: Path, s3_worker
     with agendaparse.open_archive(f"{bucket}/{tmp_path.name}") as archive:
         assert archive.sql("select name from files order by 1").fetchall() == [("a.pdf",), ("b [2].pdf",), ("c.pdf",)]
         assert len(archive.search("pdf")) == 2
+
+
+def put(bucket: str, *keys: str, content: bytes = b"") -> None:
+    import s3fs
+
+    for key in keys:
+        s3fs.S3FileSystem().call_s3("put_object", Bucket=bucket.removeprefix("s3://"), Key=key, Body=content)
+
+
+def test_markers_and_archives_are_skipped_and_odd_keys_are_read(bucket: str) -> None:
+    put(bucket, "site/", "site/2031/")
+    put(bucket, "site/archive.json", "site/a::b.pdf", "site/out/packs/a.json", content=b"[2031]")
+    put(bucket, "site/out/archive.json", content=b'{"format": "agendaparse-archive"}')
+    found = list(find([f"{bucket}/site/", f"{bucket}/site/a::b.pdf"]))
+    assert [one.name for one in found] == ["a::b.pdf", "archive.json", "a::b.pdf"]
+    assert {digest(one) for one in found} == {sha256(b"[2031]").hexdigest()}
+
+
+def test_a_misspelt_bucket_is_not_created(bucket: str) -> None:
+    import s3fs
+
+    with pytest.raises(agendaparse.SourceError, match=r"bucket .* does not exist"):
+        open_store("s3://misspelt/archive", create=True)
+    assert s3fs.S3FileSystem().ls("", refresh=True) == ["bucket"]
+
+
+def test_an_archive_is_created_only_in_an_empty_folder(bucket: str) -> None:
+    put(bucket, "empty/")
+    put(bucket, "full/archive.json", content=b"[2031]")
+    assert open_store(f"{bucket}/empty", create=True).exists("archive.json")
+    with pytest.raises(agendaparse.UsageError, match="not empty"):
+        open_store(f"{bucket}/full", create=True)
+
+
+def test_missing_credentials_are_an_error_with_a_remedy(bucket: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in [name for name in os.environ if name.startswith("AWS_") and name not in KEPT_WITHOUT_CREDENTIALS]:
+        monkeypatch.delenv(name)
+    for name in ("AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "BOTO_CONFIG"):
+        monkeypatch.setenv(name, os.devnull)
+    with pytest.raises(agendaparse.SourceError, match="credentials"):
+        agendaparse.open_archive(f"{bucket}/archive", skip_instance_cache=True)

@@ -53,7 +53,7 @@ def run_batch(
         out: Folder or URL of the archive, which is created if necessary.
         lines: More sources, one per line.
         workers: Number of files to parse at once on this machine. The default is the number of processors.
-        timeout: Time limit for one file, in seconds.
+        timeout: Time limit for parsing one file, and for downloading it, in seconds.
         memory: Memory limit for one file, in megabytes.
         redo: Parse every file again, not only those that are new, changed or parsed by an older version.
         retry: Also parse the files that failed before, for example with a longer timeout.
@@ -81,7 +81,6 @@ def run_batch(
     """
     # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
-        from agendaparse.archive.inputs.sources import find
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import PROFILED, FileLimits, Setup
@@ -104,10 +103,10 @@ def run_batch(
     reporter = progress or suitable()
     try:
         with reporter:
-            reporter.count(lambda: find(sources, listed))
+            _count_files(reporter, sources, listed)
             empty: list[str] = []
             summary = BatchRun(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
-                reporter.passing(_find_tracking_empty(sources, listed, empty)), redo=redo, retry=retry,
+                reporter.passing(_find_tracking_empty(sources, listed, timeout, empty)), redo=redo, retry=retry,
                 reset_corrections=reset_corrections,
             )  # fmt: skip
             rejected = summary.failed or summary.left
@@ -135,13 +134,27 @@ def _load_corrections(path: str | os.PathLike[str] | None) -> Mapping[str, Corre
     return load_corrections(path)
 
 
-def _find_tracking_empty(sources: Sequence[str], lines: Sequence[str], empty: list[str]) -> Iterator[FoundFile]:
+def _count_files(reporter: Progress, sources: Sequence[str], lines: Sequence[str]) -> None:
+    """Let the reporter count the files, unless that would take more requests to a web server."""
+    from agendaparse.archive.inputs.files import is_web
+    from agendaparse.archive.inputs.sources import FoundFile, find, is_web_listing, listed_sources
+
+    named = [one for source in sources for one in (listed_sources(lines) if source == "-" else [source])]
+    if not any(map(is_web_listing, named)):
+        reporter.count(
+            lambda: (file for one in named for file in ([FoundFile(one, "")] if is_web(one) else find([one])))
+        )
+
+
+def _find_tracking_empty(
+    sources: Sequence[str], lines: Sequence[str], seconds: float, empty: list[str]
+) -> Iterator[FoundFile]:
     """Yield the files of each source, and append to `empty` the sources that have no readable file."""
     from agendaparse.archive.inputs.sources import find
 
     for source in sources:
         readable = False
-        for found in find([source], lines):
+        for found in find([source], lines, seconds):
             readable = readable or found.reason is None
             yield found
         if not readable:

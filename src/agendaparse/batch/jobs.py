@@ -118,7 +118,7 @@ class Outcome:
     @property
     def retry(self) -> bool:
         """Whether the file should be tried once more, on its own."""
-        return self.status == "failed" and self.reason in KILLED and self.attempts < 2
+        return self.status == "failed" and self.reason in KILLED and self.job.pack is not None and self.attempts < 2
 
     def to_json(self) -> bytes:
         """Serialise it for the staging folder."""

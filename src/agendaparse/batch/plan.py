@@ -15,7 +15,7 @@ from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
-from agendaparse.batch.jobs import Job, Outcome, corrections_mark, file_id, profile_digest
+from agendaparse.batch.jobs import FileLimits, Job, Outcome, corrections_mark, file_id, profile_digest
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
@@ -47,6 +47,7 @@ class Planner:
         staged: The outcomes that an interrupted run left, by file id.
         submit: The engine's `submit`, used for hashing.
         ahead: Number of hashing calls to keep in flight.
+        seconds: The time limit for one download.
         skipped: Number of files that need no work.
         reassigned: Ids of files that need only the user's council, not another parse.
         superseded: Ids of the rows that say that a file could not be read, although it now can.
@@ -57,6 +58,7 @@ class Planner:
     staged: dict[str, Outcome]
     submit: Submit
     ahead: int = 4
+    seconds: float = FileLimits().seconds
     skipped: int = 0
     reassigned: list[str] = field(default_factory=list)
     superseded: list[str] = field(default_factory=list)
@@ -103,7 +105,8 @@ class Planner:
         fresh = (file for file in map(self._as_before, found) if not self._can_skip(file))
         while True:
             while len(waiting) < self.ahead and (batch := list(islice(fresh, _FILES_PER_HASH_CALL))):
-                waiting.append((batch, self.submit(hash_files, [file for file in batch if not file.reason])))
+                readable = [file for file in batch if not file.reason]
+                waiting.append((batch, self.submit(hash_files, readable, self.seconds)))
             if not waiting:
                 return
             batch, future = waiting.popleft()

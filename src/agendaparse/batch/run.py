@@ -149,9 +149,8 @@ class BatchRun:
             known = self._known = KnownFiles(
                 self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council
             ).load(catalogue)
-            plan = Planner(
-                known, {} if redo or retry else read_staged(store), self._engine.submit, ahead=2 * self._engine.width
-            )
+            staged = {} if redo or retry else read_staged(store)
+            plan = Planner(known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds)
             try:
                 self._run_jobs(plan(found))
                 self._retry_killed()

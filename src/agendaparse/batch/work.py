@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 import time
 from collections.abc import Callable
@@ -17,6 +18,7 @@ from agendaparse.archive.storage.folder import Store, compress, json_name, stage
 from agendaparse.batch.jobs import FileLimits, Job, Outcome, Setup, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
+from agendaparse.models import AgendaPack
 from agendaparse.readers import FORMS
 
 T = TypeVar("T")
@@ -39,6 +41,7 @@ _PRELOADED_MODULES = {
         "agendaparse.roles.report",
     )
 }
+_CREDENTIALS = re.compile(r"^(\w+://)[^/?#:@]*:[^/?#@]*@")
 _UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)
 
 
@@ -73,7 +76,10 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
-        pack = _import_parser(setup.parser)(fetch(job.source, job.name), ocr=setup.ocr, **corrected, **profiled)
+        pack = _import_parser(setup.parser)(
+            fetch(job.source, job.name, setup.budget.seconds), ocr=setup.ocr, **corrected, **profiled
+        )
+        pack = _with_url(pack, job.source)
         data = compress(pack.to_json())
     except Exception as error:
         outcome = _failed(job, setup, error)
@@ -127,12 +133,12 @@ def link(setup: Setup) -> int:
     return _write(setup, update_links)
 
 
-def hash_files(found: list[FoundFile]) -> list[str | SourceError]:
-    """Return the hash of each file, or the error if it cannot be read."""
+def hash_files(found: list[FoundFile], seconds: float) -> list[str | SourceError]:
+    """Return the hash of each file, or the error if it cannot be read. `seconds` limits each download."""
     results: list[str | SourceError] = []
     for file in found:
         try:
-            results.append(digest(file))
+            results.append(digest(file, seconds))
         except SourceError as error:
             results.append(error)
     return results
@@ -159,11 +165,10 @@ def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Ou
         return Outcome(
             job, "failed", reason=found.reason, message=found.message, remedy=remedy, form=found.kind, left=True
         )
-    remedy = (
-        error.remedy if error else "Check that the file exists and opens. If it does, unpack or copy it and run again."
-    )
-    message = str(error) if error else found.message
-    return Outcome(job, "failed", reason=found.reason or "unreadable", message=message, remedy=remedy)
+    if error is not None:
+        return Outcome(job, "failed", reason=failure_reason(error), message=str(error), remedy=error.remedy)
+    remedy = found.remedy or "Check that the file exists and opens. If it does, unpack or copy it and run again."
+    return Outcome(job, "failed", reason=found.reason, message=found.message, remedy=remedy)
 
 
 def _write(setup: Setup, function: Callable[..., T], *args: object) -> T:
@@ -187,6 +192,14 @@ def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
 
 def _with_measurements(outcome: Outcome, attempt: int, seconds: float) -> Outcome:
     return replace(outcome, attempts=attempt, seconds=round(seconds, 3), peak_mb=_peak_mb())
+
+
+def _with_url(pack: AgendaPack, source: str) -> AgendaPack:
+    """Record the URL that a file came from, without a user name and password. A member of a zip file has none."""
+    if "://" not in source or source.startswith(("zip://", "file://")):
+        return pack
+    url = _CREDENTIALS.sub(r"\1", source)
+    return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url})})
 
 
 def _with_hash(job: Job, sha: str) -> Job:

@@ -32,7 +32,7 @@ def batch(
         int | None, typer.Option("--workers", "-w", min=1, help="Files to parse at once. [default: one per CPU]")
     ] = None,
     timeout: Annotated[
-        float, typer.Option("--timeout", min=0.1, metavar="S", help="Time limit per file, in seconds.")
+        float, typer.Option("--timeout", min=0.1, metavar="S", help="Seconds to download or parse a file.")
     ] = 300,
     memory: Annotated[int, typer.Option("--memory", min=64, metavar="MB", help="Memory limit per file.")] = 2048,
     redo: Annotated[

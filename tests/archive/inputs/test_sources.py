@@ -227,7 +227,7 @@ def test_a_web_server_without_ranges(web: tuple[Path, str]) -> None:
     large = os.urandom(12 << 20)  # more than is read at once
     (folder / "a.pdf").write_bytes(large)
     zipped(folder / "b.zip", {"b.pdf": large, "c.pdf": b"c"})
-    assert contents(f"{url}/a.pdf?id=1", f"{url}/b.zip") == [("a.pdf?id=1", large), ("b.pdf", large), ("c.pdf", b"c")]
+    assert contents(f"{url}/a.pdf?id=1", f"{url}/b.zip") == [("a.pdf", large), ("b.pdf", large), ("c.pdf", b"c")]
     zipped(folder / "b.zip", {"d.pdf": b"changed"})
     assert contents(f"{url}/b.zip") == [("d.pdf", b"changed")]
 

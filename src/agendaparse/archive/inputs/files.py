@@ -6,30 +6,43 @@ in a zip file is `zip://MEMBER::ZIPFILE`, where MEMBER is unique even if the zip
 
 from __future__ import annotations
 
+import io
 import os
-import shutil
 import zipfile
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import lru_cache
+from importlib import import_module
 from pathlib import Path
-from tempfile import TemporaryDirectory
+from tempfile import TemporaryDirectory, TemporaryFile
 from typing import Any, BinaryIO, Final
 from urllib.parse import unquote_to_bytes
 
 import fsspec
 
 from agendaparse.errors import SourceError
+from agendaparse.extras import install_command
 from agendaparse.readers.containers import BROKEN
 
+MAX_FILE_BYTES: Final = 1 << 30
+"""Larger files are refused."""
+DOWNLOAD_SECONDS: Final = 300.0
+"""The default time limit for one download, with its retries."""
+MIN_RANGED_BYTES: Final = 32 << 20
+"""A smaller zip file on a web server is downloaded whole, which takes fewer requests than reading it in parts."""
+
+_RANGE_BYTES: Final = 1 << 20
 _LOCAL: Final = "file://"
 
 
 def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
     """Return the filesystem and path of a URL. Listings are not cached, so files written by others are seen."""
-    filesystem, path = fsspec.core.url_to_fs(url, **{"use_listings_cache": False, **options})
-    return filesystem, path
+    start, separator, rest = url.partition("::")
+    is_in_name = bool(separator) and "://" in start and "://" not in rest and not url.startswith(("zip:", "tar:"))
+    # fsspec takes any "::" for a chain of filesystems.
+    filesystem, path = fsspec.core.url_to_fs(start if is_in_name else url, **{"use_listings_cache": False, **options})
+    return filesystem, filesystem._strip_protocol(url) if is_in_name else path
 
 
 def address(path: str) -> str:
@@ -54,13 +67,27 @@ def members(archive: zipfile.ZipFile) -> dict[str, zipfile.ZipInfo]:
     return found
 
 
+def is_web(source: str) -> bool:
+    """Whether a source is on a web server."""
+    return source.lower().startswith(("http://", "https://"))
+
+
+def web_client() -> Any:
+    """Import the module `web`, whose libraries are optional. If one is missing, raise `SourceError`."""
+    try:
+        return import_module("agendaparse.archive.inputs.web")
+    except ImportError as error:
+        command = install_command("http")
+        raise SourceError(f"Downloads need {error.name}. Run: {command}", remedy=f"Run: {command}") from error
+
+
 @contextmanager
-def opened(source: str, *, seek: bool = False) -> Iterator[BinaryIO]:
-    """Open a file for reading.
+def opened(source: str, seconds: float = DOWNLOAD_SECONDS) -> Iterator[BinaryIO]:
+    """Open a file for reading. A file on a web server is downloaded first.
 
     Args:
         source: Its address.
-        seek: Whether random access is needed. If not, a web server is sent a single request.
+        seconds: The time limit for a download.
 
     Raises:
         SourceError: It cannot be opened.
@@ -68,29 +95,25 @@ def opened(source: str, *, seek: bool = False) -> Iterator[BinaryIO]:
     with _as_source_errors(source):
         if source.startswith("zip://"):
             member, _, outer = source.removeprefix("zip://").partition("::")
-            with opened_zip(outer) as archive, archive.open(members(archive)[member]) as inner:
+            with opened_zip(outer, seconds) as archive, archive.open(members(archive)[member]) as inner:
                 yield inner  # type: ignore[misc]  # IO[bytes] behaves as BinaryIO
         elif "://" not in source or _is_encoded_path(source):
             with open(_path(source), "rb") as file:
                 yield file
         else:
-            with _open_remote(source, seek=seek) as file:
-                yield file
+            with _downloaded(source, seconds) if is_web(source) else _open_remote(source) as remote:
+                yield remote
 
 
 @contextmanager
-def opened_zip(source: str) -> Iterator[zipfile.ZipFile]:
-    """Open a zip file by its address. It is downloaded first if the server does not support range requests."""
-    with opened(source, seek=True) as file:
-        if _supports_ranges(file):
-            with zipfile.ZipFile(file) as archive:
-                yield archive
-            return
-    with _as_source_errors(source):
-        filesystem, path = filesystem_of(source)
-        copy = _download(source, str(filesystem.info(path)))
-        with zipfile.ZipFile(Path(copy.name, "copy.zip")) as archive:
-            yield archive
+def opened_zip(source: str, seconds: float = DOWNLOAD_SECONDS) -> Iterator[zipfile.ZipFile]:
+    """Open a zip file by its address. `seconds` is the time limit for a download."""
+    with (
+        _as_source_errors(source),
+        _open_web_zip(source, seconds) if is_web(source) else opened(source) as file,
+        zipfile.ZipFile(file) as archive,
+    ):
+        yield archive
 
 
 @contextmanager
@@ -104,28 +127,39 @@ def _as_source_errors(source: str) -> Iterator[None]:
         raise SourceError(f"{source!r} could not be read: {error}.") from error
 
 
-def _supports_ranges(file: BinaryIO) -> bool:
+def _open_remote(source: str) -> Any:
     try:
-        if file.seekable():
-            file.seek(-1, os.SEEK_END)
-            return bool(file.read(1))
-    except (OSError, ValueError):  # an empty file, or a web server without ranges
-        pass
-    return False
+        filesystem, path = filesystem_of(source)  # `fsspec.open` would treat "[" in a name as a glob
+        return filesystem.open(path, "rb")
+    except OSError:
+        raise
+    except Exception as error:  # each filesystem has its own exceptions
+        raise SourceError(f"{source!r} could not be read: {error}.") from error
 
 
-def _open_remote(source: str, *, seek: bool) -> Any:
-    filesystem, path = filesystem_of(source)  # `fsspec.open` would treat "[" in a name as a glob
-    options = {} if seek or not source.startswith(("http://", "https://")) else {"block_size": 0}
-    return filesystem.open(path, "rb", **options)
+@contextmanager
+def _downloaded(url: str, seconds: float) -> Iterator[BinaryIO]:
+    with TemporaryFile() as file:
+        web_client().download(url, file, seconds, MAX_FILE_BYTES)
+        file.seek(0)
+        yield file
+
+
+def _open_web_zip(url: str, seconds: float) -> BinaryIO:
+    """Open a large zip file in parts if the server allows that, and else a copy that serves all its members."""
+    web = web_client()
+    file = web.describe(url, seconds)
+    if file.has_ranges and file.size is not None and file.size >= MIN_RANGED_BYTES:
+        return io.BufferedReader(web.RangeReader(url, file.size, seconds), _RANGE_BYTES)
+    return Path(_copy(url, (file.size, file.modified), seconds).name, "copy.zip").open("rb")
 
 
 @lru_cache(maxsize=1)
-def _download(source: str, version: str) -> TemporaryDirectory[str]:
-    """Download a file to a temporary folder. `version` is only part of the cache key."""
+def _copy(url: str, version: object, seconds: float) -> TemporaryDirectory[str]:
+    """Download a zip file to a temporary folder. `version` is only part of the cache key."""
     folder = TemporaryDirectory(prefix="agendaparse-")
-    with _open_remote(source, seek=False) as file, Path(folder.name, "copy.zip").open("wb") as copy:
-        shutil.copyfileobj(file, copy, 1 << 20)
+    with Path(folder.name, "copy.zip").open("wb") as copy:
+        web_client().download(url, copy, seconds)
     return folder
 
 

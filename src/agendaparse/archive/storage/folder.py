@@ -17,7 +17,7 @@ import json
 import os
 import secrets
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
@@ -32,6 +32,7 @@ from agendaparse.extras import install_command
 
 FORMAT: Final = "agendaparse-archive"
 _TEMPORARY_PREFIX: Final = ".draft-"
+_BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
 
 @dataclass(frozen=True)
@@ -69,9 +70,25 @@ class Store:
     @property
     def local(self) -> Path | None:
         """The folder on the local disk, or None for a remote archive."""
+        return Path(self._location[1]) if "file" in self._protocols else None
+
+    @property
+    def _protocols(self) -> set[str]:
         protocol = self.filesystem.protocol
-        is_local = "file" in (protocol if isinstance(protocol, tuple | list) else (protocol,))
-        return Path(self._location[1]) if is_local else None
+        return {protocol} if isinstance(protocol, str) else set(protocol)
+
+    @contextmanager
+    def _remote_errors(self) -> Iterator[None]:
+        """Report missing credentials, a refusal or a lost connection as a `SourceError`."""
+        try:
+            yield
+        except Exception as error:  # each filesystem has its own exceptions
+            if self.local is not None or isinstance(error, FileNotFoundError):
+                raise
+            raise SourceError(
+                f"{self.url!r} cannot be accessed: {str(error).rstrip('.') or type(error).__name__}.",
+                remedy="Check the URL, your credentials and their permissions.",
+            ) from error
 
     def path(self, name: str) -> str:
         """Return the filesystem's path for a name in the archive."""
@@ -79,11 +96,13 @@ class Store:
 
     def exists(self, name: str) -> bool:
         """Return whether a file exists."""
-        return bool(self.filesystem.exists(self.path(name)))
+        with self._remote_errors():
+            return bool(self.filesystem.exists(self.path(name)))
 
     def read(self, name: str) -> bytes:
         """Return the content of a file."""
-        data: bytes = self.filesystem.cat_file(self.path(name))
+        with self._remote_errors():
+            data: bytes = self.filesystem.cat_file(self.path(name))
         return data
 
     def names(self, folder: str) -> Iterator[str]:
@@ -102,10 +121,7 @@ class Store:
         folder, _, last = target.rpartition("/")
         temporary = f"{folder}/{_TEMPORARY_PREFIX}{last}-{os.getpid()}-{secrets.token_hex(4)}"
         if self.local is None:
-            self.filesystem.makedirs(folder, exist_ok=True)
-            self.filesystem.pipe_file(temporary, bytes(data))
-            self.filesystem.cp_file(temporary, target)  # `mv` often treats "[" in a name as a glob
-            self.filesystem.rm_file(temporary)
+            self._write_remote(temporary, target, bytes(data))
             return
         try:
             with _open_for_writing(temporary) as file:
@@ -119,9 +135,29 @@ class Store:
                 os.unlink(temporary)
             raise SourceError.for_writing(target, error) from error
 
+    def _write_remote(self, temporary: str, target: str, data: bytes) -> None:
+        try:
+            with self._remote_errors():
+                if not self._protocols & _BUCKET_PROTOCOLS:  # a bucket has no folders, and this would create the bucket
+                    self.filesystem.makedirs(target.rpartition("/")[0], exist_ok=True)
+                self.filesystem.pipe_file(temporary, data)
+                self.filesystem.cp_file(temporary, target)  # `mv` often treats "[" in a name as a glob
+                self.filesystem.rm_file(temporary)
+        except FileNotFoundError as error:
+            raise SourceError(
+                f"The bucket of {self.url!r} does not exist.", remedy="Check the spelling, or create the bucket."
+            ) from error
+
+    def is_empty(self) -> bool:
+        """Return whether the folder is missing or has nothing in it."""
+        root = self._location[1]
+        with suppress(FileNotFoundError, NotADirectoryError), self._remote_errors():
+            return all(name.rstrip("/") == root for name in self.filesystem.ls(root, detail=False))
+        return True
+
     def remove(self, name: str) -> None:
         """Delete a file if it exists."""
-        with suppress(FileNotFoundError):
+        with suppress(FileNotFoundError), self._remote_errors():
             self.filesystem.rm_file(self.path(name))
 
     def drafts(self) -> list[str]:
@@ -130,7 +166,7 @@ class Store:
 
     def _list_files(self, folder: str) -> list[str]:
         root = self.path("")
-        with suppress(FileNotFoundError):
+        with suppress(FileNotFoundError), self._remote_errors():
             return [path[path.index(root) + len(root) :] for path in sorted(self.filesystem.find(self.path(folder)))]
         return []
 
@@ -157,15 +193,14 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
     """
     text = os.fspath(url)
     store = Store(text if "://" in text else os.path.abspath(text), options)
-    if store.exists("archive.json"):
-        descriptor = json.loads(store.read("archive.json"))
-        check_version(store, descriptor["schema_version"] if descriptor.get("format") == FORMAT else None)
+    if descriptor := _read_descriptor(store):
+        check_version(store, descriptor.get("schema_version"))
         return store
     if not create:
         raise SourceError(
             f"There is no archive at {text!r}.", remedy="Create one: agendaparse batch FOLDER --out ARCHIVE"
         )
-    if store.local is not None and store.local.is_dir() and any(store.local.iterdir()):
+    if not store.is_empty():
         raise UsageError(
             f"The folder {text!r} is not empty and is not an archive.", remedy="Give a new or empty folder with --out."
         )
@@ -184,9 +219,17 @@ def check_version(store: Store, version: int | None) -> None:
 
 def upgrade_format(store: Store) -> None:
     """Record the current format in `archive.json`. Call this before committing a chunk in that format."""
-    descriptor = json.loads(store.read("archive.json")) if store.exists("archive.json") else {}
-    if descriptor.get("schema_version", 0) < SCHEMA_VERSION:
+    if _read_descriptor(store).get("schema_version", 0) < SCHEMA_VERSION:
         _write_descriptor(store)
+
+
+def _read_descriptor(store: Store) -> dict[str, Any]:
+    """The content of `archive.json`; empty if it is missing or belongs to another program."""
+    with suppress(ValueError):
+        descriptor = json.loads(store.read("archive.json")) if store.exists("archive.json") else None
+        if isinstance(descriptor, dict) and descriptor.get("format") == FORMAT:
+            return descriptor
+    return {}
 
 
 def _write_descriptor(store: Store) -> None:

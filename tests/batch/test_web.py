@@ -1,0 +1,175 @@
+"""Sources on a web server on loopback that is busy, refuses, stalls, or needs its URLs unchanged."""
+
+import time
+from contextlib import suppress
+from email.utils import formatdate
+from hashlib import sha256
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from threading import Event, Thread
+
+import pytest
+
+import agendaparse
+from agendaparse.archive.inputs import files as input_files
+from agendaparse.archive.inputs.sources import FoundFile, digest, find
+from agendaparse.batch import run_batch
+from agendaparse.batch.progress import Progress
+from tests.batch.archives import files
+from tests.readers.word.build import packed
+
+web = pytest.importorskip("agendaparse.archive.inputs.web", reason="needs agendaparse[http]")
+
+
+def reply(status=200, body=b"Item", **headers):
+    def send(request):
+        request.send_response(status)
+        for name, value in ({"Content_Length": len(body)} | headers).items():
+            request.send_header(name.replace("_", "-"), value)
+        request.end_headers()
+        request.wfile.write(body if request.command == "GET" else b"")
+
+    return send
+
+
+def listing(*links):
+    return reply(body="".join(f'<a href="{link}">link</a>' for link in links).encode())
+
+
+def drop(request):
+    request.connection.close()
+
+
+def stall(request):
+    request.server.finished.wait()
+
+
+class Handler(BaseHTTPRequestHandler):
+    """Answers from `server.replies`, by method and path or by path. The last reply of a list is repeated."""
+
+    def do_GET(self):
+        self.server.log.append(f"{self.command} {self.path}")
+        replies = self.server.replies.get(self.server.log[-1]) or self.server.replies.get(self.path, [reply(404)])
+        with suppress(OSError):
+            (replies.pop(0) if len(replies) > 1 else replies[0])(self)
+
+    do_HEAD = do_GET
+
+    def log_message(self, *_):
+        pass
+
+
+@pytest.fixture
+def server(monkeypatch):
+    monkeypatch.setattr(web, "BACK_OFF_SECONDS", 0.001)
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.replies, server.log, server.finished = {}, [], Event()
+        server.url = f"http://127.0.0.1:{server.server_port}"
+        Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
+        yield server
+        server.finished.set()
+        server.shutdown()
+
+
+@pytest.fixture
+def batch(server, engine, tmp_path):
+    def run_on(*paths, **options):
+        options = {"engine": engine, "parser": "tests.batch.parsers:quick", "progress": Progress(), **options}
+        summary = run_batch([server.url + path for path in paths], tmp_path / "archive", ocr=False, **options)
+        return summary, {row["name"]: row for row in files(tmp_path / "archive").values()}
+
+    return run_on
+
+
+@pytest.mark.parametrize("failure", [reply(429), reply(503), drop, reply(body=b"It", Content_Length=4)])
+def test_a_transient_failure_is_retried(server, failure):
+    server.replies["/a.pdf"] = [failure, failure, reply()]
+    assert digest(FoundFile(f"{server.url}/a.pdf", "a.pdf")) == sha256(b"Item").hexdigest()
+
+
+@pytest.mark.parametrize("wait", ["3600", formatdate(time.time() + 86_400, usegmt=True)], ids=["seconds", "date"])
+def test_a_server_is_not_asked_again_before_retry_after(server, wait):
+    server.replies["/a.pdf"] = [reply(429, Retry_After=wait), reply()]
+    (found,) = find([f"{server.url}/a.pdf"])
+    assert "HTTP 429" in found.message
+    assert server.log == ["HEAD /a.pdf"]
+
+
+def test_failures_are_recorded_with_their_status_until_they_end(server, batch, tmp_path):
+    server.replies = {
+        "/ok.pdf": [reply()], "/busy.pdf?T=0": [reply(503)], "/private.zip": [reply(403)],
+        "HEAD /limit.pdf": [reply()], "/limit.pdf": [reply(429)], "/loop.pdf": [reply(302, Location="/loop.pdf")],
+    }  # fmt: skip
+    summary, rows = batch("/busy.pdf?T=0", "/private.zip", "/limit.pdf", "/loop.pdf", "/ok.pdf")
+    assert (summary.parsed, summary.failed) == (1, {"unreadable": 4})
+    causes = {"busy.pdf": "HTTP 503", "private.zip": "HTTP 403", "limit.pdf": "HTTP 429", "loop.pdf": "redirects"}
+    assert all(cause in rows[name]["message"] for name, cause in causes.items())
+    assert server.log.count("GET /limit.pdf") == web.ATTEMPTS
+    server.replies["/busy.pdf?T=0"] = [reply(body=b"Another item")]
+    assert batch("/busy.pdf?T=0")[1]["busy.pdf"]["status"] == "parsed"
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        assert len(archive.tables.files) == 5
+        assert {pack.source.url for pack in archive.packs()} == {f"{server.url}/ok.pdf", f"{server.url}/busy.pdf?T=0"}
+
+
+def test_a_download_that_fails_after_hashing_is_tried_by_the_next_run(server, batch):
+    server.replies["GET /a.pdf"] = [reply(), reply(), reply(403), reply()]
+    assert batch("/a.pdf")[0].failed == {"unreadable": 1}
+    assert batch("/a.pdf")[0].parsed == 1
+
+
+def test_the_timeout_covers_downloads(server, batch):
+    server.replies = {"/silent.pdf": [stall], "HEAD /slow.pdf": [reply()], "/slow.pdf": [stall]}
+    assert batch("/silent.pdf", "/slow.pdf", timeout=0.2)[0].failed == {"timeout": 2}
+
+
+@pytest.mark.parametrize(
+    ("path", "headers", "name"),
+    [
+        ("/Public%20pack.pdf?T=10", {}, "Public pack.pdf"),
+        ("/a.pdf?sig=a%2fb%3Ac&all=*&to=/", {}, "a.pdf"),
+        ("/get.aspx?ID=4", {"Content_Disposition": 'attachment; filename="Minutes 4.pdf"'}, "Minutes 4.pdf"),
+    ],
+)
+def test_a_url_is_sent_unchanged_and_gives_a_clean_name(server, path, headers, name):
+    server.replies = {f"GET {path}": [reply(**headers)], "/old": [reply(302, Location=path)]}
+    direct, redirected = find([server.url + path, f"{server.url}/old"])
+    assert direct.name == name
+    assert digest(direct) == digest(redirected) == sha256(b"Item").hexdigest()
+
+
+@pytest.mark.parametrize(("path", "media_type"), [("/old.zip?dl=1", "text/plain"), ("/get?id=1", "application/zip")])
+def test_a_zip_file_with_a_query_string_is_opened(server, path, media_type):
+    server.replies[path] = [reply(body=packed({"a.pdf": "a", "b.pdf": "b"}), Content_Type=media_type)]
+    assert [digest(one) for one in find([server.url + path])] == [sha256(text).hexdigest() for text in (b"a", b"b")]
+    assert server.log.count(f"GET {path}") == 1
+
+
+def test_a_large_zip_file_is_read_in_parts(server, monkeypatch):
+    monkeypatch.setattr(input_files, "MIN_RANGED_BYTES", 0)
+    content = packed({"a.pdf": "a"})
+
+    def part(request):
+        first, last = map(int, request.headers["Range"].removeprefix("bytes=").split("-"))
+        reply(206, content[first : last + 1])(request)
+
+    server.replies = {"HEAD /old.zip": [reply(body=content, Accept_Ranges="bytes")], "/old.zip": [reply(503), part]}
+    assert [digest(one) for one in find([f"{server.url}/old.zip"])] == [sha256(b"a").hexdigest()]
+
+
+def test_an_unmodified_file_is_not_downloaded_again(server, batch):
+    server.replies["/a.pdf"] = [reply(Last_Modified="Mon, 01 Jan 2024 00:00:00 GMT")]
+    batch("/a.pdf")
+    server.log.clear()
+    assert (batch("/a.pdf")[0].skipped, server.log) == (1, ["HEAD /a.pdf"])
+
+
+def test_a_listing_gives_its_files_and_its_failed_subfolders(server):
+    server.replies = {
+        "/tree/": [listing("?C=N;O=D", "/", "../", "#top", "a b.pdf", "notes.txt", "2030/", "/tree/2031/?C=N")],
+        "/tree/2030/": [reply(503)], "/tree/2031/": [listing("../", "c.pdf")],
+        **{f"/tree/{name}": [reply()] for name in ("a%20b.pdf", "notes.txt", "2031/c.pdf")},
+    }  # fmt: skip
+    assert [(one.name, one.reason) for one in find([f"{server.url}/tree/"])] == [
+        ("a b.pdf", None), ("notes.txt", None), ("2030", "unreadable"), ("c.pdf", None),
+    ]  # fmt: skip
+    assert [one.name for one in find([f"{server.url}/tree/*.pdf"])] == ["a b.pdf"]
