@@ -137,13 +137,15 @@ def _load_corrections(path: str | os.PathLike[str] | None) -> Mapping[str, Corre
 def _count_files(reporter: Progress, sources: Sequence[str], lines: Sequence[str]) -> None:
     """Let the reporter count the files, unless that would take more requests to a web server."""
     from agendaparse.archive.inputs.files import is_web
-    from agendaparse.archive.inputs.sources import FoundFile, find, is_web_listing, listed_sources
+    from agendaparse.archive.inputs.remote import is_web_listing
+    from agendaparse.archive.inputs.sources import FoundFile, find, listed_sources
+
+    def files_of(source: str) -> Iterable[FoundFile]:
+        return [FoundFile(source, "")] if is_web(source) else find([source])
 
     named = [one for source in sources for one in (listed_sources(lines) if source == "-" else [source])]
     if not any(map(is_web_listing, named)):
-        reporter.count(
-            lambda: (file for one in named for file in ([FoundFile(one, "")] if is_web(one) else find([one])))
-        )
+        reporter.count(lambda: (file for one in named for file in files_of(one)))
 
 
 def _find_tracking_empty(

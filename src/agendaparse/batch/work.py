@@ -76,10 +76,8 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
-        pack = _import_parser(setup.parser)(
-            fetch(job.source, job.name, setup.budget.seconds), ocr=setup.ocr, **corrected, **profiled
-        )
-        pack = _with_url(pack, job.source)
+        file = fetch(job.source, job.name, setup.budget.seconds)
+        pack = _with_url(_import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled), job.source)
         data = compress(pack.to_json())
     except Exception as error:
         outcome = _failed(job, setup, error)

@@ -15,7 +15,7 @@ from threading import Thread
 import fsspec
 import pytest
 
-from agendaparse.archive.inputs import sources
+from agendaparse.archive.inputs import sources, zips
 from agendaparse.archive.inputs.sources import digest, fetch, find
 from agendaparse.errors import SourceError
 
@@ -130,7 +130,7 @@ def test_a_nested_zip_file_is_not_opened(tmp_path):
 
 
 def test_a_zip_bomb_is_not_opened(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "MIN_BOMB_BYTES", 1 << 20)
+    monkeypatch.setattr(zips, "MIN_BOMB_BYTES", 1 << 20)
     zipped(tmp_path / "bomb.zip", {f"{n}.pdf": bytes(1 << 20) for n in range(4)})
     (found,) = find([str(tmp_path / "bomb.zip")])
     assert found.reason == "unsafe-archive"
@@ -138,7 +138,7 @@ def test_a_zip_bomb_is_not_opened(tmp_path, monkeypatch):
 
 
 def test_an_oversized_member_is_refused(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "MAX_FILE_BYTES", 1000)
+    monkeypatch.setattr(zips, "MAX_FILE_BYTES", 1000)
     zipped(tmp_path / "big.zip", {"big.pdf": bytes(2000), "small.pdf": b"x"})
     assert [found.reason for found in find([str(tmp_path / "big.zip")])] == ["too-large", None]
 

@@ -19,8 +19,6 @@ from tempfile import TemporaryDirectory, TemporaryFile
 from typing import Any, BinaryIO, Final
 from urllib.parse import unquote_to_bytes
 
-import fsspec
-
 from agendaparse.errors import SourceError
 from agendaparse.extras import install_command
 from agendaparse.readers.containers import BROKEN
@@ -38,6 +36,8 @@ _LOCAL: Final = "file://"
 
 def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
     """Return the filesystem and path of a URL. Listings are not cached, so files written by others are seen."""
+    import fsspec  # optional, and not needed for local files
+
     start, separator, rest = url.partition("::")
     is_in_name = bool(separator) and "://" in start and "://" not in rest and not url.startswith(("zip:", "tar:"))
     # fsspec takes any "::" for a chain of filesystems.

@@ -176,10 +176,9 @@ async def _response(
 def _unchanged(url: str) -> URL:
     """The URL as typed, on which a signature may depend. Only characters that cannot be sent are encoded."""
     parts = urlsplit(url)
-    target = quote(
-        f"{parts.path}?{parts.query}" if parts.query else parts.path, _LEFT_AS_TYPED, errors="surrogateescape"
-    )
-    return URL(f"{URL(f'{parts.scheme}://{parts.netloc}')}{target}", encoded=True)
+    origin = URL(f"{parts.scheme}://{parts.netloc}")
+    target = f"{parts.path}?{parts.query}" if parts.query else parts.path
+    return URL(f"{origin}{quote(target, _LEFT_AS_TYPED, errors='surrogateescape')}", encoded=True)
 
 
 def _with_retries(attempt: Callable[[aiohttp.ClientSession], Awaitable[T]], url: str, seconds: float) -> T:

@@ -1,0 +1,104 @@
+"""An input file, and the rules for leaving one out, wherever it was found."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Final
+from urllib.parse import unquote
+
+from agendaparse.archive.inputs.files import (
+    DOWNLOAD_SECONDS,
+    opened,
+)
+from agendaparse.archive.inputs.working_files import working_file_kind
+from agendaparse.errors import SourceError, failure_reason
+from agendaparse.readers.source import HEAD_SIZE, readable_name
+
+ZIP: Final = ".zip"
+ARCHIVE_DESCRIPTOR: Final = "archive.json"
+GLOB_CHARS: Final = frozenset("*?[")
+_NEVER_HIDDEN: Final = (".pdf", ZIP)
+"""Files with these extensions are read even if they are hidden."""
+_SYSTEM_FILES: Final = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
+
+
+@dataclass(frozen=True, slots=True)
+class FoundFile:
+    """An input file.
+
+    Attributes:
+        source: Its path or URL.
+        name: Its name without the folder.
+        size: Size in bytes, if known.
+        modified: Modification time or entity tag, if known.
+        reason: Why it cannot be read, such as "unsafe-archive"; None if it can.
+        message: That reason as a sentence.
+        kind: What it is, if it was left out because it is not a paper, such as "settings file".
+        remedy: What to do about the reason, if that is known.
+    """
+
+    source: str
+    name: str
+    size: int | None = None
+    modified: str | None = None
+    reason: str | None = None
+    message: str | None = None
+    kind: str | None = None
+    remedy: str | None = None
+
+
+def unreadable_file(source: str, reason: str, message: str) -> FoundFile:
+    """An input file that cannot be read, with the reason."""
+    return FoundFile(source, clean_name(source.partition("::")[0]), reason=reason, message=message)
+
+
+def failed_request(url: str, error: SourceError) -> FoundFile:
+    """A URL that could not be read, with the cause."""
+    return FoundFile(
+        url, clean_name(name_in(url)), reason=failure_reason(error), message=str(error), remedy=error.remedy
+    )
+
+
+def clean_name(path: str) -> str:
+    """The last part of a path or URL, whatever separators it was written with, without control characters."""
+    last = readable_name(path).replace("\\", "/").rstrip("/").rpartition("/")[2]
+    return "".join(char for char in last if char.isprintable())
+
+
+def name_in(url: str) -> str:
+    """The last part of a URL's path, decoded."""
+    return unquote(url.partition("#")[0].partition("?")[0].rstrip("/").rpartition("/")[2])
+
+
+def unless_working_file(found: FoundFile, first_bytes: Callable[[], bytes] | None = None) -> FoundFile:
+    """Give a README, a profile or the like a `reason`, so that it is recorded but not parsed."""
+    kind = None if found.reason else working_file_kind(found.name, first_bytes or partial(read_head, found.source))
+    if kind is None:
+        return found
+    return replace(found, reason="not-a-pdf", message=f"{found.name!r} is a {kind}, not a paper.", kind=kind)
+
+
+def read_head(source: str, seconds: float = DOWNLOAD_SECONDS) -> bytes:
+    """The first bytes of a file, or none if it cannot be read."""
+    try:
+        with opened(source, seconds) as file:
+            return file.read(HEAD_SIZE)
+    except SourceError:
+        return b""
+
+
+def is_archive(source: str, seconds: float = DOWNLOAD_SECONDS) -> bool:
+    """Whether a file is the `archive.json` of an agendaparse archive."""
+    from agendaparse.archive.storage.folder import FORMAT  # needs the optional libraries, which `check` does not
+
+    return FORMAT.encode() in read_head(source, seconds)
+
+
+def is_hidden(path: str) -> bool:
+    """Whether a file is hidden, or belongs to the operating system or an editor."""
+    parts = path.lower().replace("\\", "/").split("/")
+    if parts[-1].endswith(_NEVER_HIDDEN):
+        return False
+    return parts[-1] in _SYSTEM_FILES or any(part.startswith((".", "~$", "__macosx")) for part in parts)

@@ -1,0 +1,142 @@
+"""Find the files in a bucket, on another fsspec filesystem or on a web server."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import partial
+from typing import Any, Final
+from urllib.parse import unquote
+
+from fsspec.utils import glob_translate
+
+from agendaparse.archive.inputs.files import (
+    DOWNLOAD_SECONDS,
+    filesystem_of,
+    is_web,
+    web_client,
+)
+from agendaparse.archive.inputs.found import (
+    ARCHIVE_DESCRIPTOR,
+    GLOB_CHARS,
+    ZIP,
+    FoundFile,
+    clean_name,
+    failed_request,
+    is_archive,
+    is_hidden,
+    name_in,
+    read_head,
+    unless_working_file,
+    unreadable_file,
+)
+from agendaparse.archive.inputs.zips import find_in_zip
+from agendaparse.errors import SourceError
+
+MAX_WEB_DEPTH: Final = 20
+"""Levels of subfolders that are listed on a web server, where a symbolic link can make them endless."""
+_ZIPPED_DOCUMENTS: Final = (".docx", ".odt", ".xlsx", ".ods", ".pptx", ".odp")
+
+
+def find_remote(url: str) -> Iterator[FoundFile]:
+    """Find the files at a URL of any fsspec filesystem: a folder, a glob or one file."""
+    try:
+        filesystem, path = filesystem_of(url)
+        infos, in_folder = _list_remote(filesystem, path, url)
+    except Exception as error:  # each filesystem has its own exceptions
+        yield unreadable_file(url, "unreadable", f"{url!r} could not be read: {type(error).__name__}: {error}")
+        return
+    for info in sorted(infos, key=lambda info: str(info["name"])):
+        if info.get("type") == "directory" or info["name"].endswith("/"):  # a bucket marks a folder with such an object
+            continue
+        location = str(filesystem.unstrip_protocol(info["name"]))
+        size = info.get("size")
+        if location.lower().endswith(ZIP):
+            yield from find_in_zip(location, size)
+        else:
+            found = FoundFile(location, clean_name(location), size, _version_tag(info))
+            yield _unless_remote_working_file(found) if in_folder else found
+
+
+def _list_remote(filesystem: Any, path: str, url: str) -> tuple[list[dict[str, Any]], bool]:
+    """The fsspec details of the files that a glob, folder or single URL refers to, and whether it is a folder."""
+    if GLOB_CHARS & set(path) and not filesystem.exists(path):
+        return list(filesystem.glob(path, detail=True).values()), False
+    if not (url.endswith("/") or filesystem.isdir(path)):
+        return [filesystem.info(path)], False
+    files = filesystem.find(path, detail=True)
+    archives = tuple(
+        name.removesuffix(ARCHIVE_DESCRIPTOR)
+        for name in files
+        if name.endswith(f"/{ARCHIVE_DESCRIPTOR}") and is_archive(filesystem.unstrip_protocol(name))
+    )
+    visible = [
+        info for name, info in files.items() if not name.startswith(archives) and not is_hidden(name.removeprefix(path))
+    ]
+    return visible, True
+
+
+def _version_tag(info: dict[str, Any]) -> str | None:
+    for key in ("ETag", "etag", "content_hash", "mtime", "LastModified", "last_modified", "created"):
+        if info.get(key):
+            return str(info[key])
+    return None
+
+
+def _unless_remote_working_file(found: FoundFile, seconds: float = DOWNLOAD_SECONDS) -> FoundFile:
+    """Like `unless_working_file`, but without downloading every web page to look for review pages."""
+    if found.name.lower().endswith(".html"):
+        return found
+    return unless_working_file(found, partial(read_head, found.source, seconds))
+
+
+def is_web_listing(source: str) -> bool:
+    """Whether a source is a folder or a glob on a web server. A URL with a query string is one file."""
+    return is_web(source) and "?" not in source and (source.endswith("/") or "*" in source)
+
+
+def find_on_web(url: str, seconds: float) -> Iterator[FoundFile]:
+    """Find the files at a URL on a web server: a directory listing, a glob or one file."""
+    if not is_web_listing(url):
+        yield from _web_file(url, seconds)
+        return
+    folder = url[: url.partition("*")[0].rindex("/") + 1]
+    pattern = url.removeprefix(folder)
+    depth = MAX_WEB_DEPTH if "**" in pattern or not pattern else pattern.count("/")
+    for link in _web_links(folder, depth, seconds):
+        if isinstance(link, FoundFile):
+            yield link
+        elif not pattern and not is_hidden(unquote(link.removeprefix(folder))):
+            yield from (_unless_remote_working_file(found, seconds) for found in _web_file(link, seconds))
+        elif pattern and re.match(glob_translate(pattern), link.removeprefix(folder).partition("?")[0]):
+            yield from _web_file(link, seconds)
+
+
+def _web_links(folder: str, depth: int, seconds: float) -> Iterator[str | FoundFile]:
+    """The URLs of the files in a directory listing and its subfolders, and a problem for each listing that fails."""
+    waiting, seen = [folder], {folder}
+    while waiting:
+        url = waiting.pop()
+        try:
+            links = [link for link in web_client().list_folder(url, seconds) if link not in seen]
+        except SourceError as error:
+            yield failed_request(url, error)
+            continue
+        seen.update(links)
+        if url + ARCHIVE_DESCRIPTOR not in links or not is_archive(url + ARCHIVE_DESCRIPTOR, seconds):
+            folders = [link for link in links if is_web_listing(link)]
+            yield from (link for link in links if not is_web_listing(link))
+            waiting += [link for link in reversed(folders) if link.removeprefix(folder).count("/") <= depth]
+
+
+def _web_file(url: str, seconds: float) -> Iterator[FoundFile]:
+    try:
+        file = web_client().describe(url, seconds)
+    except SourceError as error:
+        yield failed_request(url, error)
+        return
+    name = clean_name(file.name or name_in(url))
+    if name.lower().endswith(ZIP) or (file.is_zip and not name.lower().endswith(_ZIPPED_DOCUMENTS)):
+        yield from find_in_zip(url, file.size, seconds)
+    else:
+        yield FoundFile(url, name, file.size, file.modified)
