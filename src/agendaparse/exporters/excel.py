@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-import os
+import errno
+import tempfile
+import traceback
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from io import BytesIO
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
+from lxml.etree import SerialisationError
+
 from agendaparse.archive.definitions.columns import ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.errors import UsageError
+from agendaparse.errors import SourceError, UsageError
 from agendaparse.exporters.atomic import atomic_write
 from agendaparse.exporters.cells import safe_cell
 from agendaparse.exporters.printed import printed_tables
@@ -52,20 +58,48 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = MAX_ROWS)
 
     Raises:
         UsageError: openpyxl is not installed.
+        SourceError: The file, or a temporary file, cannot be written.
     """
     try:
         from openpyxl import Workbook
     except ImportError as error:
         raise UsageError("Excel files need openpyxl.", remedy=f"Run: {install_command('excel')}") from error
-    book = Workbook(write_only=True)
+    book, content = Workbook(write_only=True), BytesIO()
+    try:
+        _write_sheets(book, rowset, rows_per_sheet)
+        book.save(content)
+    except (OSError, SerialisationError) as error:  # openpyxl writes each sheet to a temporary file
+        _abandon(book, error)
+        raise _temporary_file_error(error) from error
+    with atomic_write(target) as temporary:
+        temporary.write_bytes(content.getbuffer())
+    return [target]
+
+
+def _write_sheets(book: Any, rowset: Rowset, rows_per_sheet: int) -> None:
     contents = book.create_sheet("contents")
     file_names = {row["pack"]: row["name"] for row in rows(rowset, "files") if row["status"] == "parsed"}
     summaries = [_write_table(book, rowset, table, file_names, rows_per_sheet - 1) for table in TABLES.values()]
     summaries = [summary for summary in summaries if summary.rows]
     _write_contents(contents, [*summaries, *_write_printed_tables(book, rowset)])
-    with atomic_write(target) as temporary, os.fdopen(os.open(temporary, os.O_RDWR | os.O_CREAT, 0o666), "wb") as file:
-        book.save(file)
-    return [target]
+
+
+def _abandon(book: Any, error: Exception) -> None:
+    """Close the unfinished files. Left to the garbage collector, each would print a traceback."""
+    for sheet in book.worksheets:
+        for stream in (sheet._rows, sheet._writer):
+            with suppress(Exception):
+                stream.close()
+    traceback.clear_frames(error.__traceback__)  # closes openpyxl's zip file while its buffer is still open
+
+
+def _temporary_file_error(error: Exception) -> SourceError:
+    if not isinstance(error, OSError):  # lxml gives only the name of the error, such as "IO_ENOSPC"
+        error = OSError(getattr(errno, str(error).removeprefix("IO_"), errno.EIO), str(error))
+    return SourceError(
+        str(SourceError.for_writing(tempfile.tempdir or "the temporary folder", error)),
+        remedy="Free some space for temporary files, or set TMPDIR to a folder on another disk.",
+    )
 
 
 def _write_table(
