@@ -12,7 +12,7 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch.plan import KnownFiles
 from tests.batch.archives import table
 from tests.cli.commands import run
-from tests.readers.word.build import docx, p
+from tests.readers.word.build import docx, p, packed
 
 pytestmark = pytest.mark.usefixtures("shared_workers")
 
@@ -97,8 +97,11 @@ def test_a_working_file_that_is_stored_as_a_paper_stays_one(papers):
 
 
 def test_a_failure_is_removed_once_the_file_is_read(papers):
-    batch(source="papers/late.md")
-    assert rows() == [("late.md", "failed")]
+    batch("papers/2031", "papers/old.zip", source="papers/late.md")
+    assert rows() == [("2031", "failed"), ("late.md", "failed"), ("old.zip", "failed")]
     (papers / "late.md").write_bytes(AGENDA + b"3. Close\n")
+    (papers / "2031").mkdir()
+    (papers / "2031/copy.md").write_bytes(AGENDA)
+    (papers / "old.zip").write_bytes(packed({"old.md": AGENDA}))
     batch()
-    assert rows() == [("agenda.md", "parsed"), ("late.md", "parsed")]
+    assert rows() == [("agenda.md", "parsed"), ("copy.md", "duplicate"), ("late.md", "parsed"), ("old.md", "duplicate")]

@@ -89,8 +89,11 @@ class Planner:
             yield done if done is not None and self.known.has_current_profile(done) else job
 
     def _supersede_failure(self, file: FoundFile) -> None:
-        if failure := self.known.unread.pop(file.source, None):
-            self.superseded.append(failure)
+        """Note the earlier failures of a file that has been read, and of the zip file and folders that it is in."""
+        if unread := self.known.unread:
+            outer = file.source.partition("::")[2] if file.source.startswith("zip://") else file.source
+            folders = (outer[:end] for slash in re.finditer("/", outer) for end in slash.span())
+            self.superseded += [unread.pop(source) for source in (file.source, outer, *folders) if source in unread]
 
     def _unless_known(self, outcome: Outcome) -> Iterator[Outcome]:
         if self.known.has(outcome.job.id):
