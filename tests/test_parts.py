@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.cli import app
-from agendaparse.pipeline.parts import ALL_PARTS, FIRST_PAGES, GROWTH
+from agendaparse.pipeline.parts import ALL_PARTS, FIRST_PAGES, FRONT_PARTS, GROWTH
 from tests.conftest import FIXTURES
 from tests.corpus import parsed, shared_pdfs
 
@@ -19,8 +19,8 @@ PACK = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
 @pytest.mark.parametrize("part", ALL_PARTS)
 def test_a_part_has_the_values_of_a_full_parse_and_the_others_are_empty(part):
     pack, full = agendaparse.parse(PACK, parts=[part]), parsed(PACK)
-    values = [one.model_dump(include={part}, exclude={"sections": {"__all__": {"quality"}}}) for one in (pack, full)]
-    assert values[0] == values[1]  # coverage is not measured in a partial parse
+    assert getattr(pack, part) == getattr(full, part)
+    assert pack.quality == full.quality or (part in FRONT_PARTS and pack.quality is None)
     assert getattr(pack, part)
     assert [other for other in ALL_PARTS if getattr(pack, other)] == [part]
     assert (pack.parts, full.parts, pack.source) == ((part,), None, full.source)
@@ -43,7 +43,7 @@ def test_the_agenda_of_a_long_pack_needs_only_its_first_pages():
     read = []
     pack = agendaparse.parse(long.getvalue(), parts=["agenda"], progress=lambda done, _: read.append(done))
     assert pack.agenda == parsed(PACK).agenda
-    assert pack.source.page_count == 300
+    assert (pack.source.page_count, pack.quality) == (300, None)
     assert max(read) == FIRST_PAGES < 300 / GROWTH
 
 
@@ -60,3 +60,27 @@ def test_the_command_takes_a_list_of_parts():
     assert found["rag_tables"]
     assert not found["minutes"]
     assert CliRunner().invoke(app, ["parse", str(PACK), "--parts", "nonsense"]).exit_code == 2
+
+
+FILES = [
+    b"Quarley Borough Council\n\nMeeting of the Parks Committee on 1 April 2031 at 7 pm\n\nAGENDA\n\n"
+    b"1. Apologies\n\n2. Minutes of the last meeting\n\n3. Allotment Rents",
+    b"Minutes of the meeting of the Parks Committee\n\n1. APOLOGIES\n\nNone.\n\n2. RENTS\n\nRESOLVED that they rise.",
+    b"Allotment Rents\n\nReport to: Parks Committee\n\nReport of: Clerk\n\n1. Recommendation\n\nThat they be frozen.",
+]
+
+
+@pytest.mark.parametrize("part", ["agenda", "minutes", "reports", "sections"])
+def test_a_part_of_several_files_has_the_values_of_a_full_parse(part):
+    pack, full = agendaparse.parse(FILES, parts=[part]), agendaparse.parse(FILES)
+    assert (full.minutes[0].agenda_item, full.reports[0].agenda_item) == ("2", "3")
+    assert (getattr(pack, part), pack.quality) == (getattr(full, part), full.quality)
+
+
+def test_corrections_to_other_parts_raise_no_warning(tmp_path):
+    changes = [{"action": "correct", "path": "meeting.venue", "value": "The Hall"}]
+    saved = tmp_path / "saved.json"
+    saved.write_text(json.dumps({"sha256": agendaparse.parse(FILES[0]).source.sha256, "changes": changes}))
+    pack, full = (agendaparse.parse(FILES[0], parts=parts, corrections=saved) for parts in (["agenda"], None))
+    assert (pack.diagnostics, pack.quality) == (full.diagnostics, full.quality)
+    assert (len(pack.corrections), len(full.corrections)) == (0, 1)

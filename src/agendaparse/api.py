@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, NamedTuple, cast
 
+from agendaparse.arguments import checks_types
 from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout, Notice
 from agendaparse.errors import UsageError
@@ -21,7 +22,7 @@ from agendaparse.pipeline.check import checked
 from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
-from agendaparse.pipeline.parts import ALL_PARTS, FRONT_PARTS, checked_parts, lay_out_front, needs_later_pages
+from agendaparse.pipeline.parts import ALL_PARTS, checked_parts, only_parts, parse_front
 from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
 from agendaparse.readers import (
     Engine,
@@ -44,6 +45,7 @@ if TYPE_CHECKING:
 Progress = Callable[[int, int], None]
 
 
+@checks_types("source")
 def parse(
     source: SourceLike | Sequence[SourceLike],
     *,
@@ -55,7 +57,7 @@ def parse(
     form: Form | None = None,
     tables: Tables = "auto",
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
-    parts: Iterable[PartName] | None = None,
+    parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
 ) -> AgendaPack:
     """Parse an agenda pack, or any paper from one.
@@ -75,7 +77,8 @@ def parse(
         corrections: A corrections file saved from a review page, a folder of them, or the result of
             `load_corrections`. Those for this document are applied and listed in `AgendaPack.corrections`.
         parts: The fields of `AgendaPack` to fill, such as `["agenda"]`. They get the same values as in a full parse,
-            and the others stay empty. For "meeting", "membership" and "agenda", only the first pages of a PDF are read.
+            and the others stay empty. For "meeting", "membership" and "agenda", only the first pages of a PDF are read;
+            `quality` is then None if there are more.
         profile: The council's own names and wording: a `Profile`, the path of a TOML file or a mapping.
 
     Returns:
@@ -105,18 +108,17 @@ def parse(
             return _layout_of(document, table_reader)
 
         with _collector_paused():
-            front_only = wanted and FRONT_PARTS.issuperset(wanted) and pages is None and is_pdf(opened, form)
-            pack = gather(lay_out_front(lay_out_pages), wanted) if front_only else None
-            if pack is None or needs_later_pages(pack):
-                pack = gather(lay_out_pages(pages), wanted)
+            front_only = pages is None and corrections is None and is_pdf(opened, form)
+            pack = parse_front(lay_out_pages, gather, wanted, merged=file is not source) if front_only else None
+            pack = pack or gather(lay_out_pages(pages))
         return pack if corrections is None else with_corrections(pack, corrections)
 
     with using_profile(profile):
         if not isinstance(source, list | tuple):
-            return parse_file(cast("SourceLike", source))
+            return only_parts(parse_file(cast("SourceLike", source)), wanted)
         if not source:
             raise UsageError("There is no file to parse.", remedy="Give at least one.")
-        return merge_packs([parse_file(file) for file in source])
+        return only_parts(merge_packs([parse_file(file) for file in source]), wanted)
 
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:

@@ -16,6 +16,7 @@ from typing import Annotated, Any, Self
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, model_validator
 
+from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import fold, normalise
@@ -218,6 +219,7 @@ class Profile(_TomlTable):
     rag_columns: RagColumns = Field(default=RagColumns(), description="More column headers of RAG tables.")
 
     @classmethod
+    @checks_types()
     def load(cls, path: str | os.PathLike[str]) -> Profile:
         """Read a profile from a TOML file.
 

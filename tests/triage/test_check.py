@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import pickle
 
 import pytest
 from typer.testing import CliRunner
@@ -11,6 +12,7 @@ import agendaparse
 from agendaparse.cli import app
 from tests.checks.test_quality import MINUTES, UNDATED
 from tests.conftest import ROOT
+from tests.readers.word.build import packed
 
 
 def run(*arguments):
@@ -107,3 +109,36 @@ def test_a_missing_source_and_foreign_json_are_errors(tmp_path):
     (tmp_path / "settings.json").write_text("{}")
     assert run("check", tmp_path / "absent").exit_code == 3
     assert run("check", tmp_path / "settings.json").exit_code == 2
+
+
+def test_nothing_in_a_folder_is_dropped_without_a_word(tmp_path):
+    line = agendaparse.parse(MINUTES.encode()).to_json()
+    (tmp_path / "all.jsonl").write_text("\n".join([line, line[:200], "{}", line]), "utf-8")
+    (tmp_path / "cut.json").write_text(line[:200], "utf-8")
+    (tmp_path / "cut.zip").write_bytes(b"PK\x03\x04 and no more")
+    (tmp_path / "gone.pdf").symlink_to(tmp_path / "nowhere")
+    (tmp_path / "invalid.json").write_text(line.replace('"present"', '"asleep"'), "utf-8")
+    (tmp_path / "papers.zip").write_bytes(packed({"2031/minutes.md": MINUTES, "README": "Notes", "one.json": line}))
+    (tmp_path / "settings.json").write_text("{}")
+    report = agendaparse.check(tmp_path)
+    assert [(paper.source.rpartition("/")[2], *paper.reasons) for paper in report.papers if paper.error] == [
+        ("all.jsonl:2", "damaged"), ("all.jsonl:3", "damaged"), ("cut.json", "damaged"), ("cut.zip", "damaged"),
+        ("gone.pdf", "unreadable"), ("invalid.json", "damaged"),
+    ]  # fmt: skip
+    assert [paper.load().source.name for paper in report.papers if not paper.error] == [None, None, "minutes.md", None]
+    assert str(report).endswith("Skipped because they are not papers or results: 2.")
+
+
+def test_a_profile_applies_to_the_papers(tmp_path):
+    (tmp_path / "minutes.md").write_text(MINUTES.replace("Alderwick District Council", "Minutes"))
+    (paper,) = agendaparse.check(tmp_path, profile={"council": "Quarley Borough Council"}).papers
+    assert paper.council == "Quarley Borough Council"
+
+
+def test_the_report_can_be_pickled(papers, batch):
+    pack = agendaparse.parse(papers / "good.md")
+    report = agendaparse.check(papers / "good.md", pack, batch[0], profile={"members": ["Ann Ash"]})
+    copy = pickle.loads(pickle.dumps(report))
+    assert (copy, str(copy)) == (report, str(report))
+    assert copy.papers[1].load() == pack
+    assert all(paper.review().startswith("<!") for paper in copy.papers[:3])

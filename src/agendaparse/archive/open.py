@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from agendaparse.arguments import checks_types
 from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
 
@@ -26,6 +27,7 @@ def archive_needed() -> Iterator[None]:
         ) from error
 
 
+@checks_types()
 def open_archive(path: str | os.PathLike[str], **options: Any) -> Archive:
     """Open an archive that `agendaparse batch` made.
 

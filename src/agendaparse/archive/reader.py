@@ -22,6 +22,7 @@ from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
 from agendaparse.archive.storage.migrations import read_pack
+from agendaparse.arguments import checks_types
 from agendaparse.deferred import deferred
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
@@ -48,6 +49,10 @@ class Archive(NotebookDisplay):
         self.store = store
         self._catalogue = load_catalogue(store)
         self.tables = Tables(self._catalogue)
+
+    def __reduce__(self) -> tuple[type[Archive], tuple[Store]]:
+        """Pickle only the location. Unpickling opens the archive again."""
+        return Archive, (self.store,)
 
     def __enter__(self) -> Archive:
         """Return the archive."""
@@ -86,6 +91,7 @@ class Archive(NotebookDisplay):
         if connections is not None:
             connections.close()
 
+    @checks_types()
     def sql(
         self, query: str, params: Mapping[str, object] | None = None, *, since_run: bool = False
     ) -> duckdb.DuckDBPyRelation:
@@ -110,6 +116,7 @@ class Archive(NotebookDisplay):
         tables = self._last_run_tables if since_run else self.tables
         return self._connections.for_thread(f"sql {since_run}", lambda: SqlConnection(tables)).run(query, params)
 
+    @checks_types()
     def meeting(
         self, council: str | None = None, committee: str | None = None, date: dt.date | str | None = None
     ) -> ArchivedMeeting | None:
@@ -128,6 +135,7 @@ class Archive(NotebookDisplay):
         """
         return find_meeting(self.tables, council, committee, date)
 
+    @checks_types()
     def person(self, name: str, *, council: str | None = None) -> list[ArchivedPerson]:
         """Find people by name, across meetings and spellings.
 
@@ -143,6 +151,7 @@ class Archive(NotebookDisplay):
         """
         return find_people(self.tables, name, council)
 
+    @checks_types()
     def search(
         self,
         words: str,
@@ -186,6 +195,7 @@ class Archive(NotebookDisplay):
             limit=limit, added=last_run(self.store) if since_run else None,
         )  # fmt: skip
 
+    @checks_types()
     def rag_history(
         self,
         ref: str | None = None,
@@ -210,6 +220,7 @@ class Archive(NotebookDisplay):
         """
         return find_histories(self.tables, ref, title=title, council=council, committee=committee)
 
+    @checks_types()
     def pack(self, sha256: str) -> AgendaPack:
         """Load a pack as `parse` returned it.
 
@@ -232,6 +243,7 @@ class Archive(NotebookDisplay):
                 seen.add(row["json"])
                 yield read_pack(self.store, row["json"])
 
+    @checks_types()
     def chunks(self, max_chars: int = MAX_CHARS) -> Iterator[TextChunk]:
         """Cut the text of every pack into chunks for search and retrieval, as `AgendaPack.chunks` does.
 
@@ -243,6 +255,7 @@ class Archive(NotebookDisplay):
         """
         return archive_chunks(self.tables, max_chars)
 
+    @checks_types()
     def review(self, cited: Citation | ArchivedMeeting | str) -> str:
         """Show a document beside its result, as `agendaparse.review` does.
 
@@ -260,6 +273,7 @@ class Archive(NotebookDisplay):
         page: str = deferred("review")(self, cited)
         return page
 
+    @checks_types()
     def source(self, sha256: str) -> Source:
         """Find the file that a pack was read from.
 
@@ -283,10 +297,12 @@ class Archive(NotebookDisplay):
             remedy="If you have a copy, run: agendaparse.review(path, pack=archive.pack(sha256)).",
         )
 
+    @checks_types()
     def cite(self, row: Mapping[str, Any]) -> Citation:
         """Return the file and page that a row of any table was read from."""
         return citation(row, self.file_names([row["pack"]]))
 
+    @checks_types()
     def file_names(self, packs: Collection[str]) -> dict[str, str]:
         """Names of the files that some packs were read from, by `pack`."""
         return file_names(self._catalogue, packs)

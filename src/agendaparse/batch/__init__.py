@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.open import archive_needed
+from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.errors import UsageError
 from agendaparse.version import PARSER_VERSION
 
@@ -23,8 +24,9 @@ __all__ = ["run_batch"]
 PARSER = "agendaparse.api:parse"
 
 
+@checks_types()
 def run_batch(
-    sources: Sequence[str],
+    sources: Sequence[str | os.PathLike[str]],
     out: str | os.PathLike[str],
     *,
     lines: Iterable[str] = (),
@@ -87,6 +89,8 @@ def run_batch(
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.readers.scan.availability import INSTALL, ocr_missing
+    _check_helpers(engine, progress)
+    names = [os.fspath(source) for source in sources]
     loaded = _load_profile(profile)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)
@@ -103,19 +107,27 @@ def run_batch(
     reporter = progress or suitable()
     try:
         with reporter:
-            _count_files(reporter, sources, listed)
+            _count_files(reporter, names, listed)
             empty: list[str] = []
             summary = BatchRun(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
-                reporter.passing(_find_tracking_empty(sources, listed, timeout, empty)), redo=redo, retry=retry,
+                reporter.passing(_find_tracking_empty(names, listed, timeout, empty)), redo=redo, retry=retry,
                 reset_corrections=reset_corrections,
             )  # fmt: skip
             rejected = summary.failed or summary.left
             accepted = summary.parsed or summary.duplicates or summary.skipped or summary.corrections_missing
-            summary.empty = tuple(sources if rejected and not accepted else empty)
+            summary.empty = tuple(names if rejected and not accepted else empty)
             return summary
     finally:
         if running_engine is not engine:
             running_engine.close()
+
+
+def _check_helpers(engine: object, progress: object) -> None:
+    """Check the arguments whose types `checks_types` cannot see, because they are imported late."""
+    if not isinstance(engine, str) and not hasattr(engine, "submit"):
+        raise wrong_type(run_batch, "engine", engine)
+    if progress is not None and not hasattr(progress, "passing"):
+        raise wrong_type(run_batch, "progress", progress)
 
 
 def _load_profile(profile: ProfileLike | None) -> Profile | None:
@@ -144,7 +156,7 @@ def _count_files(reporter: Progress, sources: Sequence[str], lines: Sequence[str
         return [FoundFile(source, "")] if is_web(source) else find([source])
 
     named = [one for source in sources for one in (listed_sources(lines) if source == "-" else [source])]
-    if not any(map(is_web_listing, named)):
+    if not any(is_web_listing(one) or (is_web(one) and ".zip" in one.lower()) for one in named):
         reporter.count(lambda: (file for one in named for file in files_of(one)))
 
 

@@ -9,6 +9,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from agendaparse.arguments import checks_types
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import reassessed
@@ -19,6 +20,7 @@ from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Correction, Diagnostic
 
 
+@checks_types()
 def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[str, Corrections]) -> AgendaPack:
     """Apply the corrections that were saved for a pack's paper.
 
@@ -40,6 +42,7 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
     return reassessed(pack.model_copy(update={"diagnostics": (*pack.diagnostics, unplaced)}))
 
 
+@checks_types()
 def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     """Apply corrections to the pack they were made for.
 

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
+from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models import CorrectionAction, Where
 
@@ -61,6 +62,7 @@ class Corrections(BaseModel):
         return hashlib.sha256(self.model_dump_json(include={"changes"}).encode()).hexdigest()[:8]
 
 
+@checks_types()
 def load_corrections(place: str | os.PathLike[str]) -> dict[str, Corrections]:
     """Load saved corrections.
 

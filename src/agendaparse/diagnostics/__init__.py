@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from difflib import get_close_matches
 from types import MappingProxyType
 
+from agendaparse.arguments import checks_types
 from agendaparse.diagnostics import corrections, files, meetings, quality, tables
 from agendaparse.diagnostics.entry import CatalogueEntry, Severity
 from agendaparse.errors import UsageError
@@ -30,6 +31,7 @@ CATALOGUE: Mapping[str, CatalogueEntry] = MappingProxyType(
 """Every diagnostic code and what it means."""
 
 
+@checks_types()
 def entry_for(code: str) -> CatalogueEntry:
     """Find a code in the catalogue.
 

@@ -7,6 +7,7 @@ from itertools import islice
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from agendaparse.arguments import checks_types
 from agendaparse.display.picture import SCALE, draw_text
 from agendaparse.errors import UsageError
 from agendaparse.models import Where
@@ -40,6 +41,7 @@ class CitedPage(NamedTuple):
     name: str = ""
 
 
+@checks_types()
 def show_evidence(source: SourceLike | Archive, record: Any, *, password: str | None = None) -> Image:
     """Show where a record is printed.
 

@@ -9,6 +9,7 @@ import datetime
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
+from agendaparse.arguments import checks_types
 from agendaparse.display.status import COLOURS, DARK, status_word
 from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
@@ -25,6 +26,7 @@ MAX_LABEL_CHARS = 38  # of a table's or row's name
 MIN_LABELLED_SHARE = 0.035  # of the longest bar; a shorter segment has no space for its number
 
 
+@checks_types("tables")
 def plot_rag_bars(
     tables: AgendaPack | RagTable | Iterable[RagTable], ax: Axes | None = None, *, share: bool = False
 ) -> Axes:
@@ -43,7 +45,7 @@ def plot_rag_bars(
         UsageError: Something other than RAG tables was given.
     """
     tables = _rag_tables(tables)
-    axes = ax if ax is not None else _new_axes(1.1 + 0.45 * max(len(tables), 1))
+    axes = _axes(ax, 1.1 + 0.45 * max(len(tables), 1))
     positions = range(len(tables))
     left = [0.0] * len(tables)
     for status in COLOURS:
@@ -79,6 +81,7 @@ def plot_rag_bars(
     return axes
 
 
+@checks_types("history")
 def plot_status_timeline(
     history: Mapping[datetime.date, RagTable] | Iterable[tuple[datetime.date, RagTable] | AgendaPack] | AgendaPack,
     ax: Axes | None = None,
@@ -104,11 +107,7 @@ def plot_status_timeline(
     for _, table in pairs:
         for row in table.rows:
             names.setdefault(_identity(row.ref, row.title), " ".join(filter(None, (row.ref, row.title))))
-    axes = (
-        ax
-        if ax is not None
-        else _new_axes(1.4 + 0.3 * max(len(names), 1), min(4.5 + 0.7 * len(pairs), MAX_WIDTH_INCHES))
-    )
+    axes = _axes(ax, 1.4 + 0.3 * max(len(names), 1), min(4.5 + 0.7 * len(pairs), MAX_WIDTH_INCHES))
     positions = {identity: position for position, identity in enumerate(names)}
     seen: set[RagStatus | None] = set()
     for column, (_, table) in enumerate(pairs):
@@ -166,7 +165,12 @@ def _meeting_date(pack: AgendaPack) -> datetime.date | None:
     return next((record.date for record in (pack.meeting, *pack.reports) if record and record.date), None)
 
 
-def _new_axes(height: float, width: float = 8.0) -> Axes:
+def _axes(ax: Axes | None, height: float, width: float = 8.0) -> Axes:
+    """The caller's axes, or new ones of this size in inches."""
+    if ax is not None:
+        if not hasattr(ax, "barh"):
+            raise UsageError(f"The argument 'ax' cannot be a {type(ax).__name__}.", remedy="Give one matplotlib Axes.")
+        return ax
     try:
         from agendaparse.display.drawing import new_drawing
     except ImportError as error:

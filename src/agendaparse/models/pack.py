@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from pydantic import BeforeValidator, Field
 
+from agendaparse.arguments import checks_types
 from agendaparse.deferred import deferred
 from agendaparse.models import navigation
 from agendaparse.models.agenda import AgendaItem, full_numbers
@@ -127,6 +128,7 @@ class AgendaPack(MarkdownMixin, Model):
             raise KeyError(f"The agenda has no item {item!r}. Its numbered items are: {numbers}.")
         return navigation.papers_for(self, found)
 
+    @checks_types()
     def appendices_of(self, report: Report) -> tuple[Section, ...]:
         """Return the appendices that follow a report under its agenda item, each with its full text.
 
@@ -134,10 +136,12 @@ class AgendaPack(MarkdownMixin, Model):
         """
         return navigation.appendices_of(self, report)
 
+    @checks_types()
     def section_of(self, record: Minutes | Report | RagTable | WorkPlan) -> Section | None:
         """Return the section that a record of this pack was read from, or None if that cannot be determined."""
         return navigation.section_of(self, record)
 
+    @checks_types()
     def chunks(self, max_chars: int = MAX_CHARS) -> list[TextChunk]:
         """Cut the full text into chunks for search and retrieval.
 
@@ -168,6 +172,7 @@ class AgendaPack(MarkdownMixin, Model):
         frame: pd.DataFrame = deferred("frame")(self)
         return frame
 
+    @checks_types()
     def to_json(self, *, indent: int | None = None) -> str:
         """Return the pack as JSON, in the format that the published schema describes.
 
@@ -180,6 +185,7 @@ class AgendaPack(MarkdownMixin, Model):
         return self.model_dump_json(indent=indent)
 
     @classmethod
+    @checks_types()
     def from_json(cls, text: str | bytes) -> AgendaPack:
         """Read a pack from its JSON form.
 

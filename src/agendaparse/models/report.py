@@ -6,6 +6,7 @@ import datetime as dt
 
 from pydantic import Field
 
+from agendaparse.arguments import checks_types
 from agendaparse.models.application import Application
 from agendaparse.models.common import (
     Clause,
@@ -143,6 +144,7 @@ class Report(MarkdownMixin, Record):
     )
     where: Evidence = ()
 
+    @checks_types()
     def section(self, heading: str) -> Part | None:
         """Find a part of the body by its heading.
 
@@ -156,6 +158,7 @@ class Report(MarkdownMixin, Record):
         index = best_match([part.heading for part in self.content], heading)
         return None if index is None else self.content[index]
 
+    @checks_types()
     def implication(self, kind: str) -> Implication | None:
         """Find an implication by its printed heading.
 

@@ -1,4 +1,8 @@
-"""Parsing only some parts of a pack: checking the request, and reading no more pages than it needs."""
+"""Parsing only some parts of a pack: checking the request, and reading no more pages than it needs.
+
+The parts depend on each other through merging, corrections and `quality`. So everything on the pages that are read is
+parsed, and the parts are selected at the end.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +37,40 @@ def checked_parts(parts: Iterable[str] | None) -> tuple[PartName, ...] | None:
     return tuple(part for part in ALL_PARTS if part in names)
 
 
-def lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> DocumentLayout:
+def only_parts(pack: AgendaPack, parts: tuple[PartName, ...] | None) -> AgendaPack:
+    """Empty the parts that were not requested, and drop the records of their corrections."""
+    if parts is None:
+        return pack
+    emptied = {name: AgendaPack.model_fields[name].default for name in ALL_PARTS if name not in parts}
+    corrections = tuple(one for one in pack.corrections if one.path.startswith(parts))
+    return pack.model_copy(update={**emptied, "corrections": corrections, "parts": parts})
+
+
+def parse_front(
+    lay_out_pages: Callable[[range], DocumentLayout],
+    gather: Callable[[DocumentLayout, tuple[PartName, ...] | None], AgendaPack],
+    parts: tuple[PartName, ...] | None,
+    *,
+    merged: bool,
+) -> AgendaPack | None:
+    """Parse the first pages of a PDF, or return None if the requested parts need all of them.
+
+    Args:
+        lay_out_pages: Reads and lays out some pages.
+        gather: Parses a layout, for some parts or for all.
+        parts: The requested parts.
+        merged: Whether the file will be merged with others, which compares their meetings and agendas.
+    """
+    if parts is None or not FRONT_PARTS.issuperset(parts):
+        return None
+    layout = _lay_out_front(lay_out_pages)
+    if len(layout.source.pages) >= layout.source.page_count:
+        return gather(layout, None)
+    pack = gather(layout, (*parts, "meeting", "agenda") if merged else parts)
+    return None if _needs_later_pages(pack) else pack.model_copy(update={"quality": None})  # unread pages may be wrong
+
+
+def _lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> DocumentLayout:
     """Lay out more and more of the first pages, until they hold the whole front sheet or are the whole document."""
     count = FIRST_PAGES
     while True:
@@ -46,7 +83,7 @@ def lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> DocumentL
         count *= GROWTH
 
 
-def needs_later_pages(pack: AgendaPack) -> bool:
+def _needs_later_pages(pack: AgendaPack) -> bool:
     """Whether a part parsed from the first pages may differ in a full parse.
 
     Later papers supply the council's name and the membership if the front sheet does not print them.

@@ -2,95 +2,175 @@
 
 from __future__ import annotations
 
+import codecs
 import os
+import shutil
+import stat
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from pydantic import ValidationError
 
-from agendaparse.archive.inputs.working_files import working_file_kind
+from agendaparse.archive.inputs.files import opened
+from agendaparse.archive.inputs.found import ARCHIVE_DESCRIPTOR, ZIP, FoundFile, is_hidden, unless_working_file
+from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.archive.open import open_archive
+from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.checks.quality import warnings_in
-from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, UsageError, failure_reason
+from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.models import AgendaPack
-from agendaparse.readers.source import HEAD_SIZE
+from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.triage.report import CheckedPaper, CheckReport
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
 
+T = TypeVar("T")
 Parser = Callable[[str], AgendaPack]
 
 _STORED_RESULTS = (".json", ".jsonl")
+_NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
 _FILE_COLUMNS = (
     "pack", "source", "status", "reason", "form", "message", "council", "needs_review", "review_reasons", "coverage",
 )  # fmt: skip
 
 
+@checks_types("profile")
 def check(
-    *sources: str | os.PathLike[str] | AgendaPack | Archive, parser: Parser | None = None, password: str | None = None
+    *sources: str | os.PathLike[str] | AgendaPack | Archive,
+    parser: Parser | None = None,
+    password: str | None = None,
+    profile: ProfileLike | None = None,
 ) -> CheckReport:
     """Find out which results need review.
 
     Args:
         *sources: Archives (open, or a path or URL), parsed packs, `.json` or `.jsonl` files that `parse` wrote, papers
-            to parse now, and folders of any of these.
+            to parse now, and folders or zip files of these.
         parser: Parses a paper, given its path. The default is `agendaparse.parse`; use `functools.partial` to give
             it options.
         password: The password of encrypted papers, for the default parser and for their review pages.
+        profile: The council's own names and wording, as in `parse`, for the default parser.
 
     Returns:
-        The report. A file that cannot be parsed is in it as a paper that needs review. Files that are not papers,
-        such as spreadsheets or a README, are left out unless they are named.
+        The report. A file that cannot be parsed, or a stored result that is damaged, is in it as a paper that needs
+        review. Files that are not papers, such as spreadsheets or a README, are skipped unless they are named.
 
     Raises:
         SourceError: A source does not exist.
-        UsageError: A JSON file that was named is not the output of `parse`.
+        UsageError: A JSON file that was named is not the output of `parse`, or an argument is invalid.
     """
+    if parser is not None and profile is not None:
+        raise UsageError("A profile applies only to the default parser.", remedy="Give the profile to your parser.")
+    loaded = None if profile is None else as_profile(profile)
+    files = _FileChecker(parser or partial(_parse, password=password, profile=loaded), password)
     papers: list[CheckedPaper] = []
     for source in sources:
         if isinstance(source, AgendaPack):
             papers.append(_from_stored(source))
-        elif not isinstance(source, str | os.PathLike):
+        elif isinstance(source, str | os.PathLike):
+            is_url = "://" in os.fspath(source)
+            papers += _from_archive(open_archive(source)) if is_url else files.in_path(Path(source), named=True)
+        elif hasattr(source, "tables"):
             papers += _from_archive(source)
-        elif "://" in os.fspath(source):
-            papers += _from_archive(open_archive(source))
         else:
-            papers += _from_path(Path(source), parser or partial(_parse, password=password), password)
-    return CheckReport(tuple(papers))
+            raise wrong_type(check, "sources", source)
+    return CheckReport(tuple(papers), tuple(files.skipped))
 
 
-def _parse(path: str, password: str | None) -> AgendaPack:
+@dataclass
+class _FileChecker:
+    """Checks local files. Its methods' `named` is false for what was only found in a folder or zip file."""
+
+    parser: Parser
+    password: str | None
+    skipped: list[str] = field(default_factory=list)
+
+    def in_path(self, path: Path, *, named: bool = False) -> Iterator[CheckedPaper]:
+        """Check an archive, a folder, a zip file or a file."""
+        try:
+            if (path / ARCHIVE_DESCRIPTOR).is_file() and (path / "manifests").is_dir():
+                yield from _from_archive(open_archive(path))
+            elif path.is_dir():
+                for child in sorted(path.iterdir()):
+                    if not is_hidden(child.name) and not (child.is_symlink() and child.is_dir()):
+                        yield from self.in_path(child)
+            elif not stat.S_ISREG(path.stat().st_mode) and not named:  # a pipe or device might never end
+                self.skipped.append(str(path))
+            elif path.suffix.lower() == ZIP:
+                for member in find_in_zip(str(path), None):
+                    yield from self._in_file(member, named=False)
+            else:
+                file = FoundFile(str(path), path.name)
+                yield from self._in_file(file if named else unless_working_file(file), named=named)
+        except (OSError, SourceError) as cause:
+            error = SourceError.for_path(path, cause) if isinstance(cause, OSError) else cause
+            if named:
+                raise error from error.__cause__
+            yield _failed(str(path), error)
+
+    def _in_file(self, file: FoundFile, *, named: bool) -> Iterator[CheckedPaper]:
+        if file.kind:
+            self.skipped.append(file.source)
+        elif file.reason:
+            yield CheckedPaper(file.source, needs_review=True, reasons=(file.reason,), error=file.message)
+        elif file.name.lower().endswith(_STORED_RESULTS):
+            yield from self._in_json(file, named=named)
+        else:
+            yield from self._in_paper(file, named=named)
+
+    def _in_json(self, file: FoundFile, *, named: bool) -> list[CheckedPaper]:
+        try:
+            checked = [(source, _from_json(text, source)) for source, text in _json_texts(file)]
+        except SourceError as error:
+            return [_failed(file.source, error)]
+        if any(paper for _, paper in checked):
+            return [
+                paper or _failed(source, DamagedError("It is not a result of `parse`.")) for source, paper in checked
+            ]
+        if named:
+            raise UsageError(
+                f"{file.source!r} is not a result of `agendaparse parse`.",
+                remedy="Give an archive, a paper, or JSON written by `agendaparse parse`.",
+            )
+        self.skipped.append(file.source)
+        return []
+
+    def _in_paper(self, file: FoundFile, *, named: bool) -> Iterator[CheckedPaper]:
+        load = partial(_on_disk, self.parser, file)  # parsed again on request, so that a folder is not kept in memory
+        try:
+            pack = load()
+        except UsageError:
+            raise
+        except Exception as error:  # one bad file, or a bug, must not stop the others
+            if not named and isinstance(error, NotAPdfError) and error.kind:
+                self.skipped.append(file.source)
+            else:
+                yield _failed(file.source, error)
+        else:
+            review = partial(_on_disk, partial(_review_paper, self.parser, self.password), file)
+            yield _from_pack(pack, file.source, load, review)
+
+
+def _parse(path: str, password: str | None, profile: Profile | None) -> AgendaPack:
     from agendaparse.api import parse  # not needed for archives and stored results
 
-    return parse(path, password=password)
+    return parse(path, password=password, profile=profile)
 
 
-def _from_path(path: Path, parser: Parser, password: str | None, *, named: bool = True) -> Iterator[CheckedPaper]:
-    """Check a file or folder. `named` is false for what was only found in a folder."""
-    try:
-        if (path / "archive.json").is_file() and (path / "manifests").is_dir():
-            yield from _from_archive(open_archive(path))
-        elif path.is_dir():
-            for child in sorted(path.iterdir()):
-                if not child.name.startswith(".") and (child.is_file() or (child.is_dir() and not child.is_symlink())):
-                    yield from _from_path(child, parser, password, named=False)
-        elif path.suffix.lower() in _STORED_RESULTS:
-            yield from _from_json(path, named=named)
-        elif named or working_file_kind(path.name, partial(_head, path)) is None:
-            path.stat()  # a mistyped name is an error, not a paper that needs review
-            yield from _from_paper(str(path), parser, password, named=named)
-    except OSError as error:
-        if named:
-            raise SourceError.for_path(path, error) from error
-        yield _failed(str(path), SourceError.for_path(path, error))
-
-
-def _head(path: Path) -> bytes:
-    with path.open("rb") as file:
-        return file.read(HEAD_SIZE)
+def _on_disk(function: Callable[[str], T], file: FoundFile) -> T:
+    """Call a function with a file's path. A member of a zip file is unpacked to a temporary folder for the call."""
+    if not file.source.startswith("zip://"):
+        return function(file.source)
+    with TemporaryDirectory(prefix="agendaparse-") as folder, opened(file.source) as member:
+        path = Path(folder, Path(file.name).name or "paper")
+        with path.open("wb") as copy:
+            shutil.copyfileobj(member, copy)
+        return function(str(path))
 
 
 def _from_archive(archive: Archive) -> Iterator[CheckedPaper]:
@@ -113,34 +193,29 @@ def _from_row(archive: Archive, row: dict[str, Any]) -> CheckedPaper:
     )
 
 
-def _from_json(path: Path, *, named: bool) -> Iterator[CheckedPaper]:
-    with path.open("rb") as file:
-        try:
-            for text in filter(bytes.strip, file if path.suffix.lower() == ".jsonl" else [file.read()]):
-                yield _from_stored(AgendaPack.from_json(text))
-        except ValidationError as error:
-            if named:
-                raise UsageError(
-                    f"{str(path)!r} is not a result of `agendaparse parse`.",
-                    remedy="Give an archive, a paper, or JSON written by `agendaparse parse`.",
-                ) from error
+def _json_texts(file: FoundFile) -> Iterator[tuple[str, bytes]]:
+    """The location and text of each JSON value in a file."""
+    with opened(file.source) as stream:
+        if file.name.lower().endswith(".jsonl"):
+            yield from ((f"{file.source}:{number}", line) for number, line in enumerate(stream, 1) if line.strip())
+        else:
+            yield file.source, stream.read()
+
+
+def _from_json(text: bytes, source: str) -> CheckedPaper | None:
+    """Check a stored result. Return None for valid JSON that is something else."""
+    try:
+        return _from_stored(AgendaPack.from_json(text.removeprefix(codecs.BOM_UTF8)))
+    except ValidationError as error:
+        problems = error.errors()
+    if problems[0]["type"] != "json_invalid" and any(one["loc"] in _NOT_A_RESULT for one in problems):
+        return None
+    return _failed(source, DamagedError(f"The stored result is damaged: {problems[0]['msg']}."))
 
 
 def _from_stored(pack: AgendaPack) -> CheckedPaper:
     """Check a result whose file is not at hand, so that its review page has no page images."""
-    return _from_pack(pack, pack.source.name or pack.source.sha256, lambda: pack, partial(_review_page, pack))
-
-
-def _from_paper(path: str, parser: Parser, password: str | None, *, named: bool) -> Iterator[CheckedPaper]:
-    try:
-        pack = parser(path)
-    except UsageError:
-        raise
-    except Exception as error:  # one bad file, or a bug, must not stop the others
-        if named or not (isinstance(error, NotAPdfError) and error.kind):
-            yield _failed(path, error)
-    else:  # the result is parsed again on request, so that a large folder is not kept in memory
-        yield _from_pack(pack, path, partial(parser, path), lambda: _review_page(path, parser(path), password))
+    return _from_pack(pack, pack.source.name or pack.source.sha256, pack.model_copy, partial(_review_page, pack))
 
 
 def _from_pack(
@@ -165,3 +240,7 @@ def _review_page(source: str | AgendaPack, pack: AgendaPack | None = None, passw
     from agendaparse.display.review import review
 
     return review(source, pack=pack, password=password)
+
+
+def _review_paper(parser: Parser, password: str | None, path: str) -> str:
+    return _review_page(path, parser(path), password)

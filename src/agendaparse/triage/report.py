@@ -70,9 +70,11 @@ class CheckReport:
 
     Attributes:
         papers: Every paper that was checked, in the order it was found.
+        skipped: The files in folders and zip files that are neither papers nor results.
     """
 
     papers: tuple[CheckedPaper, ...]
+    skipped: tuple[str, ...] = ()
 
     @cached_property
     def needing_review(self) -> tuple[CheckedPaper, ...]:
@@ -81,7 +83,7 @@ class CheckReport:
 
     @property
     def not_assessed(self) -> tuple[CheckedPaper, ...]:
-        """The papers that an earlier release stored without a quality assessment."""
+        """The papers without a quality assessment, because an earlier release stored them or `parts` skipped pages."""
         return tuple(paper for paper in self.papers if paper.needs_review is None)
 
     @cached_property
@@ -105,7 +107,9 @@ class CheckReport:
         for group in self.groups:
             lines += ["", *_describe(group)]
         if count := len(self.not_assessed):
-            lines += ["", f"Not assessed, because an earlier version stored them: {count:,}. Parse them again."]
+            lines += ["", f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again."]
+        if self.skipped:
+            lines += ["", f"Skipped because they are not papers or results: {len(self.skipped):,}."]
         return "\n".join(lines)
 
 

@@ -16,6 +16,7 @@ from agendaparse.archive.definitions.schema import RECORD_ID, RECORD_TABLES, TAB
 from agendaparse.archive.names import name_patterns
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import STEPS, read_parts
+from agendaparse.arguments import checks_types
 from agendaparse.errors import UsageError
 
 if TYPE_CHECKING:
@@ -83,6 +84,7 @@ class TableReader:
         """Return the filtered rows as an Arrow dataset."""
         return self.dataset if self.condition is None else self.dataset.filter(self.condition)
 
+    @checks_types()
     def filter(self, condition: pc.Expression | None) -> TableReader:
         """Return a lazy view of the rows that match an Arrow expression, such as `pc.field("ayes") > 40`."""
         if condition is None:
@@ -106,6 +108,7 @@ class TableReader:
             narrowed = narrowed.filter(field.is_null() if value is None else field == value)
         return narrowed
 
+    @checks_types()
     def named(self, column: str, words: str | None) -> TableReader:
         """Return a lazy view of the rows in which a column has all the given words. None matches every row."""
         narrowed = self
@@ -113,10 +116,12 @@ class TableReader:
             narrowed = narrowed.filter(pc.match_substring_regex(pc.field(column), pattern, ignore_case=True))
         return narrowed
 
+    @checks_types()
     def to_arrow(self, *columns: str) -> pa.Table:
         """Read the given columns, or all of them, as an Arrow table."""
         return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
 
+    @checks_types()
     def to_pandas(self, *columns: str) -> pd.DataFrame:
         """Read the given columns, or all of them, as an Arrow-backed pandas frame. Missing values are `pandas.NA`."""
         import pandas as pd
@@ -124,6 +129,7 @@ class TableReader:
         frame: pd.DataFrame = self.to_arrow(*columns).to_pandas(types_mapper=pd.ArrowDtype)
         return frame
 
+    @checks_types()
     def to_polars(self, *columns: str) -> pl.DataFrame:
         """Read the given columns, or all of them, as a polars frame.
 
@@ -138,6 +144,7 @@ class TableReader:
         assert isinstance(frame, pl.DataFrame)
         return frame
 
+    @checks_types()
     def batches(self, *columns: str) -> Iterator[pa.RecordBatch]:
         """Read the rows batch by batch, for tables that do not fit in memory."""
         # File by file: the dataset as a whole would read many ahead.
@@ -146,6 +153,7 @@ class TableReader:
                 schema=self.about.schema, columns=list(columns) or None, filter=self.condition, batch_size=10_000
             )
 
+    @checks_types()
     def rows(self, *columns: str) -> list[dict[str, Any]]:
         """Read the rows as dictionaries, column → value."""
         found: list[dict[str, Any]] = self.to_arrow(*columns).to_pylist()

@@ -15,6 +15,7 @@ from typing import Any, cast
 
 from agendaparse import __version__
 from agendaparse.api import run_stages
+from agendaparse.arguments import checks_types
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
@@ -33,6 +34,7 @@ SCRIPTS = ("facts.js", "pages.js", "corrections.js", "quote.js", "find.js", "rev
 _cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 
 
+@checks_types("source", "profile")
 def review(
     source: SourceLike | Source | AgendaPack | Sequence[SourceLike | Source],
     *,
