@@ -94,6 +94,7 @@ def _minute_item(heading: OutlineItem, ctx: Context) -> MinuteItem:
         agenda_item=heading.reference,
         group=heading.group,
         exempt=heading.exempt,
+        level=heading.level,
         paragraphs=tuple(
             MinuteParagraph(label=one.label, text=one.text, where=cite(one.blocks, ctx))
             for one in paragraphs

@@ -35,6 +35,7 @@ STANDING_ITEMS: regex.Pattern[str] = regex.compile(
     r"""
     # Opening business
       welcome | present | apolog | substitut | declar\w*\s+of | disclos\w*\s+of | dispensation | election\s+of
+    | call\s+to\s+order | conflicts?\s+of\s+interest
     | appointment | minutes\b | matters\s+arising | actions?\b | announcement | chair(?:man|person)?['’]?s\s
     | public\s+(?:question|forum|participation|session|speaking) | petitions? | questions?\b
     # Regular reports
@@ -42,6 +43,7 @@ STANDING_ITEMS: regex.Pattern[str] = regex.compile(
     | finance | financial | payments? | accounts? | budget | precept | work\s+(?:plan|programme)
     # Closing business
     | urgent | (?:any\s+)?other\s+business | \bA\.?O\.?(?:\w\.?){0,2}B\b | next\s+meeting | exclusion\s+of | re-?admi
+    | adjournment
     # Welsh: apologies, declarations, minutes, finance, planning, correspondence, matters
     | ymddiheuriadau | datgan | cofnodion | cyllid | cynllunio | gohebiaeth | materion
     """,

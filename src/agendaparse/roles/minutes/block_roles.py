@@ -60,18 +60,19 @@ ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNO
 _DIGITS = regex.compile(r"\d+")
 
 
-def assign_roles(blocks: Sequence[Block], listed: Set[int] = frozenset()) -> None:
+def assign_roles(blocks: Sequence[Block], listed: Set[int] = frozenset(), excluded: Set[int] = frozenset()) -> None:
     """Give every block a role; the rules look for item headings unless some blocks are marked as such already.
 
     Args:
         blocks: The blocks in reading order.
         listed: The positions of the blocks that are in attendance lists.
+        excluded: The positions of the blocks that are not item headings.
     """
     has_headings = any(block.has_role(RoleName.ITEM) for block in blocks)
     after_label = _assign_own_roles(blocks, listed)
     if not has_headings:
         known = _headings_by_reference(blocks)
-        mark_headings(blocks, after_label, known)
+        mark_headings(blocks, after_label, known, excluded - known)
         for index in known:
             if blocks[index].role is None:
                 blocks[index].set_role(Role(RoleName.ITEM, "names an item of the agenda"))

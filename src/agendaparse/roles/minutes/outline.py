@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -47,6 +47,7 @@ class OutlineItem:
         reference: The number of the agenda item that it names.
         group: The heading above it that covers several items, such as "Part 2".
         sources: The blocks of its heading.
+        level: 0 for an item, 1 for a sub-item.
         body: The blocks under the heading.
         paragraphs, decisions, motions, declarations, applications: What was found in `body`.
         exempt: Whether the press and public were excluded from it.
@@ -58,6 +59,7 @@ class OutlineItem:
     reference: str | None = None
     group: str | None = None
     sources: list[Block] = field(default_factory=list)
+    level: int = 0
     body: list[Block] = field(default_factory=list)
     paragraphs: list[ItemParagraph] = field(default_factory=list)
     decisions: list[Decision] = field(default_factory=list)
@@ -111,9 +113,9 @@ def find_outline(items: Sequence[Item]) -> Outline:
     return outline
 
 
-def _label_blocks(blocks: list[Block]) -> None:
+def _label_blocks(blocks: list[Block], excluded: Set[int]) -> None:
     note_rows(blocks[:MAX_PREAMBLE_BLOCKS])
-    assign_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]))
+    assign_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]), excluded)
 
 
 def _group_blocks(blocks: Sequence[Block]) -> Outline:
@@ -151,9 +153,8 @@ def _start_item(block: Block, group: str | None) -> OutlineItem:
     label, _, subject = title.partition(":")
     if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
         title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")
-    heading = OutlineItem(
-        title or None, block.number.value if block.number else None, item_reference(block.text), group, [block]
-    )
+    number = block.number.value if block.number else None
+    heading = OutlineItem(title or None, number, item_reference(block.text), group, [block], block.level)
     if rest:
         run_in = Block(text=rest, sources=block.sources, struck=block.struck, indent=block.indent)
         run_in.attach(RoleName.ACTION, *block.attached(RoleName.ACTION))

@@ -25,7 +25,7 @@ _NUMBER = regex.compile(
     (?P<value>
         (?:
             (?!(?:PART|NOTE|TABLE|PAGE|STAGE|PHASE|AREA|RULE|PLOT|UNIT|ANNEX)\b)
-            \p{Lu}[\p{Lu}&]{0,5}\.?[ ]?             # PAR 14, C.12, O&S7
+            \p{Lu}[\p{Lu}&]{0,5}\.?(?:[ ]-?)?       # PAR 14, C.12, O&S7
           | \p{Lu}\p{L}{0,5}[./\-]                  # Cab/12
         )?
         (?:\p{Lu}{1,5}[./\-])?                      # BC/PL/12
@@ -95,7 +95,7 @@ def _parse(text: str) -> HeadingNumber | None:
     match = _NUMBER.match(text)
     if match is None:
         return None
-    value = match["value"]
+    value = match["value"].replace(" -", "-")
     bracket = "(" if match["open"] else ""
     if match["roman"]:
         count = roman_value(value)

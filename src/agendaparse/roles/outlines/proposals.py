@@ -39,6 +39,7 @@ class HeadingCandidate:
         style: The style of the title.
         left: Its left edge in points, number included; 0 without geometry.
         centre: The horizontal centre of its first line in points; 0 without geometry.
+        level: 0 for an item, 1 for a sub-item.
     """
 
     index: int
@@ -47,6 +48,7 @@ class HeadingCandidate:
     style: BlockStyle
     left: float
     centre: float = 0.0
+    level: int = 0
 
 
 @dataclass(frozen=True, slots=True)

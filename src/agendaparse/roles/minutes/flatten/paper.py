@@ -30,6 +30,7 @@ from agendaparse.roles.minutes.flatten.layout_tables import (
     tables_in_sequence,
 )
 from agendaparse.roles.minutes.flatten.split_blocks import join_split_blocks, without_running_heads
+from agendaparse.roles.minutes.headings.business import return_serial_numbers
 from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
 from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
@@ -53,6 +54,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     blocks = attach_numbers(join_split_blocks(blocks))
     _mark_titles(blocks, body.size)
     blocks = join_wrapped_titles(blocks, lambda block: block.role is not None or is_label_within_item(block.text))
+    return_serial_numbers(blocks)
     number_titles(blocks)
     mark_listed_items(blocks)
     return blocks

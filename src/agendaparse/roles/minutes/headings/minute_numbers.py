@@ -15,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
 from agendaparse.roles.minutes.blocks import unlabel_title
+from agendaparse.roles.minutes.headings.business import names_movers, serial_numbers
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.outlines import (
     BlockStyle,
@@ -80,7 +81,10 @@ def number_titles(blocks: Sequence[Block]) -> None:
     The titles must share a style and the numbers must count up one by one.
     """
     by_style: dict[BlockStyle, list[HeadingCandidate]] = defaultdict(list)
+    serials = serial_numbers(blocks)
     for index, (title, below) in enumerate(pairwise(blocks)):
+        if index + 1 in serials:
+            continue
         if not title.emphasised or title.table is not None or below.table is not None or title.position.hanging:
             continue
         number = parse_heading_number(below.full_text)
@@ -102,8 +106,8 @@ def number_titles(blocks: Sequence[Block]) -> None:
 def number_items_from_text(blocks: Sequence[Block]) -> None:
     """Give unnumbered items the numbers that are printed further down, beside their text or their resolution.
 
-    Nearly every item must have such a number, and the numbers must count up one by one. If only resolutions have them,
-    they number the resolutions.
+    Nearly every item must have such a number, and the numbers must count up one by one. If only resolutions or motions
+    have them, they number those.
 
     Args:
         blocks: The blocks of minutes, with their item headings marked.
@@ -119,7 +123,7 @@ def number_items_from_text(blocks: Sequence[Block]) -> None:
     steps = [continuity(before[2], after[2]) for before, after in pairwise(found)]
     if not steps or len(found) < MIN_CONSECUTIVE * len(starts) or steps.count(1) < MIN_CONSECUTIVE * len(steps):
         return
-    if not all(states_decision(paragraph.text) for _, paragraph, _ in found):
+    if not all(states_decision(paragraph.text) or names_movers(paragraph) for _, paragraph, _ in found):
         for title, paragraph, number in found:
             _move_number_up(title, paragraph, number)
 

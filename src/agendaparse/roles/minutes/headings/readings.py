@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import fields, replace
 from operator import attrgetter
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.debates.decisions import opening_cue
-from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
-from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.roles.minutes.block_roles import ACTION_LINE, is_closing
 from agendaparse.roles.minutes.blocks import is_standalone_cue
+from agendaparse.roles.minutes.headings.business import Business
+from agendaparse.roles.minutes.headings.completion import with_levels, with_numbered_items
 from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
-from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
+from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
-from agendaparse.roles.minutes.headings.unnumbered import find_unnumbered_items
+from agendaparse.roles.minutes.headings.unnumbered import needs_number, with_unnumbered_items
 from agendaparse.roles.outlines import (
     HeadingCandidate,
     HeadingNumber,
@@ -31,7 +29,7 @@ from agendaparse.roles.outlines import (
 from agendaparse.roles.outlines.examples import propose_by_example
 from agendaparse.roles.readings import Choice
 
-AssignRoles = Callable[[list[Block]], None]
+AssignRoles = Callable[[list[Block], Set[int]], None]
 
 _values_of = attrgetter(*(one.name for one in fields(Block)))
 
@@ -46,26 +44,47 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     Returns:
         The labelled blocks of the winning reading, and how it compares with the others.
     """
-    by_rules = _labelled(blocks, (), assign_roles)
-    if any(block.role is LISTED_ITEM for block in blocks):
-        return by_rules, choose_outline(blocks, _proposal_of(by_rules), [], is_usual_title=STANDING_ITEMS.search)
-    challengers = _challengers(blocks, by_rules)
-    if subjects := _proposal_of(blocks).headings:
-        challengers = _around_forms(blocks, subjects, challengers, assign_roles)
-    choice = choose_outline(blocks, _proposal_of(by_rules), challengers, is_usual_title=STANDING_ITEMS.search)
-    best = Proposal(choice.best.name, choice.best.value)
-    unnumbered = find_unnumbered_items(blocks, best.headings, _after_attendance(by_rules, best))
-    if not choice.default_won:
-        return _labelled(blocks, [best, unnumbered], assign_roles), choice
-    for heading in unnumbered.headings:
-        _mark_heading(by_rules[heading.index], heading, unnumbered.source)
-    return by_rules, choice
+    business = Business(blocks)
+    excluded = business.not_headings | business.numbered_paragraphs
+
+    def label(copies: list[Block]) -> list[Block]:
+        assign_roles(copies, excluded)
+        return copies
+
+    labelled = label([_copy(block) for block in blocks])
+    by_rules = _proposal_of(labelled)
+    is_listed = any(block.role is LISTED_ITEM for block in blocks)
+    challengers = [] if is_listed else _challengers(blocks, labelled, excluded)
+    if not is_listed and (subjects := _proposal_of(blocks).headings):
+        unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
+        challengers = _around_forms(blocks, subjects, _proposal_of(label(unmarked)), challengers)
+    choice = choose_outline(blocks, by_rules, challengers, is_usual_title=STANDING_ITEMS.search)
+    headings: Sequence[HeadingCandidate] = choice.best.value
+    if not is_listed:
+        headings = with_unnumbered_items(blocks, labelled, with_numbered_items(blocks, headings, business), business)
+    headings = with_levels(headings)
+    if [(one.index, one.number) for one in headings] != [(one.index, one.number) for one in by_rules.headings]:
+        labelled = label(_with_headings(blocks, headings, choice, labelled))
+    for heading in headings:
+        labelled[heading.index].level = heading.level
+    return labelled, choice
 
 
-def _after_attendance(labelled: Sequence[Block], outline: Proposal) -> int:
-    """The index after the last attendance label above the first item; 0 if there is none."""
-    first = outline.headings[0].index if outline.headings else 0
-    return max((index + 1 for index in range(first) if labelled[index].has_role(RoleName.ATTENDANCE_LABEL)), default=0)
+def _with_headings(
+    blocks: Sequence[Block], headings: Sequence[HeadingCandidate], choice: Choice[Headings], by_rules: Sequence[Block]
+) -> list[Block]:
+    """Copies of the blocks in which these are the item headings."""
+    copies = [_copy(block) for block in blocks]
+    chosen = {one.index: one.number for one in choice.best.value}
+    for heading in headings:
+        index = heading.index
+        is_chosen = index in chosen and chosen[index] == heading.number
+        if is_chosen and choice.default_won:
+            copies[index] = by_rules[index]
+        elif not copies[index].has_role(RoleName.ITEM):
+            reason = f"one of the {choice.best.name}" if is_chosen else "set like the items, with its own business"
+            _mark_heading(copies[index], heading, reason)
+    return copies
 
 
 def _copy(block: Block) -> Block:
@@ -73,29 +92,13 @@ def _copy(block: Block) -> Block:
     return Block(*_values_of(block))
 
 
-def _labelled(blocks: Sequence[Block], outlines: Iterable[Proposal], assign_roles: AssignRoles) -> list[Block]:
-    """Label copies of the blocks, with the headings of some outlines as the item headings."""
-    copies = [_copy(block) for block in blocks]
-    for outline in outlines:
-        for heading in outline.headings:
-            if not copies[heading.index].has_role(RoleName.ITEM):
-                _mark_heading(copies[heading.index], heading, outline.source)
-    assign_roles(copies)
-    return copies
-
-
 def _around_forms(
-    blocks: Sequence[Block],
-    subjects: Sequence[HeadingCandidate],
-    by_style: Iterable[Proposal],
-    assign_roles: AssignRoles,
+    blocks: Sequence[Block], subjects: Sequence[HeadingCandidate], outside: Proposal, by_style: Iterable[Proposal]
 ) -> list[Proposal]:
     """Outlines that add other headings to the subjects of forms, because only some items may be set as forms."""
-    unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
-    assign_roles(unmarked)
     numbered = subjects[0].number is not None
     proposals = []
-    for proposal in (replace(_proposal_of(unmarked), source="headings outside the forms"), *by_style):
+    for proposal in (replace(outside, source="headings outside the forms"), *by_style):
         others = [one for one in proposal.headings if blocks[one.index].role is None and (one.number or not numbered)]
         proposals.append(replace(proposal, headings=tuple(sorted([*subjects, *others], key=lambda one: one.index))))
     return proposals
@@ -115,14 +118,13 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
     return Proposal("rules", tuple(headings))
 
 
-def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Proposal]:
+def _challengers(blocks: Sequence[Block], labelled: Sequence[Block], excluded: Set[int]) -> list[Proposal]:
     """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
     attendance = next((index for index, block in enumerate(labelled) if block.has_role(RoleName.ATTENDANCE_LABEL)), -1)
-    within_items = blocks_within_items(blocks)
 
     def is_excluded(candidate: HeadingCandidate) -> bool:
         index = candidate.index
-        if blocks[index].role is not None or index in within_items or states_decision(candidate.title):
+        if blocks[index].role is not None or index in excluded or states_decision(candidate.title):
             return True
         follows_cue = index > 0 and blocks[index - 1].table is None and is_standalone_cue(blocks[index - 1])
         if candidate.number is not None:
@@ -130,7 +132,7 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
         lists_people = labelled[index].has_role(RoleName.ATTENDANCE_LABEL) and not _has_sentence(
             blocks[index : index + 2]
         )
-        return index <= attendance or lists_people or _needs_number(candidate.title)
+        return index <= attendance or lists_people or needs_number(candidate.title)
 
     return [*propose_by_style(blocks, is_excluded), *propose_by_example(blocks, is_excluded)]
 
@@ -139,22 +141,7 @@ def _has_sentence(blocks: Sequence[Block]) -> bool:
     return any(SENTENCE_WORD.search(block.text) for block in blocks)
 
 
-def _needs_number(title: str) -> bool:
-    """Whether emphasised text is something other than an item's title, unless it has an item's number."""
-    return (
-        (title[-1] in ".;," and not title.lower().startswith("to "))  # "To approve the minutes."
-        or opening_cue(title, emphasised=True) is not None
-        or labels_decision(title)
-        or is_closing(title)
-        or ACTION_LINE.match(title) is not None
-        or starts_with_person(title)
-        or GROUP_HEADING.match(title) is not None
-        or ITEM_REFERENCE.fullmatch(title) is not None
-        or (attendance_label(title) is not None and not STANDING_ITEMS.match(title))
-    )
-
-
-def _mark_heading(block: Block, heading: HeadingCandidate, source: str) -> None:
+def _mark_heading(block: Block, heading: HeadingCandidate, reason: str) -> None:
     """Make a block an item heading, with the number as its label and the rest as its text."""
     printed = block.full_text
     start = heading.number.end if heading.number else 0
@@ -163,7 +150,7 @@ def _mark_heading(block: Block, heading: HeadingCandidate, source: str) -> None:
     block.kind = block.kind if block.lead else "heading"
     block.label = printed[:start].strip() or None
     block.number = _as_label(heading.number, block.label or "") if heading.number else None
-    block.set_role(Role(RoleName.ITEM, f"one of the {source}", RoleName.PARAGRAPH))
+    block.set_role(Role(RoleName.ITEM, reason, RoleName.PARAGRAPH))
 
 
 def _as_label(number: HeadingNumber, printed: str) -> Label:

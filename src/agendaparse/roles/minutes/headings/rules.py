@@ -19,7 +19,7 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
+from agendaparse.roles.minutes.headings.subheadings import labels_decision, states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
 from agendaparse.roles.series import (
     INDENT_TOLERANCE,
@@ -61,7 +61,7 @@ _REPORT_NUMBER = regex.compile(r"\((?:(?i:report)[^()/]{0,12})?\p{Lu}{1,5}(?:/\d
 _ENDS_IN_AMOUNT = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
-def mark_headings(blocks: Sequence[Block], first: int, known: Set[int]) -> None:
+def mark_headings(blocks: Sequence[Block], first: int, known: Set[int], excluded: Set[int]) -> None:
     """Find the item headings and give them their role.
 
     In unnumbered minutes, a number at the start of a title becomes part of it ("3 Mills Way").
@@ -70,10 +70,10 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int]) -> None:
         blocks: The blocks in reading order; those that have a role already are not headings.
         first: The first position at which an unnumbered heading may be, after the title and the attendance label.
         known: The positions of blocks that an agenda reference shows to be headings.
+        excluded: The positions of blocks that are not headings.
     """
-    free = [index for index, block in enumerate(blocks) if block.role is None and block.text]
-    within_items = blocks_within_items(blocks)
-    numbered = [one for index in free if index not in within_items and (one := _weigh_numbered(blocks, index, known))]
+    free = [index for index, block in enumerate(blocks) if block.role is None and block.text and index not in excluded]
+    numbered = [one for index in free if (one := _weigh_numbered(blocks, index, known))]
     unnumbered = [one for index in free if index >= first and (one := _weigh_unnumbered(blocks, index, known))]
     chain = _best_chain(numbered, unnumbered)
     numeric = [one for one in without_subdivisions(numbered) if one.pattern not in LETTER_KINDS]
@@ -83,7 +83,6 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int]) -> None:
         chain = with_misprinted(with_gaps_filled(chain, numeric), numeric)
         others = unnumbered if first else []
         chain = [*_leading_items(chain[0], others, blocks), *chain, *_trailing_items(chain, numeric, others, blocks)]
-        chain = _with_subdivisions(chain, numbered, blocks)
     for before, title in zip([None, *chain], chain, strict=False):
         block = blocks[title.index]
         block.set_role(Role(RoleName.ITEM, _explanation(title, before), RoleName.PARAGRAPH))
@@ -103,21 +102,6 @@ def _best_chain(numbered: Sequence[Numbered], unnumbered: Sequence[Numbered]) ->
     if not any(one.emphasis for one in numeric):  # otherwise lettered business belongs to a numbered item
         readings += letter_and_roman_readings([one for one in top_level if one.pattern in LETTER_KINDS])
     return max(map(find_series, readings), key=itemgetter(1))[0]
-
-
-def _with_subdivisions(
-    chain: Sequence[Numbered], printed: Sequence[Numbered], blocks: Sequence[Block]
-) -> list[Numbered]:
-    """Add "6.1" under "6" as an item of its own if it is emphasised like the items."""
-    items = {title.value: title for title in chain}
-    parts = (
-        part
-        for part in printed
-        if part.weight >= EMPHASISED and part.value not in items and blocks[part.index].emphasised
-        if (item := items.get(part.value.partition(".")[0])) is not None
-        and item.emphasis - part.emphasis <= {"capitals"}
-    )
-    return sorted([*chain, *parts], key=lambda title: title.index)
 
 
 def _explanation(title: Numbered, before: Numbered | None) -> str:

@@ -30,6 +30,7 @@ _PUNCTUATED_TITLE = regex.compile(
 _STANDING_SUBJECT = regex.compile(  # the usual titles that often have a second half: "Budget Monitoring – Quarter Two"
     r"\b(?:budget|update|monitoring|annual\s+report|work\s+programme)\b", regex.IGNORECASE
 )
+_TIME_NOTE = regex.compile(r"\(\d{1,2}[.:]\d\d ?[ap]\.?m\.?\)")  # "Adjournment (9:40 p.m.)" has no text after its title
 _COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
 _UPPER_CASE_TITLE = regex.compile(
     r"""
@@ -101,6 +102,8 @@ def _lead_end(block: Block) -> int:
         if MIN_LEAD_CHARS <= cue.start < len(block.lead):
             return len(block.text[: cue.start].rstrip())
     rest = block.text[len(block.lead) :].lstrip()
+    if _TIME_NOTE.fullmatch(rest):
+        return len(block.text)
     runs_on = rest[:1].islower() and rest[1:2] not in ".)"  # "MATTERS ARISING", and plain "a) the pond"
     return 0 if runs_on and block.lead.rstrip()[-1:].isalpha() else len(block.lead)
 

@@ -1,20 +1,44 @@
-"""Procedural items that have no number although the others do, such as the exclusion of the public."""
+"""Items without a number: those among numbered items, and those of minutes that number few items or none."""
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.narrative import is_afterword, is_narrative
-from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
-from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading, style_of
-from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.roles.minutes.block_roles import ACTION_LINE, is_closing
+from agendaparse.roles.minutes.headings.business import MIN_LABEL_REPEATS, Business, is_business
+from agendaparse.roles.minutes.headings.subheadings import labels_decision
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
+from agendaparse.roles.outlines import (
+    HeadingCandidate,
+    HeadingNumber,
+    describe_heading,
+    parse_heading_number,
+    step_between,
+    style_of,
+)
+from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE, MAX_UNNUMBERED_CHARS
 
+MIN_OPENING_ITEMS = 3  # plain lines with the titles of opening business, which show each other to be headings
+
+_DOTTED_LINE = regex.compile(r"[_.…]{8}")
+_OPENING_TITLE = regex.compile(
+    r"""
+      welcome | call\s+to\s+order | apologies | (?:conflicts?|declarations?|disclosures?)\s+of\s | announcements
+    | public\s+(?:forum|questions?|participation) | questions\s+from | (?:confirmation|approval|adoption)\s+of\s
+    | minutes\s+of\s+(?:the\s+)?(?:last|previous) | matters\s+arising
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _PROCEDURAL_TITLE = regex.compile(
     r"""
       (?P<exclusion>
@@ -23,25 +47,153 @@ _PROCEDURAL_TITLE = regex.compile(
     | (?P<readmission>re-?admi(?:ttance|ssion)\s+of\s+(?:the\s+)?(?:press|public))       # Readmission of the public
     | (?P<interests>(?:declarations?|disclosures?)\s+of\s+(?:[\w'’]+\s+){0,3}interests?) # Declarations of interest
     | (?P<announcements>(?:[\w'’]+\s+){0,3}announcements$)                               # Mayor's announcements
+    | (?P<other>(?:general|(?:any\s+)?other)\s+business$)                                # Any other business
     | (?P<urgent>(?:any\s+other\s+)?urgent\s+(?:items?|business)$)                       # Urgent items
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 
 
-def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], start: int) -> Proposal:
-    """Find the unnumbered headings that are styled like the numbered ones and head items too.
-
-    Between numbered items a procedural title is needed, because subheadings are often styled like titles.
+def with_unnumbered_items(
+    blocks: Sequence[Block], labelled: Sequence[Block], headings: Sequence[HeadingCandidate], business: Business
+) -> list[HeadingCandidate]:
+    """Add the unnumbered items that an outline lacks, and remove the unnumbered headings that have nothing under them.
 
     Args:
         blocks: The blocks of the minutes.
+        labelled: The same blocks with roles, which show where the attendance is.
         headings: The item headings found so far.
-        start: The index after the attendance.
+        business: Where the motions and decisions are.
     """
+    if not headings:
+        return []
+    labels = [index for index in range(headings[0].index) if labelled[index].has_role(RoleName.ATTENDANCE_LABEL)]
+    start = labels[-1] + 1 if labels else 0
     numbered = [one for one in headings if one.number is not None]
+    if 2 * len(numbered) > len(headings):
+        opening = _standing_items(blocks, labels[0] + 1, numbered[0].index) if labels else []
+        added = [*opening, *_among_numbered(blocks, headings, start)]
+        if opening or business.is_between(start, numbered[0].index):
+            outside = [*range(start, numbered[0].index), *range(numbered[-1].index + 1, len(blocks))]
+            added += _over_business(blocks, headings, outside, business)
+    else:
+        added = list(_over_business(blocks, headings, range(start or headings[0].index, len(blocks)), business))
+        headings = [one for one in headings if not _has_nothing_under(blocks, one.index, headings, added)]
+    found = {index: describe_heading(blocks, index, numbered=False) for index in added}
+    found |= {one.index: one for one in headings}
+    signed = _signature_index(blocks, business)
+    return _with_codes(blocks, [found[index] for index in sorted(found) if index < signed or found[index].number])
+
+
+def _signature_index(blocks: Sequence[Block], business: Business) -> int:
+    """The position of the line to sign on after the last business; headings after it are those of an attachment."""
+    lines = (index for index in range(business.end, len(blocks)) if _DOTTED_LINE.search(blocks[index].text))
+    return next((index for index in lines if is_closing(blocks[index].text)), len(blocks))
+
+
+def needs_number(title: str) -> bool:
+    """Whether emphasised text is something other than an item's title, unless it has an item's number."""
+    return (
+        (title[-1] in ".;," and not title.lower().startswith("to "))  # "To approve the minutes."
+        or opening_cue(title, emphasised=True) is not None
+        or labels_decision(title)
+        or is_closing(title)
+        or ACTION_LINE.match(title) is not None
+        or starts_with_person(title)
+        or GROUP_HEADING.match(title) is not None
+        or ITEM_REFERENCE.fullmatch(title) is not None
+        or (attendance_label(title) is not None and not STANDING_ITEMS.match(title))
+    )
+
+
+def _standing_items(blocks: Sequence[Block], start: int, end: int) -> list[int]:
+    """The lines before the first number that are the titles of opening business, if there are several."""
+    found = [
+        index
+        for index, block in enumerate(blocks[start : end - 1], start)
+        if block.label is None and block.role is None and block.table is None and len(block.text) <= SHORT_TITLE_CHARS
+        if _OPENING_TITLE.match(block.text) and block.text[-1].isalpha() and not SENTENCE_WORD.search(block.text)
+    ]
+    found = [index for index in found if index + 1 not in found]
+    return found if len({blocks[index].text[:5] for index in found}) >= MIN_OPENING_ITEMS else []
+
+
+def _over_business(
+    blocks: Sequence[Block], headings: Sequence[HeadingCandidate], indices: Iterable[int], business: Business
+) -> Iterator[int]:
+    """The headings that are set like the items and have a motion or decision under them, or a usual title and text."""
+    taken = {one.index for one in headings}
+    repeats = Counter(block.text for block in blocks if block.emphasised)
+    titles = [
+        index
+        for index in indices
+        if index not in taken and index not in business.not_headings and repeats[blocks[index].text] < MIN_LABEL_REPEATS
+        if _is_title(blocks[index]) and _is_set_like(blocks[index], [blocks[one.index] for one in headings])
+    ]
+    bounds = sorted([*taken, *titles, len(blocks)])
+    for index in titles:
+        end = bounds[bisect(bounds, index)]
+        is_usual = STANDING_ITEMS.match(blocks[index].text) and end > index + 1 and is_narrative(blocks[index + 1].text)
+        if is_usual or business.is_between(index, end):
+            yield index
+
+
+def _is_title(block: Block) -> bool:
+    if not block.text or block.role is not None or block.table is not None or block.position.follows_in_row:
+        return False
+    if block.label is not None and (block.number is None or block.number.kind != "reference"):
+        return False
+    is_heading = bool(emphasis_of(block)) and title_end(block) == len(block.text) <= MAX_UNNUMBERED_CHARS
+    return is_heading and block.text[-1] != ":" and not (needs_number(block.text) or is_business(block))
+
+
+def _is_set_like(block: Block, items: Sequence[Block]) -> bool:
+    """Whether a heading has the size and left edge of an item's heading, and one of its kinds of emphasis."""
+    return any(
+        block.size == item.size and emphasis_of(block) & emphasis_of(item)
+        for item in items
+        if abs((block.number_left or 0) - (item.number_left or 0)) <= EDGE_TOLERANCE
+    )
+
+
+def _has_nothing_under(
+    blocks: Sequence[Block], index: int, headings: Sequence[HeadingCandidate], added: Sequence[int]
+) -> bool:
+    """Whether an unnumbered heading is directly above another, so that it groups items or is an entry in a list."""
+    block = blocks[index]
+    if block.role is not None or title_end(block) < len(block.text) or index + 1 == len(blocks):
+        return False
+    if block.number is not None and block.number.kind != "reference":
+        return False
+    return index + 1 in added or any(one.index == index + 1 for one in headings) or _is_coded(blocks[index + 1])
+
+
+def _is_coded(block: Block) -> bool:
+    return block.emphasised and _code_of(block) is not None
+
+
+def _code_of(block: Block) -> HeadingNumber | None:
+    """The code that a block starts with, such as "FIN-2031.8"; not the reference of a planning application."""
+    number = parse_heading_number(block.full_text)
+    is_code = number is not None and number.value[0].isalpha() and len(number.parts) > 1
+    return number if number is not None and is_code and find_reference(number.value) is None else None
+
+
+def _with_codes(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+    """Make the code before an unnumbered title its number, if the paper has other codes of the same series."""
+    codes = {one.index: code for one in headings if one.number is None and (code := _code_of(blocks[one.index]))}
+    printed = [code for block in blocks if (code := _code_of(block))] if codes else []
+    in_series = {index for index, code in codes.items() if any(step_between(code, other) for other in printed)}
+    return [describe_heading(blocks, one.index) if one.index in in_series else one for one in headings]
+
+
+def _among_numbered(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], start: int) -> list[int]:
+    """The unnumbered headings that are styled like the numbered ones and head items too.
+
+    Between numbered items a procedural title is needed, because subheadings are often styled like titles.
+    """
     found: list[HeadingCandidate] = []
-    for index in _in_heading_style(blocks, numbered, start) if numbered else ():
+    for index in _in_heading_style(blocks, [one for one in headings if one.number is not None], start):
         if any(one.index in (index, index + 1) for one in headings):
             continue
         if index < headings[0].index:
@@ -50,7 +202,7 @@ def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[HeadingCan
             is_item = _is_new_business(blocks[index].text, [*headings, *found])
         if is_item:
             found.append(describe_heading(blocks, index, numbered=False))
-    return Proposal("unnumbered headings styled like the numbered ones", tuple(found))
+    return [one.index for one in found]
 
 
 def _in_heading_style(blocks: Sequence[Block], numbered: Sequence[HeadingCandidate], start: int) -> Iterator[int]:
@@ -60,8 +212,10 @@ def _in_heading_style(blocks: Sequence[Block], numbered: Sequence[HeadingCandida
     for index in range(start, numbered[-1].index):
         block = blocks[index]
         is_plain_heading = block.emphasised and block.text and not (block.label or block.role or block.table)
-        if is_plain_heading and block.indent <= indent + EDGE_TOLERANCE and style_of(block) == style:
-            yield index
+        if is_plain_heading and block.indent <= indent + EDGE_TOLERANCE:
+            own = style_of(block)
+            if own == style or (own.size == style.size + 1 and own._replace(size=style.size) == style):
+                yield index
 
 
 def _is_opening_business(title: Block, below: Block) -> bool:

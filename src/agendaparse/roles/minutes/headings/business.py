@@ -1,0 +1,170 @@
+"""Where minutes record their business, and the blocks that therefore cannot head an item.
+
+Neither depends on the outline, so both are found once and every reading of the outline is tested against them.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from itertools import pairwise
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motions import mentions_move
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.text import fold
+from agendaparse.roles.minutes.blocks import cues_in
+from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
+from agendaparse.roles.outlines import parse_heading_number
+from agendaparse.roles.series import integers_in
+
+MAX_OUTCOME_CHARS = 40  # of a line such as "Motion passed (5 to 0)"
+MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
+MIN_CLOSED_SHARE = 0.75  # of the motions that end in an outcome line, where that is the paper's habit
+MIN_CONTENTS_ENTRIES = 3
+MIN_LABEL_REPEATS = 3  # of a title, which make it a label in the template of every item: "Purpose of report"
+COMPARED_CHARS = 24  # at the start of a title, by which its entry in a table of contents is recognised
+
+_MOVERS_FIRST = regex.compile(r"(?:it\s+was\s+)?(?:moved|mover|propose[dr])\b", regex.IGNORECASE)
+_WORDING = regex.compile(r"that\b", regex.IGNORECASE)
+_PAGE_NUMBER = regex.compile(r"[\s.…]+\d{1,3}$")
+
+
+class Business:
+    """The motions and decisions of one set of minutes.
+
+    Attributes:
+        in_motions: The positions of the blocks between the movers of a motion and its outcome.
+        not_headings: Those and the other positions that the paper as a whole shows not to head an item.
+        numbered_paragraphs: The positions of the blocks whose numbers, such as "6.1", count the paragraphs of an item.
+        end: The position of the last motion or decision; the number of blocks if there is none.
+    """
+
+    def __init__(self, blocks: Sequence[Block]) -> None:
+        """Find the business in the flattened blocks of minutes."""
+        outcomes = {index for index, block in enumerate(blocks) if _is_outcome(block)}
+        self._decided = [index for index, block in enumerate(blocks) if is_business(block)]
+        self.end = self._decided[-1] if self._decided else len(blocks)
+        self.in_motions = _within_motions(blocks, outcomes)
+        contents = _table_of_contents(blocks, self._decided[0] if self._decided else len(blocks))
+        self.not_headings = {*self.in_motions, *contents, *serial_numbers(blocks), *_recurring_labels(blocks)}
+        self.numbered_paragraphs = _numbered_paragraphs(blocks)
+
+    def is_between(self, start: int, end: int) -> bool:
+        """Whether a motion or decision is recorded after one position and before another."""
+        return bisect_right(self._decided, start) < bisect_right(self._decided, end - 1)
+
+
+def is_business(block: Block) -> bool:
+    """Whether a block moves a motion, gives its outcome or has a decision cue."""
+    return block.table is None and (mentions_move(block.text) or bool(cues_in(block)) or _is_outcome(block))
+
+
+def _is_outcome(block: Block) -> bool:
+    """Whether a block is only the outcome of a motion: "CARRIED"."""
+    is_short = block.table is None and block.label is None and len(block.text) <= MAX_OUTCOME_CHARS
+    return is_short and any(one.outcome for one in find_results(block.text))
+
+
+def names_movers(block: Block) -> bool:
+    """Whether a block starts a motion with its mover: "Moved by Councillor Ash"."""
+    return block.table is None and _MOVERS_FIRST.match(block.text) is not None and mentions_move(block.text)
+
+
+def _is_movers_line(block: Block) -> bool:
+    if len(block.text) > MAX_MOVERS_CHARS or not mentions_move(block.text):
+        return False
+    return not block.emphasised or names_movers(block) or starts_with_person(block.text)  # not "Proposed Zoning"
+
+
+def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
+    """The blocks that motions quote, in minutes that set each motion out from its movers to a line with its outcome."""
+    spans: list[range] = []
+    start: int | None = None
+    has_wording, unclosed = False, 0
+    for index, block in enumerate(blocks if outcomes else ()):
+        if index in outcomes:
+            spans += [] if start is None else [range(start + 1, index)]
+            start, has_wording = None, False
+        elif _is_movers_line(block):
+            unclosed += has_wording
+            start, has_wording = index, False
+        elif _WORDING.match(block.text) and (start is not None or block.label is None):
+            start, has_wording = index if start is None else start, True
+    is_habit = len(spans) >= max(2, MIN_CLOSED_SHARE * (len(spans) + unclosed))
+    return {index for span in spans for index in span} if is_habit else set()
+
+
+def serial_numbers(blocks: Sequence[Block]) -> dict[int, int]:
+    """The serial number of each motion that has one, by position: "3. Moved by ...", then "4. Moved by ..."."""
+    numbers = {
+        index: integers[-1]
+        for index, block in enumerate(blocks)
+        if block.number is not None and names_movers(block) and (integers := integers_in(block.number.value))
+    }
+    steps = [after - before for before, after in pairwise(numbers.values())]
+    return numbers if 2 * steps.count(1) > len(steps) > 1 else {}
+
+
+def return_serial_numbers(blocks: Sequence[Block]) -> None:
+    """Move a motion's serial number from the title that it is printed beside to the movers under that title."""
+    serials = serial_numbers(blocks)
+    last = 0
+    for index, (title, below) in enumerate(pairwise(blocks) if serials else ()):
+        last = serials.get(index, last)
+        is_next = title.number is not None and title.number.value == str(last + 1) and index not in serials
+        if is_next and last and below.label is None and names_movers(below):
+            below.label, below.number, title.label, title.number = title.label, title.number, None, None
+            last += 1
+
+
+def _table_of_contents(blocks: Sequence[Block], end: int) -> range:
+    """The run of blocks, before the first business at `end`, whose titles are printed again further down."""
+    if sum(bool(a.label and b.label) for a, b in pairwise(blocks[:end])) < MIN_CONTENTS_ENTRIES - 1:
+        return range(0)
+    keys = [fold(_PAGE_NUMBER.sub("", block.text[: 2 * COMPARED_CHARS]))[:COMPARED_CHARS] for block in blocks]
+    last = {key: index for index, key in enumerate(keys)}
+    listed = {index for index in range(end) if blocks[index].number and keys[index] and last[keys[index]] > index + 1}
+    entries = sorted(index for index in listed if index - 1 in listed or index + 1 in listed)
+    is_contents = len(entries) >= MIN_CONTENTS_ENTRIES and all(last[keys[index]] > entries[-1] for index in entries)
+    return range(entries[0], entries[-1] + 1) if is_contents else range(0)
+
+
+def _recurring_labels(blocks: Sequence[Block]) -> set[int]:
+    """The labels that are printed in several items: "2. Reasons for the decision", "4.1 Purpose of report"."""
+    labels = Counter(block.text for block in blocks if block.label and block.emphasised)
+    parts = Counter(block.text for block in blocks if block.number is not None and block.number.value.endswith(".1"))
+    recurring = {text for text, count in labels.items() if count > 1 and labels_decision(text)}
+    recurring |= {text for text, count in parts.items() if count >= MIN_LABEL_REPEATS}
+    return {index for index, block in enumerate(blocks) if block.text in recurring}
+
+
+def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
+    """Find the blocks whose numbers, such as "6.1" and "6.2.1", count the paragraphs of an item with a heading.
+
+    Sibling numbers are judged together. If most of them have emphasised titles they are items in their own right, as
+    planning applications often are. Otherwise they are all paragraphs, including a subheading among them.
+    """
+    headings: set[int] = set()
+    siblings: dict[tuple[int, ...], list[int]] = defaultdict(list)
+    for index, block in enumerate(blocks):
+        label = block.number
+        if label is not None and label.kind == "decimal" and not label.value.endswith(".0"):
+            parts = tuple(integers_in(label.value))
+            if parts[0] in headings:
+                siblings[parts[:-1]].append(index)
+        elif block.emphasised and (number := parse_heading_number(block.full_text)) is not None:
+            headings.update(number.parts)
+    return {
+        index
+        for group in siblings.values()
+        if 2 * sum(_is_title(blocks[index]) for index in group) <= len(group)
+        for index in group
+    }
+
+
+def _is_title(block: Block) -> bool:
+    return block.emphasised and bool(block.text) and not is_label_within_item(block.text)
