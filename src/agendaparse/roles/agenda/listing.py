@@ -12,9 +12,11 @@ from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_ex
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.roles.agenda.entries import level_of
+from agendaparse.roles.agenda.titles import without_presenters, without_time_slots
 from agendaparse.roles.series import integers_in
 
 MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
+MIN_REFERENCES = 5
 
 _TRAILING_RANGE = regex.compile(r" \d{1,3} [-–] \d{1,3}$")
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")
@@ -53,9 +55,11 @@ class ListedItem:
 
 def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     """The items in printed order, with the headings of parts and the motions to exclude the public between them."""
-    groups = list(_groups(entries))
+    groups = without_presenters(without_time_slots(list(_groups(entries))), entries)
     ranges = [_page_range(group) for group in groups]
-    if not any(ranges):
+    if _are_references(ranges):
+        ranges = [None] * len(groups)
+    elif not any(ranges):
         groups, ranges = _with_trailing_ranges(groups)
     starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
     return [
@@ -64,6 +68,13 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
         else _item(group, _first_and_last(found, starts))
         for group, found in zip(groups, ranges, strict=True)
     ]
+
+
+def _are_references(ranges: Sequence[PageRangeText | None]) -> bool:
+    """Whether the numbers beside the items count their papers one by one, which page numbers never do for long."""
+    found = [one for one in ranges if one is not None]
+    numbers = [one.first for one in found if one.first is not None and one.raw.isdecimal()]
+    return len(found) == len(numbers) >= MIN_REFERENCES and all(b == a + 1 for a, b in pairwise(numbers))
 
 
 def _with_trailing_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRangeText | None]]:

@@ -1,0 +1,93 @@
+"""Separate the title of an agenda item from the time slot before it and the presenter after it.
+
+Both become the first paragraphs of the item's description.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.document import Block, Role, RoleName
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.numbers.references import find_reference
+
+MIN_TIMED_ITEMS = 3  # that make an agenda a timetable
+MIN_PRESENTERS = 3  # that show names after titles to be a habit, rather than the subjects of items
+
+_TIME = r"(?:[01]?\d|2[0-3])[.:][0-5][05](?:\s?[ap]\.?m\b\.?)?"
+_TIME_SLOT = regex.compile(rf"{_TIME}(?:\s*(?:[-–—]|to)\s*{_TIME})?(?:\s*[-–—:]\s+|\s+|$)", regex.IGNORECASE)
+_TAIL = regex.compile(r"\s?[-–—]\s(?P<tail>[^–—()]{4,70})$|(?:^|\s)\((?P<tail>[^()]{4,70})\)$")
+_BETWEEN_PEOPLE = regex.compile(r",\s|\s(?:and|&)\s|\s?/\s?")
+_DESCRIPTION = Role(RoleName.DESCRIPTION, "is printed beside the title")
+
+Group = list[Block]  # the heading of an item and the paragraphs under it
+
+
+def without_time_slots(groups: Sequence[Group]) -> list[Group]:
+    """In a timetable, take each item's time out of its title, or out of its number where the time was taken for one."""
+    items = [group[0] for group in groups if group[0].has_role(RoleName.ITEM, RoleName.SUB_ITEM)]
+    as_numbers = all(_TIME_SLOT.fullmatch(item.label or "") for item in items)
+    if len(items) < MIN_TIMED_ITEMS or not (as_numbers or _most(items, _TIME_SLOT)):
+        return list(groups)
+    return [_without_time(group, is_number=as_numbers) for group in groups]
+
+
+def _most(items: Sequence[Block], pattern: regex.Pattern[str]) -> bool:
+    return 2 * sum(pattern.match(item.text) is not None for item in items) > len(items)
+
+
+def _without_time(group: Group, *, is_number: bool) -> Group:
+    heading, *under = group
+    text = heading.full_text if is_number else heading.text
+    slot = _TIME_SLOT.match(text)
+    if slot is None or not (under or text[slot.end() :]):
+        return group
+    time = replace(heading.excerpt(slot.group().strip(" -–—:")), role=_DESCRIPTION, side_blocks=())
+    heading = replace(heading, text=text[slot.end() :], number=None if is_number else heading.number)
+    if not heading.text:  # the title is in the next column
+        title = under.pop(0)
+        lines, sources = [*heading.lines, *title.lines], heading.sources + title.sources
+        heading = replace(heading, text=title.full_text.rstrip(":"), lines=lines, sources=sources)
+        heading.side_blocks += title.side_blocks
+    return [heading, time, *under]
+
+
+def without_presenters(groups: Sequence[Group], entries: Sequence[Block]) -> list[Group]:
+    """Take the presenter out of each title, "Budget – Ann Ash, Treasurer", on an agenda that names them by habit.
+
+    Any two capitalised words may be a name, so one of the names must also be printed elsewhere among the entries.
+    """
+    tails = [tail for group in groups for entry in group if (tail := _presenters(entry)) is not None]
+    names = {name for tail in tails for name in _names_in(tail["tail"])}
+    if len(tails) < MIN_PRESENTERS or not any(sum(name in entry.text for entry in entries) > 1 for name in names):
+        return list(groups)
+    return [_without_presenter(group) for group in groups]
+
+
+def _without_presenter(group: Group) -> Group:
+    heading, *under = group
+    tail = _presenters(heading) if heading.has_role(RoleName.ITEM, RoleName.SUB_ITEM) else None
+    if tail is None or not tail.start():
+        return group
+    presenter = replace(heading.excerpt(tail["tail"]), role=_DESCRIPTION, side_blocks=())
+    return [replace(heading, text=heading.text[: tail.start()].rstrip()), presenter, *under]
+
+
+def _presenters(entry: Block) -> regex.Match[str] | None:
+    """The names and posts after a dash or in brackets at the end of an entry; None if there are other words."""
+    tail = _TAIL.search(entry.text, max(0, len(entry.text) - 75))
+    if tail is None or find_reference(entry.text) is not None or is_place(tail["tail"]):
+        return None
+    parts = _BETWEEN_PEOPLE.split(tail["tail"])
+    names = _names_in(tail["tail"])
+    return tail if (names and len(parts) <= 2 * len(names)) or all(map(is_job_title, parts)) else None
+
+
+def _names_in(text: str) -> list[str]:
+    """The names without a title. "Motion – Councillor Ash" is a title, because it tells one motion from another."""
+    people = map(parse_standalone_name, _BETWEEN_PEOPLE.split(text))
+    return [person.name for person in people if person is not None and person.office is None]
