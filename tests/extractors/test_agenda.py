@@ -480,3 +480,22 @@ def test_the_motion_under_an_item_for_the_closed_session_is_its_description() ->
     motion = "To exclude the press and public from the remaining business."
     found = items(f"1. Apologies\n2. Confidential session\n{motion}\n3. Staffing")
     assert (found[1].description, found[2].exempt) == (motion, True)
+
+
+@pytest.mark.parametrize(("line", "first_number"), [("{n}) {time} - 12.30 {title}", "1"), ("{time} {title}", None)])
+def test_a_time_slot_is_neither_title_nor_number(line: str, first_number: str | None) -> None:
+    slots = [("10.05", "Apologies"), ("10.10", "Minutes"), ("10.15", "Mill Pond")]
+    found = items("\n".join(line.format(n=n, time=time, title=title) for n, (time, title) in enumerate(slots, 1)))
+    assert [item.title for item in found] == ["Apologies", "Minutes", "Mill Pond"]
+    assert (found[0].number, found[0].description[:5]) == (first_number, "10.05")
+
+
+@pytest.mark.parametrize(("last", "title"), [("Ann Ash", "Budget"), ("Cy Oak", "Budget – Ann Ash")])
+def test_presenters_leave_the_titles_if_a_name_recurs(last: str, title: str) -> None:
+    found = items(f"1. Apologies\n2. Budget – Ann Ash\n3. Fees – Chair, Ben Elm\n4. Trees ({last})")
+    assert found[1].title == title
+
+
+def test_a_column_of_references_is_not_pages() -> None:
+    rows = "\n".join(f"| {n} | {title} | {n + 18} |" for n, title in enumerate(["Minutes", *"WXYZ"], 1))
+    assert [item.pages for item in items(f"| No | Title | Page |\n|-|-|-|\n{rows}")] == [None] * 5

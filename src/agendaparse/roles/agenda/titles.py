@@ -20,7 +20,7 @@ MIN_PRESENTERS = 3  # that show names after titles to be a habit, rather than th
 
 _TIME = r"(?:[01]?\d|2[0-3])[.:][0-5][05](?:\s?[ap]\.?m\b\.?)?"
 _TIME_SLOT = regex.compile(rf"{_TIME}(?:\s*(?:[-–—]|to)\s*{_TIME})?(?:\s*[-–—:]\s+|\s+|$)", regex.IGNORECASE)
-_TAIL = regex.compile(r"\s?[-–—]\s(?P<tail>[^–—()]{4,70})$|(?:^|\s)\((?P<tail>[^()]{4,70})\)$")
+_TAIL = regex.compile(r"\s?[-–—]\s(?P<tail>(?:[^–—()-]|-(?!\s)){4,70})$|(?:^|\s)\((?P<tail>[^()]{4,70})\)$")
 _BETWEEN_PEOPLE = regex.compile(r",\s|\s(?:and|&)\s|\s?/\s?")
 _DESCRIPTION = Role(RoleName.DESCRIPTION, "is printed beside the title")
 

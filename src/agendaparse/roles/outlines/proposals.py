@@ -113,7 +113,12 @@ def _emphasises_first_word(block: Block) -> bool:
 
 
 def _can_be_title(title: str) -> bool:
-    return len(title) <= MAX_TITLE_CHARS and not title[:2].islower() and any(map(str.isalpha, title))
+    return len(title) <= MAX_TITLE_CHARS and not starts_in_lower_case(title) and any(map(str.isalpha, title))
+
+
+def starts_in_lower_case(text: str) -> bool:
+    """Whether a text starts as a clause does; "e-Petitions" and "1st Report" may be titles."""
+    return text[:2].islower() and text[:2].isalpha()
 
 
 def _numbered_outlines(candidates: Sequence[HeadingCandidate]) -> Iterator[Proposal]:

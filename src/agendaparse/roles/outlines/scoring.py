@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from bisect import bisect
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence, Sized
 from dataclasses import replace
 from itertools import accumulate, pairwise
 
@@ -27,6 +27,7 @@ from agendaparse.roles.readings import Choice, Reading, choose
 IN_SEQUENCE = 1.5  # times the continuity of its number
 EMPHASISED = 0.75
 USUAL_TITLE = 0.75
+OWN_BUSINESS = 1.0  # a motion or decision is recorded under it
 SENTENCE = -1.0
 REPEATED_TITLE = -1.0  # a label such as "Reasons" recurs, a title does not
 NOTHING_UNDER = -1.0  # an unnumbered heading directly above the next is an entry in a list
@@ -40,6 +41,7 @@ MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 _FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
 
 TitleTest = Callable[[str], object]
+BusinessTest = Callable[[Iterable[int]], Sized]
 Headings = tuple[HeadingCandidate, ...]
 
 
@@ -49,7 +51,7 @@ def choose_outline(
     challengers: Iterable[Proposal],
     *,
     is_usual_title: TitleTest,
-    min_margin: float = MIN_MARGIN,
+    with_business: BusinessTest | None = None,
 ) -> Choice[Headings]:
     """Keep the outline of the rules unless another scores clearly higher.
 
@@ -58,9 +60,9 @@ def choose_outline(
         by_rules: What the rules for this kind of paper found; it may have no headings.
         challengers: Other outlines, usually from `propose_by_style`.
         is_usual_title: Whether a title is common in this kind of paper, as "Apologies" is in minutes.
-        min_margin: The lead that a challenger needs.
+        with_business: Given the positions of headings, those that have a motion or decision under them.
     """
-    scorer = _Scorer(blocks, is_usual_title)
+    scorer = _Scorer(blocks, is_usual_title, with_business)
     challengers = list(challengers)
     by_example = [one for one in challengers if one.source == BY_EXAMPLE]
 
@@ -69,7 +71,7 @@ def choose_outline(
 
     def lead_needed(headings: Headings) -> float:
         keeps_all = set(_key(rules.value)) <= set(_key(headings))  # which risks little, so any lead is enough
-        return max(MIN_SCORE - rules.score, 0.0 if keeps_all else min_margin)
+        return max(MIN_SCORE - rules.score, 0.0 if keeps_all else MIN_MARGIN)
 
     rules = scored(by_rules)
     rivals = (_completed(one, by_rules) for one in challengers if not _is_nested(one, rules))
@@ -138,10 +140,13 @@ def _fits(before: HeadingCandidate | None, one: HeadingCandidate, after: Heading
 class _Scorer:
     """Scores the outlines of one paper."""
 
-    def __init__(self, blocks: Sequence[Block], is_usual_title: TitleTest) -> None:
+    def __init__(
+        self, blocks: Sequence[Block], is_usual_title: TitleTest, with_business: BusinessTest | None = None
+    ) -> None:
         self._body = body_style(blocks)
         self._offsets = [0, *accumulate(len(block.text) for block in blocks)]
         self._is_usual_title = is_usual_title
+        self._with_business = with_business
 
     def score(self, headings: Sequence[HeadingCandidate]) -> float:
         """The summed evidence over the square root of the number of headings, scaled by how much they span.
@@ -152,6 +157,8 @@ class _Scorer:
             return 0.0
         evidence = _sequence_evidence(headings) + self._title_evidence(headings) + self._style_evidence(headings)
         evidence += NOTHING_UNDER * sum(not a.number and b.index == a.index + 1 for a, b in pairwise(headings))
+        if self._with_business is not None:
+            evidence += OWN_BUSINESS * len(self._with_business(one.index for one in headings))
         return evidence / math.sqrt(len(headings)) * (1 + self._span(headings)) / 2
 
     def _title_evidence(self, headings: Sequence[HeadingCandidate]) -> float:

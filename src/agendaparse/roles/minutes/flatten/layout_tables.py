@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
@@ -98,10 +98,11 @@ def heading_boxes(tables: Sequence[Table], body: BlockStyle) -> set[int]:
     return {identity for identity, shape in shapes.items() if counts[shape] > 1}
 
 
-def tables_in_sequence(items: Sequence[Item]) -> set[int]:
+def tables_in_sequence(items: Sequence[Item], layouts: Container[int]) -> set[int]:
     """Find the tables whose first column continues the minute numbers of the text around them.
 
-    This happens where only some pages were recognised as a table. Plain numbers do not count: any list has them.
+    This happens where only some pages were recognised as a table, or the first items share a table with the title
+    block. Plain numbers only count before a table in `layouts`, which holds minutes: any list has them.
 
     Returns:
         The identities of the tables.
@@ -112,11 +113,12 @@ def tables_in_sequence(items: Sequence[Item]) -> set[int]:
             texts = [item.label or item.text] if item.label or len(item.text) <= MAX_NUMBER_CHARS else []
         else:
             texts = [row[0].text for row in item.rows if row and item.width <= MAX_COLUMNS]
-        numbers += [(number, item) for text in texts if (number := _number_only(text)) and len(number.shape) > 2]
+        numbers += [(number, item) for text in texts if (number := _number_only(text))]
     return {
         id(table)
         for (before, first), (after, second) in pairwise(numbers)
-        if isinstance(first, Table) != isinstance(second, Table) and step_between(before, after) == 1
+        if step_between(before, after) == 1
+        if id(second) in layouts or (len(after.shape) > 2 and isinstance(first, Table) != isinstance(second, Table))
         for table in (first, second)
         if isinstance(table, Table)
     }

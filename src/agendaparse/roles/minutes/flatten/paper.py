@@ -67,7 +67,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
         return
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     layouts = find_layout_tables([table for table in tables if table.ruled], total)
-    frames = heading_boxes(tables, body) | tables_in_sequence(items)
+    frames = heading_boxes(tables, body) | tables_in_sequence(items, layouts)
     is_notice = _is_notice(tables, total)
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None

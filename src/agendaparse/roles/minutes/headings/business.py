@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block
@@ -15,9 +15,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.sentences import is_finished
 from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.blocks import cues_in
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.roles.outlines import parse_heading_number
 from agendaparse.roles.series import integers_in
 
@@ -40,18 +42,30 @@ class Business:
         in_motions: The positions of the blocks between the movers of a motion and its outcome.
         not_headings: Those and the other positions that the paper as a whole shows not to head an item.
         numbered_paragraphs: The positions of the blocks whose numbers, such as "6.1", count the paragraphs of an item.
-        end: The position of the last motion or decision; the number of blocks if there is none.
+        end: The position of the last outcome, or else of the last decision; the number of blocks if there is none.
     """
 
     def __init__(self, blocks: Sequence[Block]) -> None:
         """Find the business in the flattened blocks of minutes."""
         outcomes = {index for index, block in enumerate(blocks) if _is_outcome(block)}
         self._decided = [index for index, block in enumerate(blocks) if is_business(block)]
-        self.end = self._decided[-1] if self._decided else len(blocks)
+        self._length = len(blocks)
+        self.end = max(outcomes or self._decided, default=len(blocks))
         self.in_motions = _within_motions(blocks, outcomes)
         contents = _table_of_contents(blocks, self._decided[0] if self._decided else len(blocks))
-        self.not_headings = {*self.in_motions, *contents, *serial_numbers(blocks), *_recurring_labels(blocks)}
+        self.not_headings = {
+            *self.in_motions,
+            *contents,
+            *outcomes,
+            *serial_numbers(blocks),
+            *_recurring_labels(blocks),
+        }
         self.numbered_paragraphs = _numbered_paragraphs(blocks)
+
+    def under(self, starts: Iterable[int]) -> set[int]:
+        """Of the positions of some headings, those that have a motion or decision before the next."""
+        bounds = pairwise([*sorted(starts), self._length])
+        return {start for start, end in bounds if self.is_between(start, end)}
 
     def is_between(self, start: int, end: int) -> bool:
         """Whether a motion or decision is recorded after one position and before another."""
@@ -60,7 +74,13 @@ class Business:
 
 def is_business(block: Block) -> bool:
     """Whether a block moves a motion, gives its outcome or has a decision cue."""
-    return block.table is None and (mentions_move(block.text) or bool(cues_in(block)) or _is_outcome(block))
+    return block.table is None and (_moves(block) or bool(cues_in(block)) or _is_outcome(block))
+
+
+def _moves(block: Block) -> bool:
+    """Whether a block says that somebody moved or seconded, unlike the title "6. Changes to the Proposed Plan"."""
+    is_title = block.number is not None and not is_finished(block.text) and not SENTENCE_WORD.search(block.text)
+    return mentions_move(block.text) and (not is_title or names_movers(block) or starts_with_person(block.text))
 
 
 def _is_outcome(block: Block) -> bool:
@@ -69,13 +89,18 @@ def _is_outcome(block: Block) -> bool:
     return is_short and any(one.outcome for one in find_results(block.text))
 
 
+def _ends_with_outcome(block: Block) -> bool:
+    results = find_results(block.text) if block.table is None else ()
+    return bool(results) and results[-1].outcome is not None and results[-1].end >= len(block.text) - 1
+
+
 def names_movers(block: Block) -> bool:
     """Whether a block starts a motion with its mover: "Moved by Councillor Ash"."""
     return block.table is None and _MOVERS_FIRST.match(block.text) is not None and mentions_move(block.text)
 
 
 def _is_movers_line(block: Block) -> bool:
-    if len(block.text) > MAX_MOVERS_CHARS or not mentions_move(block.text):
+    if len(block.text) > MAX_MOVERS_CHARS or not _moves(block):
         return False
     return not block.emphasised or names_movers(block) or starts_with_person(block.text)  # not "Proposed Zoning"
 
@@ -86,7 +111,7 @@ def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
     start: int | None = None
     has_wording, unclosed = False, 0
     for index, block in enumerate(blocks if outcomes else ()):
-        if index in outcomes:
+        if index in outcomes or _ends_with_outcome(block):
             spans += [] if start is None else [range(start + 1, index)]
             start, has_wording = None, False
         elif _is_movers_line(block):
@@ -139,7 +164,12 @@ def _recurring_labels(blocks: Sequence[Block]) -> set[int]:
     parts = Counter(block.text for block in blocks if block.number is not None and block.number.value.endswith(".1"))
     recurring = {text for text, count in labels.items() if count > 1 and labels_decision(text)}
     recurring |= {text for text, count in parts.items() if count >= MIN_LABEL_REPEATS}
-    return {index for index, block in enumerate(blocks) if block.text in recurring}
+    plain = Counter(block.text.lower() for block in blocks if block.label is None and block.emphasised)
+    return {
+        index
+        for index, block in enumerate(blocks)
+        if block.text in recurring or (block.label is None and plain[block.text.lower()] >= MIN_LABEL_REPEATS)
+    }
 
 
 def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:

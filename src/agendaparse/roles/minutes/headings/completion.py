@@ -18,11 +18,30 @@ from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.roles.minutes.headings.business import MIN_LABEL_REPEATS, Business
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, emphasis_of, title_end
-from agendaparse.roles.outlines import HeadingCandidate, HeadingNumber, describe_heading, step_between
+from agendaparse.roles.outlines import (
+    HeadingCandidate,
+    HeadingNumber,
+    Proposal,
+    describe_heading,
+    parse_heading_number,
+    step_between,
+)
+from agendaparse.roles.outlines.proposals import MIN_HEADINGS, starts_in_lower_case
 
 MAX_TITLE_CHARS = 250
 
 _by_index = attrgetter("index")
+
+
+def propose_by_business(blocks: Sequence[Block], business: Business) -> Iterator[Proposal]:
+    """Propose the numbered titles that have a motion or decision under them, whatever their style."""
+    titles = [one for one in _numbered_titles(blocks, business) if one.index not in business.not_headings]
+    for form in dict.fromkeys(_form(blocks, one) for one in titles):
+        alike = [one for one in titles if _form(blocks, one) == form]
+        decided = business.under(map(_by_index, alike))
+        runs = _runs(blocks, [one for one in alike if one.index in decided])
+        if len(longest := max(runs, key=len, default=[])) >= MIN_HEADINGS:
+            yield Proposal("numbered titles with business under them", tuple(longest))
 
 
 def with_numbered_items(
@@ -37,8 +56,7 @@ def with_numbered_items(
     items = sorted([*items, *_out_of_order(blocks, items, titles, business)], key=_by_index)
     taken = {one.index for one in items}
     titles = [one for one in titles if one.index not in taken and one.index not in business.in_motions]
-    bounds = sorted([*taken, *(one.index for one in titles), len(blocks)])
-    decided = {start for start, end in pairwise(bounds) if business.is_between(start, end)}
+    decided = business.under([*taken, *map(_by_index, titles)])
     items = sorted([*items, *_restarted(blocks, items, titles, decided)], key=_by_index)
     taken = {one.index for one in items}
     parts = _sub_items(blocks, items, [one for one in titles if one.index not in taken], decided, business)
@@ -59,7 +77,12 @@ def _numbered_titles(blocks: Sequence[Block], business: Business) -> list[Headin
 
 def _is_title(block: Block) -> bool:
     text = block.text
-    if not 0 < len(text) <= MAX_TITLE_CHARS or text[:2].islower() or text[-1] in ";," or is_label_within_item(text):
+    if (
+        not 0 < len(text) <= MAX_TITLE_CHARS
+        or starts_in_lower_case(text)
+        or text[-1] in ";,"
+        or is_label_within_item(text)
+    ):
         return False
     if block.emphasised:
         return title_end(block) == len(text) and not (text[-1] == "." and SENTENCE_WORD.search(text))
@@ -97,8 +120,7 @@ def _without_lists(
 ) -> list[HeadingCandidate]:
     """Drop each further run of numbers that has no business, if it is inside an item or the other items have some."""
     runs = _runs(blocks, [one for one in headings if one.number is not None])
-    bounds = [*map(_by_index, headings), len(blocks)]
-    decided = {start for start, end in pairwise(bounds) if business.is_between(start, end)}
+    decided = business.under(map(_by_index, headings))
     main = max(runs, key=lambda run: (sum(one.index in decided for one in run), len(run)))
     mostly_decided = 2 * sum(one.index in decided for one in main) >= len(main)
     dropped: set[int] = set()
@@ -124,15 +146,14 @@ def _out_of_order(
         if one.number is not None and _form(blocks, one) in forms and len(one.number.parts) == len(lowest)
         if lowest < one.number.parts < highest and one.number.parts not in numbers
     ]
-    bounds = sorted([*map(_by_index, [*items, *missing]), len(blocks)])
+    decided = business.under(map(_by_index, [*items, *missing]))
     repeats = Counter(one.number.parts for one in missing if one.number is not None)
     for one in missing:
         position = bisect(numbered, one.index, key=_by_index)
         before, after = numbered[position - 1], numbered[position % len(numbered)]
         is_in_gap = _step(before, one) == 1 == _step(one, after) and one.style == before.style
-        has_business = business.is_between(one.index, bounds[bisect(bounds, one.index)])
         is_only = one.number is not None and repeats[one.number.parts] == 1
-        if is_in_gap or (position and is_only and has_business and one.index not in business.in_motions):
+        if is_in_gap or (position and is_only and one.index in decided and one.index not in business.in_motions):
             yield one
 
 
@@ -164,8 +185,13 @@ def _sub_items(
     """The titles under each item that extend its number, or that count from 1 directly under its heading."""
     for item, end in zip(items, [*map(_by_index, items[1:]), len(blocks)], strict=True):
         under = titles[bisect(titles, item.index, key=_by_index) : bisect(titles, end, key=_by_index)]
-        parts = [one for one in under if _is_part_of(one.number, item.number)]
-        if 2 * sum(one.index in decided for one in parts) > len(parts):
+        parts = [
+            *{
+                one.number.parts: one for one in under[::-1] if one.number and _is_part_of(one.number, item.number)
+            }.values()
+        ]
+        siblings = sum(_is_part_of(_number_of(block), item.number) for block in blocks[item.index : end])
+        if 2 * sum(one.index in decided for one in parts) > siblings:
             yield from parts
         elif parts:
             yield from (one for one in parts if _is_emphasised_like(blocks, one, item, business))
@@ -183,6 +209,10 @@ def _is_emphasised_like(
     if not block.emphasised or part.index in business.numbered_paragraphs:
         return False
     return emphasis_of(blocks[item.index]) - emphasis_of(block) <= {"capitals"}
+
+
+def _number_of(block: Block) -> HeadingNumber | None:
+    return parse_heading_number(block.label) if block.label else None
 
 
 def _is_part_of(number: HeadingNumber | None, parent: HeadingNumber | None) -> bool:

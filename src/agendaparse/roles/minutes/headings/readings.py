@@ -11,7 +11,7 @@ from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.business import Business
-from agendaparse.roles.minutes.headings.completion import with_levels, with_numbered_items
+from agendaparse.roles.minutes.headings.completion import propose_by_business, with_levels, with_numbered_items
 from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
@@ -54,11 +54,15 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     labelled = label([_copy(block) for block in blocks])
     by_rules = _proposal_of(labelled)
     is_listed = any(block.role is LISTED_ITEM for block in blocks)
-    challengers = [] if is_listed else _challengers(blocks, labelled, excluded)
+    challengers = (
+        [] if is_listed else [*propose_by_business(blocks, business), *_challengers(blocks, labelled, excluded)]
+    )
     if not is_listed and (subjects := _proposal_of(blocks).headings):
         unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
         challengers = _around_forms(blocks, subjects, _proposal_of(label(unmarked)), challengers)
-    choice = choose_outline(blocks, by_rules, challengers, is_usual_title=STANDING_ITEMS.search)
+    choice = choose_outline(
+        blocks, by_rules, challengers, is_usual_title=STANDING_ITEMS.search, with_business=business.under
+    )
     headings: Sequence[HeadingCandidate] = choice.best.value
     if not is_listed:
         headings = with_unnumbered_items(blocks, labelled, with_numbered_items(blocks, headings, business), business)

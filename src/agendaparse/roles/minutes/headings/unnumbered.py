@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bisect import bisect
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -15,7 +14,7 @@ from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFER
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.block_roles import ACTION_LINE, is_closing
-from agendaparse.roles.minutes.headings.business import MIN_LABEL_REPEATS, Business, is_business
+from agendaparse.roles.minutes.headings.business import Business, is_business
 from agendaparse.roles.minutes.headings.subheadings import labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
 from agendaparse.roles.outlines import (
@@ -28,6 +27,7 @@ from agendaparse.roles.outlines import (
 )
 from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE, MAX_UNNUMBERED_CHARS
 
+MIN_DECIDED_SHARE = 0.3  # of the items that have a motion or decision, in minutes that record every item
 MIN_OPENING_ITEMS = 3  # plain lines with the titles of opening business, which show each other to be headings
 
 _DOTTED_LINE = regex.compile(r"[_.…]{8}")
@@ -43,7 +43,8 @@ _PROCEDURAL_TITLE = regex.compile(
     r"""
       (?P<exclusion>
         (?:(?:motion|resolution)\s+(?:to|for)\s+(?:the\s+)?)?
-        exclu(?:sion\s+of|de)\s+(?:the\s+)?(?:members\s+of\s+the\s+)?(?:press|public) )  # Exclusion of the public
+        exclu(?:sion\s+of|de)\s+(?:the\s+)?(?:members\s+of\s+the\s+)?(?:press|public)     # Exclusion of the public
+      | public\s+excluded\b )                                                            # Public excluded items
     | (?P<readmission>re-?admi(?:ttance|ssion)\s+of\s+(?:the\s+)?(?:press|public))       # Readmission of the public
     | (?P<interests>(?:declarations?|disclosures?)\s+of\s+(?:[\w'’]+\s+){0,3}interests?) # Declarations of interest
     | (?P<announcements>(?:[\w'’]+\s+){0,3}announcements$)                               # Mayor's announcements
@@ -78,7 +79,8 @@ def with_unnumbered_items(
             added += _over_business(blocks, headings, outside, business)
     else:
         added = list(_over_business(blocks, headings, range(start or headings[0].index, len(blocks)), business))
-        headings = [one for one in headings if not _has_nothing_under(blocks, one.index, headings, added)]
+        if len(business.under([*added, *(one.index for one in headings)])) >= MIN_DECIDED_SHARE * len(headings):
+            headings = [one for one in headings if not _has_nothing_under(blocks, one.index, headings, added)]
     found = {index: describe_heading(blocks, index, numbered=False) for index in added}
     found |= {one.index: one for one in headings}
     signed = _signature_index(blocks, business)
@@ -123,18 +125,18 @@ def _over_business(
 ) -> Iterator[int]:
     """The headings that are set like the items and have a motion or decision under them, or a usual title and text."""
     taken = {one.index for one in headings}
-    repeats = Counter(block.text for block in blocks if block.emphasised)
     titles = [
         index
         for index in indices
-        if index not in taken and index not in business.not_headings and repeats[blocks[index].text] < MIN_LABEL_REPEATS
+        if index not in taken and index not in business.not_headings
         if _is_title(blocks[index]) and _is_set_like(blocks[index], [blocks[one.index] for one in headings])
     ]
-    bounds = sorted([*taken, *titles, len(blocks)])
+    decided = business.under([*taken, *titles])
     for index in titles:
-        end = bounds[bisect(bounds, index)]
-        is_usual = STANDING_ITEMS.match(blocks[index].text) and end > index + 1 and is_narrative(blocks[index + 1].text)
-        if is_usual or business.is_between(index, end):
+        has_narrative = any(
+            is_narrative(below.text) and not below.emphasised for below in blocks[index + 1 : index + 2]
+        )
+        if index in decided or (has_narrative and STANDING_ITEMS.match(blocks[index].text)):
             yield index
 
 
@@ -144,7 +146,9 @@ def _is_title(block: Block) -> bool:
     if block.label is not None and (block.number is None or block.number.kind != "reference"):
         return False
     is_heading = bool(emphasis_of(block)) and title_end(block) == len(block.text) <= MAX_UNNUMBERED_CHARS
-    return is_heading and block.text[-1] != ":" and not (needs_number(block.text) or is_business(block))
+    if not is_heading or block.text[-1] == ":" or is_business(block):
+        return False
+    return _kind_of(block.text) is not None or not needs_number(block.text)
 
 
 def _is_set_like(block: Block, items: Sequence[Block]) -> bool:
@@ -214,7 +218,7 @@ def _in_heading_style(blocks: Sequence[Block], numbered: Sequence[HeadingCandida
         is_plain_heading = block.emphasised and block.text and not (block.label or block.role or block.table)
         if is_plain_heading and block.indent <= indent + EDGE_TOLERANCE:
             own = style_of(block)
-            if own == style or (own.size == style.size + 1 and own._replace(size=style.size) == style):
+            if own.size >= style.size and own._replace(size=style.size, colour=style.colour) == style:
                 yield index
 
 

@@ -1,0 +1,81 @@
+"""Outlines of minutes are tested against where the motions and decisions are."""
+
+import pytest
+
+from tests.extractors.minutes.build import minutes_of, table
+
+PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
+TEXT = "The officer explained the report."
+MOVERS = "Moved by Councillor Ash, seconded by Councillor Elm"
+MOTION = f"{MOVERS}\nThat the report be received.\nCARRIED"
+
+
+def outline(*parts):
+    items = minutes_of(PRESENT, *parts).items
+    return [f"{'  ' * item.level}{item.number or '-'} {item.title}" for item in items]
+
+
+def items(*headings, text=MOTION):
+    return "\n".join(f"{heading}\n{text}" for heading in headings)
+
+
+def test_headings_quoted_in_a_motion_are_not_items():
+    quoted = f"{MOVERS}\nThat these be adopted:\n**Mill Pond**\nDredge it.\n**Hall Roof**\nMend it.\nCARRIED"
+    found = outline(items("**Minutes**"), "**Consent Agenda**", quoted, items("**Parking**", "**Adjournment**"))
+    assert found == ["- Minutes", "- Consent Agenda", "- Parking", "- Adjournment"]
+
+
+def test_the_serial_number_of_a_motion_is_not_an_item_number():
+    titles = ["Minutes", "Parking", "Trees"]
+    text = "\n".join(f"**{title}**\n{number}. {MOTION}" for number, title in enumerate(titles, 1))
+    assert outline(text, f"**4. Lamps**\n{MOTION}") == ["- Minutes", "- Parking", "- Trees", "- Lamps"]
+
+
+def test_a_table_of_contents_gives_no_items():
+    titles = ["1. Apologies", "2. Mill Pond", "3. Hall Roof", "4. Parking"]
+    contents = "\n".join(f"**{title} {page}**" for page, title in enumerate(titles, 2))
+    assert outline(contents, items(*titles)) == [title.replace(".", "") for title in titles]
+
+
+def test_plain_items_taken_out_of_order():
+    found = outline(items("**1. Apologies**", "**2. Minutes**", "**5. Trees**", "3. Pond", "4. Hall", "**6. Lamps**"))
+    assert [one[0] for one in found] == list("125346")
+
+
+def test_numbers_restart_under_each_committee_and_template_labels_are_not_items():
+    def report(number, title):
+        return f"**{number}. {title}**\n**{number}.1 Purpose of Report**\n{TEXT}\n{MOTION}"
+
+    reports = [report(1, "Pond"), report(2, "Hall"), report(3, "Lane"), report(1, "Trees"), report(2, "Lamps")]
+    assert outline(*reports) == ["1 Pond", "2 Hall", "3 Lane", "1 Trees", "2 Lamps"]
+
+
+@pytest.mark.parametrize(
+    ("under", "expected"),
+    [
+        (items("2.1 Mill Pond", "2.2 Hall Roof"), ["  2.1 Mill Pond", "  2.2 Hall Roof"]),
+        (items("**1. Mill Pond**", "**2. Hall Roof**", text=TEXT), ["  1 Mill Pond", "  2 Hall Roof"]),
+        ("2.1 Mill Pond\n2.2 Hall Roof\n2.3 Lamps\n" + MOTION, []),
+    ],
+)
+def test_sub_items_have_business_of_their_own(under, expected):
+    found = outline(items("__1. MINUTES__"), "__2. REPORTS__", under, items("__3. FINANCE__", "__4. TREES__"))
+    assert found == ["1 MINUTES", "2 REPORTS", *expected, "3 FINANCE", "4 TREES"]
+
+
+def test_plain_opening_business_before_the_first_number():
+    opening = "Conflicts of interest\nNil\nPublic forum\nNil\nConfirmation of minutes\n" + MOTION
+    found = outline(opening, items("**1. Pond**", "**2. Hall**", "**3. Lane**"))
+    assert found[:4] == ["- Conflicts of interest", "- Public forum", "- Confirmation of minutes", "1 Pond"]
+
+
+def test_codes_among_unnumbered_titles_are_numbers_and_an_attachment_has_no_items():
+    headings = ["**Call to Order**", "**Minutes**", "**FIN-2031.8 Pond**", "**FIN-2031.5 Hall**", "**By-laws**"]
+    found = outline(items(*headings), "____________\n**Site Conditions**\n" + TEXT)
+    assert found == ["- Call to Order", "- Minutes", "FIN-2031.8 Pond", "FIN-2031.5 Hall", "- By-laws"]
+
+
+def test_the_first_items_may_share_a_table_with_the_title_block():
+    first = table(["Date", "4 May 2031", "", ""], ["Place", "Mill Hall", "", ""], ["1.", "**Welcome**", "", ""])
+    rest = table(*([f"{number}.", f"**{title}**\n{TEXT}"] for number, title in enumerate(["Pond", "Hall", "Lane"], 2)))
+    assert outline(first, rest) == ["1 Welcome", "2 Pond", "3 Hall", "4 Lane"]
