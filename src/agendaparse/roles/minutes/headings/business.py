@@ -47,7 +47,7 @@ class Business:
 
     def __init__(self, blocks: Sequence[Block]) -> None:
         """Find the business in the flattened blocks of minutes."""
-        outcomes = {index for index, block in enumerate(blocks) if _is_outcome(block)}
+        outcomes = {index for index, block in enumerate(blocks) if is_outcome(block)}
         self._decided = [index for index, block in enumerate(blocks) if is_business(block)]
         self._length = len(blocks)
         self.end = max(outcomes or self._decided, default=len(blocks))
@@ -74,7 +74,7 @@ class Business:
 
 def is_business(block: Block) -> bool:
     """Whether a block moves a motion, gives its outcome or has a decision cue."""
-    return block.table is None and (_moves(block) or bool(cues_in(block)) or _is_outcome(block))
+    return block.table is None and (_moves(block) or bool(cues_in(block)) or is_outcome(block))
 
 
 def _moves(block: Block) -> bool:
@@ -83,7 +83,7 @@ def _moves(block: Block) -> bool:
     return mentions_move(block.text) and (not is_title or names_movers(block) or starts_with_person(block.text))
 
 
-def _is_outcome(block: Block) -> bool:
+def is_outcome(block: Block) -> bool:
     """Whether a block is only the outcome of a motion: "CARRIED"."""
     is_short = block.table is None and block.label is None and len(block.text) <= MAX_OUTCOME_CHARS
     return is_short and any(one.outcome for one in find_results(block.text))

@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
 from agendaparse.roles.minutes.blocks import unlabel_title
-from agendaparse.roles.minutes.headings.business import names_movers, serial_numbers
+from agendaparse.roles.minutes.headings.business import is_outcome, names_movers, serial_numbers
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.outlines import (
     BlockStyle,
@@ -83,12 +83,12 @@ def number_titles(blocks: Sequence[Block]) -> None:
     by_style: dict[BlockStyle, list[HeadingCandidate]] = defaultdict(list)
     serials = serial_numbers(blocks)
     for index, (title, below) in enumerate(pairwise(blocks)):
-        if index + 1 in serials:
-            continue
         if not title.emphasised or title.table is not None or below.table is not None or title.position.hanging:
             continue
         number = parse_heading_number(below.full_text)
         if number is None or (title.label or "0")[-1] in ".):" or states_decision(title.text):
+            continue
+        if index + 1 in serials or is_outcome(title):
             continue
         if not _is_subdivision(below) and (not below.emphasised or states_decision(below.text)):
             by_style[style_of(title)].append(HeadingCandidate(index, number, title.text, style_of(title), title.indent))

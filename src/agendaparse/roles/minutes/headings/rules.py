@@ -153,10 +153,12 @@ def _ends_as_sentence(text: str, title: str) -> bool:
 
 
 def _weight_from_below(label: Label, below: Block, *, is_emphasised: bool) -> float:
-    """A decision under a line suggests a heading. Another number suggests a list, unless it is "2.1" under "2"."""
+    """A decision under a line suggests a heading. Another number suggests a list, unless it starts the sub-items."""
     if below.number is None:
         return DECISION_UNDER if opening_cue(below.text) else 0.0
-    is_subdivision = below.number.value.startswith(f"{label.value}.")
+    is_subdivision = below.number.value.startswith(f"{label.value}.") or (
+        below.emphasised and below.number.value == "1"
+    )
     return NOTHING_UNDER if not is_subdivision and (is_emphasised or below.number.kind == label.kind) else 0.0
 
 
