@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-from copy import deepcopy
 from dataclasses import fields
 from graphlib import TopologicalSorter
 from pathlib import Path
@@ -80,13 +79,13 @@ def test_extractors_do_not_read_styles() -> None:
 def state_of(layout):
     """Every attribute of every block, also those that equality ignores, and the pages that hold them."""
     blocks = (block for page in layout.pages for block in blocks_in(page.items))
-    return [[getattr(block, field.name) for field in fields(block)] for block in blocks], layout.pages
+    return [repr([getattr(block, field.name) for field in fields(block)]) for block in blocks], repr(layout.pages)
 
 
 @pytest.mark.parametrize("file", ["brackenshire-scrutiny/pack.pdf", "ashlow-plans/plans.pdf", None])
 def test_the_stages_after_layout_leave_it_unchanged(file: str | None) -> None:
     layout = lay_out(read(PACKS / file) if file else read(UNPAGED, form="markdown"))
-    before = deepcopy(state_of(layout))
+    before = state_of(layout)
     assert gather(layout).sections
     assert state_of(layout) == before
 
