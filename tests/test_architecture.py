@@ -40,7 +40,6 @@ STYLE_ATTRIBUTES = {
     "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "bold_spans", "emphasis", "emphasised",
     "size", "number_left", "left", "top", "first_line_box",
 }  # fmt: skip
-TABLES = ("rag/", "workplans/", "printed_tables.py")  # these read table cells directly
 
 PACKS = Path(__file__).parents[1] / "fixtures" / "packs"
 UNPAGED = b"""# Pier Committee
@@ -71,7 +70,7 @@ def test_extractors_do_not_read_styles() -> None:
         f"{name}:{node.lineno} .{node.attr}"
         for name, tree in trees("extractors").items()
         for node in ast.walk(tree)
-        if isinstance(node, ast.Attribute) and node.attr in STYLE_ATTRIBUTES and not name.startswith(TABLES)
+        if isinstance(node, ast.Attribute) and node.attr in STYLE_ATTRIBUTES
     ]
     assert found == []
 

@@ -15,7 +15,6 @@ from agendaparse.display.picture import Mark
 from agendaparse.document import Block, DocumentLayout, PageLayout, Role
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
-from agendaparse.extractors.rag import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
@@ -25,6 +24,7 @@ from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
 from agendaparse.roles.papers.kinds import feature_contributions, kinds_of
+from agendaparse.roles.rag import cell_roles
 
 LINE_WIDTH = 110  # characters
 MAX_FEATURES = 5  # shown for a paper's kind, and as many against it

@@ -12,9 +12,9 @@ from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.printed_tables import read_header, visible_text
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables import join_cut_rows
+from agendaparse.roles.printed_tables import read_header, visible_text
 from agendaparse.split import Paper
 
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action

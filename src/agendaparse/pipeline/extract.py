@@ -21,6 +21,8 @@ from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
+from agendaparse.roles.rag import label_rag_tables
+from agendaparse.roles.workplans import label_work_plans
 from agendaparse.split import Paper, revise_papers
 
 
@@ -36,17 +38,18 @@ def extract_pack(
     reports = tuple(report for _, report in sourced_reports)
     papers = _with_report_titles(labelled.papers, sourced_reports)
     members = ctx.guarded(extract_membership, labelled.front, ctx) if "membership" in parts else None
-    rag_tables = ctx.guarded(extract_rag_tables, papers, ctx) if "rag_tables" in parts else None
-    work_plans = ctx.guarded(extract_work_plans, papers, ctx) if "work_plans" in parts else None
+    # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
+    rag_tables = ctx.guarded(label_rag_tables, papers) if "rag_tables" in parts else None
+    work_plans = ctx.guarded(label_work_plans, papers) if "work_plans" in parts else None
     return models.AgendaPack(
         source=_source(document),
         meeting=meeting if "meeting" in parts else None,
         membership=members or (),
         agenda=agenda if "agenda" in parts else (),
         minutes=resolve_minutes(minutes, meeting),
-        rag_tables=resolve_tables(rag_tables or (), reports),
+        rag_tables=resolve_tables(extract_rag_tables(rag_tables or (), ctx), reports),
         reports=reports if "reports" in parts else (),
-        work_plans=work_plans or (),
+        work_plans=extract_work_plans(work_plans or (), ctx),
         sections=tuple(_section(paper, ctx) for paper in papers if "sections" in parts),
     )
 

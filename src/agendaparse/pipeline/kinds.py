@@ -13,15 +13,15 @@ from typing import TYPE_CHECKING
 from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.rag import has_rag_table
-from agendaparse.extractors.workplans import has_work_plan
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.front import FrontSheet, label_front_sheet
 from agendaparse.roles.papers.first_pages import is_briefing, is_distribution_list, is_interests_guidance, is_slide_deck
+from agendaparse.roles.rag import has_rag_table
 from agendaparse.roles.readings import Choice, Reading, choose
+from agendaparse.roles.workplans.find import find_plans
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:
@@ -64,7 +64,7 @@ class KindEvidence:
     @cached_property
     def has_plan(self) -> bool:
         """Whether the paper lists future business."""
-        return bool(self._ctx.guarded(has_work_plan, self.paper))
+        return bool(self._ctx.guarded(find_plans, replace(self.paper, kind="work_plan")))
 
     @property
     def is_report(self) -> bool:

@@ -9,10 +9,10 @@ from agendaparse.document import Table as SourceTable
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.citations import cite
-from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.grammar.debates.actions import ActionText, actions_in, column_actions, column_owners, owner_below
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.models import Action, Table
+from agendaparse.roles.printed_tables import read_printed
 
 
 def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:

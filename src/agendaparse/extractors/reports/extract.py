@@ -9,7 +9,6 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications import extract_applications
 from agendaparse.extractors.contacts import report_contacts
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.rag import holds_status
 from agendaparse.extractors.reports.portfolio_holders import portfolio_holders
 from agendaparse.extractors.reports.tables import extract_table
 from agendaparse.grammar.reports.headings import heading_kind
@@ -27,6 +26,7 @@ from agendaparse.models.report import (
     Report,
     ReportParagraph,
 )
+from agendaparse.roles.rag import holds_status
 from agendaparse.roles.report.structure import BodyPart, DataTable, RecommendationText, ReportStructure, TitleBlock
 from agendaparse.split.paper import Paper
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.layout.tables import join_cut_rows
 from agendaparse.models.table import Table
+from agendaparse.roles.printed_tables import read_printed
 from agendaparse.roles.report.structure import DataTable
 
 

@@ -4,30 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol
 
-from agendaparse.document import Block, Item, PageLayout, Table
+from agendaparse.document import Block, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.roles.agenda import Agenda, read_agenda
 from agendaparse.roles.front.announcement import Announcement, find_announcement
 from agendaparse.roles.front.lines import FrontMatter, front_matter, lines_of_items
 from agendaparse.roles.front.members import ListedMember, find_members
-
-
-class PaperLike(Protocol):
-    """What labelling needs to know of a paper."""
-
-    @property
-    def kind(self) -> str:
-        """The section kind, such as "front_sheet"."""
-
-    @property
-    def pages(self) -> Sequence[PageLayout]:
-        """Its pages."""
-
-    @property
-    def items(self) -> Sequence[Item]:
-        """Its blocks and tables in reading order."""
+from agendaparse.roles.paper_like import PaperLike
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,109 @@
+"""The entry points of the labelling stage for RAG tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+
+from agendaparse.document import Item, Role, RoleName, Table
+from agendaparse.roles.paper_like import PaperLike
+from agendaparse.roles.rag.legend import read_key
+from agendaparse.roles.rag.period import PeriodFinder
+from agendaparse.roles.rag.structure import RagStructure, read_structure
+from agendaparse.roles.rag.tables import FoundRagTable, find_tables
+from agendaparse.roles.rag.totals import Totals, read_totals
+
+NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
+"""Papers that report no performance. An action list in minutes belongs to the minutes."""
+
+
+@dataclass(frozen=True, slots=True)
+class LabelledRagTable:
+    """A RAG table with what its paper says about it.
+
+    Attributes:
+        structure: Its columns and rows.
+        report: The title of the report that holds it, or None.
+        period: The period that it reports on, or None.
+        summary: The printed totals by status, or None.
+        sources: Its heading, and the tables that it was joined from.
+    """
+
+    structure: RagStructure
+    title: str | None
+    agenda_item: str | None
+    report: str | None
+    period: str | None
+    summary: dict[str, int] | None
+    sources: Sequence[Item]
+
+
+def holds_status(table: Table) -> bool:
+    """Whether a table is a RAG table or counts the statuses of one, and so is not an ordinary table."""
+    return bool(read_totals(table)) or read_structure(table) is not None
+
+
+def has_rag_table(paper: PaperLike) -> bool:
+    """Whether a paper has a RAG table."""
+    return paper.kind not in NOT_READ and bool(_found_tables(paper.items))
+
+
+def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
+    """The field that each block of a RAG table supplies, and why, for `agendaparse inspect`; keyed by `id(block)`."""
+    roles: dict[int, Role] = {}
+    for structure in (found.structure for found in _found_tables(items)):
+        for name, column in structure.fields.items():
+            header = structure.header.columns[column]
+            reason = f"its column is headed “{header}”" if header else "the position and content of its column"
+            blocks = (block for row in structure.rows if column in row.cells for block in row.cells[column].blocks)
+            roles |= dict.fromkeys(map(id, blocks), Role(RoleName.RAG_CELL, reason, detail=name.replace("_", " ")))
+    return roles
+
+
+def _found_tables(items: Sequence[Item]) -> list[FoundRagTable]:
+    if not any(isinstance(item, Table) for item in items):
+        return []
+    return [found for found in find_tables(items, read_key(items)) if isinstance(found, FoundRagTable)]
+
+
+def label_rag_tables(papers: Sequence[PaperLike]) -> list[LabelledRagTable]:
+    """Find every table that reports red, amber and green status, in document order."""
+    readable = (paper for paper in papers if paper.kind not in NOT_READ)
+    by_item = groupby(readable, key=lambda paper: paper.agenda_item)
+    return [table for _, group in by_item for table in _tables_of_item(list(group))]
+
+
+def _tables_of_item(papers: Sequence[PaperLike]) -> Iterator[LabelledRagTable]:
+    """The RAG tables in the papers of one agenda item, which share a key and a reporting period."""
+    if not any(isinstance(item, Table) for paper in papers for item in paper.items):
+        return
+    key = read_key(item for paper in papers for item in paper.items)
+    periods = PeriodFinder(papers)
+    totals: list[Totals] = []
+    for paper in papers:
+        if paper.parent is None:
+            totals = []
+        report = paper if paper.kind == "report" else paper.parent
+        for found in find_tables(paper.items, key):
+            if isinstance(found, Totals):
+                totals.append(found)
+                continue
+            title, title_block = found.title(paper)
+            yield LabelledRagTable(
+                structure=found.structure,
+                title=title,
+                agenda_item=paper.agenda_item,
+                report=report.title if report else None,
+                period=periods.period(found, title, paper),
+                summary=_summary(totals, title),
+                sources=[title_block, *found.parts] if title_block else found.parts,
+            )
+            totals = [one for one in totals if one.label is not None]
+
+
+def _summary(totals: Sequence[Totals], title: str | None) -> dict[str, int] | None:
+    """The totals labelled with a table's title, else the only unlabelled ones printed since the previous table."""
+    unlabelled = [one for one in totals if one.label is None]
+    matching = [one for one in totals if one.match_title(title or "")] or (unlabelled if len(unlabelled) == 1 else [])
+    return matching[0].counts if matching else None
