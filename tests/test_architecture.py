@@ -11,7 +11,7 @@ import pytest
 
 from agendaparse.api import gather
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.source_files import source_nodes, source_trees
 
@@ -59,10 +59,21 @@ def trees(package: str) -> dict[str, ast.Module]:
     return {path.removeprefix(prefix): tree for path, tree in source_trees().items() if path.startswith(prefix)}
 
 
-@pytest.mark.parametrize("package", STAGES[STAGES.index("roles") :])
+@pytest.mark.parametrize("package", STAGES[STAGES.index("layout") :])
 def test_data_flows_one_way(package: str) -> None:
     found = {name for tree in trees(package).values() for name in imported(tree)}
     assert not found & {"readers", *STAGES[STAGES.index(package) + 1 :]}
+
+
+def test_layout_knows_nothing_about_meetings() -> None:
+    subjects = tuple(f"agendaparse.grammar.{name}" for name in ("meetings", "attendance", "debates"))
+    found = [
+        f"{name}: {node.module}"
+        for name, tree in trees("layout").items()
+        for node in ast.walk(tree)
+        if isinstance(node, ast.ImportFrom) and (node.module or "").startswith(subjects)
+    ]
+    assert found == []
 
 
 def test_extractors_do_not_read_styles() -> None:
@@ -83,7 +94,7 @@ def state_of(layout):
 
 @pytest.mark.parametrize("file", ["brackenshire-scrutiny/pack.pdf", "ashlow-plans/plans.pdf", None])
 def test_the_stages_after_layout_leave_it_unchanged(file: str | None) -> None:
-    layout = lay_out(read(PACKS / file) if file else read(UNPAGED, form="markdown"))
+    layout = lay_out_pack(read(PACKS / file) if file else read(UNPAGED, form="markdown"))
     before = state_of(layout)
     assert gather(layout).sections
     assert state_of(layout) == before

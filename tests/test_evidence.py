@@ -14,8 +14,8 @@ from pydantic import BaseModel
 
 import agendaparse
 from agendaparse.document import Block, Item, Table
-from agendaparse.layout import lay_out
 from agendaparse.models import Where
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.corpus import all_pdfs, name_of, parsed
 
@@ -141,7 +141,7 @@ def test_every_page_is_in_one_section(path: Path) -> None:
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_no_word_of_a_page_is_lost(path: Path) -> None:
     """Each word PDFium reads on a page is in a block, a table cell, the furniture or the struck-through texts."""
-    layout = lay_out(read(path))
+    layout = lay_out_pack(read(path))
     kept: Counter[str] = Counter()
     for page in layout.pages:
         for item in page.items:

@@ -13,7 +13,7 @@ from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout, Notice
 from agendaparse.errors import UsageError
 from agendaparse.extractors.context import Context
-from agendaparse.layout import TableReader, lay_out, reread
+from agendaparse.layout import TableReader, reread
 from agendaparse.merge import merge_packs
 from agendaparse.merge.mail import parse_mail
 from agendaparse.models import AgendaPack, Diagnostic, PartName
@@ -22,6 +22,7 @@ from agendaparse.pipeline.check import checked
 from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.parts import ALL_PARTS, checked_parts, only_parts, parse_front
 from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
 from agendaparse.readers import (
@@ -157,7 +158,7 @@ def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:
-    layout = lay_out(document)
+    layout = lay_out_pack(document)
     if table_reader is not None:
         reread(layout, table_reader)
     return layout

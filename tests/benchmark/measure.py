@@ -18,7 +18,7 @@ from pathlib import Path
 
 STAGES = {
     "read": ("read",),
-    "layout": ("lay_out",),
+    "layout": ("lay_out", "lay_out_pack"),
     "split": ("index_agenda", "split", "resolve_kinds"),
     "label": ("label_pack",),
     "extract": ("extract_pack",),

@@ -19,10 +19,10 @@ from pathlib import Path
 from agendaparse.document import Block, Box, Cell, Document, Item, Page, PageLayout, Run, Style, Table
 from agendaparse.extractors import extract_agenda, extract_meeting, extract_membership
 from agendaparse.extractors.context import Context
-from agendaparse.layout import lay_out
 from agendaparse.layout.labels import split_label
 from agendaparse.models import AgendaItem, Contact, Meeting, Member
 from agendaparse.models.section import SectionKind
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.roles.front import label_agenda, label_front_sheet
 from agendaparse.split import front_paper
@@ -121,7 +121,7 @@ def printed(*pages: Iterable[str], kind: SectionKind = "front_sheet") -> Paper:
         Page(number, 595.0, 842.0, [_run(line) for line in lines if line.strip()])
         for number, lines in enumerate(pages, 1)
     ]
-    layout = lay_out(document)
+    layout = lay_out_pack(document)
     return Paper(kind, None, None, layout.pages, [item for page in layout.pages for item in page.items])
 
 
@@ -168,7 +168,7 @@ def without_styles(path: Path) -> Paper | None:
         for run in page.runs:
             run.style = run.style._replace(bold=False, italic=False, font="OCR", size=float(round(run.style.size)))
             run.underlined = False
-    return front_paper(lay_out(document))
+    return front_paper(lay_out_pack(document))
 
 
 def item_line(item: AgendaItem) -> str:

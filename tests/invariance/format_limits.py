@@ -23,9 +23,10 @@ from unittest.mock import patch
 
 from agendaparse import api
 from agendaparse.document import Cell, Document, DocumentLayout, Page, Table
-from agendaparse.layout import lay_out, stages
+from agendaparse.layout import stages
 from agendaparse.layout.decoration import decorate
 from agendaparse.models import AgendaPack
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.invariance.fields import without_fields
 
@@ -53,7 +54,7 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
         page.images = [replace(image, alt=None) for image in page.images]
 
     def reduced_layout(document: Document) -> DocumentLayout:
-        layout = lay_out_without_colours(document) if form in WITHOUT_COLOURS else lay_out(document)
+        layout = lay_out_without_colours(document) if form in WITHOUT_COLOURS else lay_out_pack(document)
         for cell in cells_in(layout) if form in WITHOUT_ICON_OUTLINES else ():
             cell.drawings = [replace(shape, points=()) for shape in cell.drawings]
         return with_header_rows(layout) if form in WITH_FORCED_HEADERS else layout
@@ -65,7 +66,7 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
             linked = any(box.contains(run.box.mid_x, run.box.mid_y, 1.0) for box in links[page.number])
             run.underlined = run.underlined and not linked
 
-    with patch.object(api, "lay_out", reduced_layout), patch.object(stages, "decorate", decorate_within_limits):
+    with patch.object(api, "lay_out_pack", reduced_layout), patch.object(stages, "decorate", decorate_within_limits):
         return api.assemble(document)
 
 
@@ -76,7 +77,7 @@ def cells_in(layout: DocumentLayout) -> Iterator[Cell]:
 
 def lay_out_without_colours(document: Document) -> DocumentLayout:
     """The document after layout, its tables without fills, drawings and text colours."""
-    layout = lay_out(document)
+    layout = lay_out_pack(document)
     for cell in cells_in(layout):
         cell.fill, cell.drawings = None, ()
         for run in (run for block in cell.blocks for line in block.lines for run in line.runs):

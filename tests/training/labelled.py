@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from agendaparse.document import Block, DocumentLayout, PageLayout
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.split import break_pages_at_papers
 from fixtures.render.manifest import load, names
@@ -109,7 +109,7 @@ def cached_layout(path: Path, cache: Path | None) -> DocumentLayout | None:
         found: DocumentLayout = pickle.loads(cached.read_bytes())
         return found
     try:
-        layout = lay_out(read(path))
+        layout = lay_out_pack(read(path))
     except Exception as error:  # a file that cannot be read costs one paper, not the run
         print(f"not read: {path}: {error}", file=sys.stderr)
         return None

@@ -64,7 +64,7 @@ def inspect(
     from agendaparse.pipeline.profile import using_profile
 
     with exit_codes(), using_profile(profile):
-        from agendaparse.layout import lay_out
+        from agendaparse.pipeline.layout import lay_out_pack
         from agendaparse.readers import FORMS, open_source, read
 
         source = open_source(sys.stdin.buffer if file == "-" else file)
@@ -76,7 +76,7 @@ def inspect(
                 remedy="Use --text to print the blocks.",
             )
         number = _page_number(document, page)
-        layout = lay_out(document)
+        layout = lay_out_pack(document)
         if block is not None:
             from agendaparse.display.roles import Roles
 

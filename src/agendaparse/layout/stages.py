@@ -23,6 +23,7 @@ from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.pages import lay_out_conversion
+from agendaparse.layout.conversion.wording import NO_WORDING, Wording
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.furniture.line_numbers import remove_line_numbers
@@ -36,10 +37,11 @@ from agendaparse.layout.tagged import join_labels, rotated_lines
 MAX_LISTED_PAGES = 12  # in one message
 
 
-def lay_out(document: Document) -> DocumentLayout:
+def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout:
     """Find the furniture, blocks and tables of a document, in reading order.
 
     The runs of each page are moved into the result and removed from `document`, so that no page is in memory twice.
+    `wording` is used only for a source without positions.
     """
     layout = DocumentLayout(document)
     if not document.items:
@@ -49,7 +51,7 @@ def lay_out(document: Document) -> DocumentLayout:
             return layout
         # Plain text without form feeds has its furniture between the lines, like Markdown.
         document.items = [_without_position(item) for page in layout.pages for item in page.items]
-    layout.pages = lay_out_conversion(document)
+    layout.pages = lay_out_conversion(document, wording)
     return layout
 
 

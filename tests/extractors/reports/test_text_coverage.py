@@ -11,8 +11,8 @@ import regex
 
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports import extract_report
-from agendaparse.layout import lay_out
 from agendaparse.models.report import Report
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.roles.report import label_report
 from agendaparse.split import Paper, front_paper, split
@@ -34,7 +34,7 @@ REPEATED_FIELDS = {
 
 
 def _reports(path: Path) -> Iterator[tuple[Paper, Report]]:
-    layout = lay_out(read(path))
+    layout = lay_out_pack(read(path))
     front_paper(layout)
     papers = split(layout, {}).papers
     for paper in papers:

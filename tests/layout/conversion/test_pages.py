@@ -7,12 +7,12 @@ from collections.abc import Iterator
 import pytest
 
 from agendaparse.document import Block, DocumentLayout, Item, Table
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 
 
 def layout_of(text: str, form: str = "markdown") -> DocumentLayout:
-    return lay_out(read(text.encode(), form=form))
+    return lay_out_pack(read(text.encode(), form=form))
 
 
 def items(text: str, form: str = "markdown") -> Iterator[Item]:

@@ -8,13 +8,13 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block, Document, PageLayout, Table
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import identify, read
 from agendaparse.readers.markdown.reader import read_markdown
 
 
 def pages_of(text: str) -> list[PageLayout]:
-    return lay_out(read_markdown(text)).pages
+    return lay_out_pack(read_markdown(text)).pages
 
 
 def items_of(text: str) -> list[Block | Table]:
@@ -359,7 +359,7 @@ def test_read_from_bytes() -> None:
 def test_work_grows_linearly_with_hostile_text(unit: str) -> None:
     def calls(repeats: int) -> int:
         with cProfile.Profile() as profile:
-            lay_out(read_markdown(f"{unit * repeats}\n\nwords"))
+            lay_out_pack(read_markdown(f"{unit * repeats}\n\nwords"))
         return sum(entry.callcount for entry in profile.getstats())
 
     assert calls(1200) < 6 * calls(300)

@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.document import Block, Document, Item, Table
 from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.readers.word.build import STYLES, W, cell, docx, level, numbered, p, packed, part, row, table
 
@@ -28,7 +28,7 @@ BORDERS = (
 
 
 def items(data: bytes) -> list[Item]:
-    return [item for page in lay_out(read(data)).pages for item in page.items]
+    return [item for page in lay_out_pack(read(data)).pages for item in page.items]
 
 
 def blocks(data: bytes) -> list[Block]:
@@ -45,7 +45,7 @@ def rows_of(data: bytes) -> list[list[str]]:
 
 
 def furniture(document: Document) -> list[tuple[str, str]]:
-    return [(one.kind, one.text) for page in lay_out(document).pages for one in page.furniture]
+    return [(one.kind, one.text) for page in lay_out_pack(document).pages for one in page.furniture]
 
 
 def test_list_numbers_match_what_word_prints() -> None:

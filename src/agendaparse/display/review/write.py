@@ -22,8 +22,8 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.parts import describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
-from agendaparse.layout import lay_out
 from agendaparse.models import AgendaPack
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
@@ -77,7 +77,7 @@ def review(
             images: Iterator[tuple[int, str]] = iter(())
             if document.media_type == FORMS["pdf"]:
                 images = page_images(file, password, document.pages, progress)
-            layout = lay_out(document)
+            layout = lay_out_pack(document)
             read_pack = pack
             if read_pack is None:
                 layout, _, read_pack = run_stages(layout)

@@ -10,12 +10,12 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
 from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
 from agendaparse.layout.conversion.running_heads import take_running_heads
+from agendaparse.layout.conversion.wording import Wording
 
 MAX_FURNITURE_CHARS = 200
 MAX_STAMPED_CHARS = 80  # of a cell's text that ends in a stamp; longer ones end in a reference to a page
@@ -34,13 +34,13 @@ _NUMBER = regex.compile(r"\d+")
 _WATERMARK = regex.compile(r"DRAFT(?: (?:MINUTES|COPY))?")
 
 
-def find_furniture(items: Sequence[Item]) -> FoundFurniture:
+def find_furniture(items: Sequence[Item], wording: Wording) -> FoundFurniture:
     """Find all the furniture among the items of a conversion. Stamps in cells are removed from the cells."""
     found = FoundFurniture(items)
     _take_standalone(found)
     _take_from_cells(found)
-    take_running_heads(found)
-    _take_from_headings(found)
+    take_running_heads(found, wording)
+    _take_from_headings(found, wording)
     return found
 
 
@@ -161,11 +161,11 @@ def _longest_increasing(values: Iterable[int]) -> set[int]:
     return set(chains[-1]) if chains else set()
 
 
-def _take_from_headings(found: FoundFurniture) -> None:
-    """Separate an item stamp from the name of the council or committee that it was printed beside."""
+def _take_from_headings(found: FoundFurniture, wording: Wording) -> None:
+    """Separate an item stamp from the issuer's name that it was printed beside."""
     for index, block in list(found.blocks()):
         match = _TRAILING_ITEM_STAMP.search(block.text) if block.kind == "heading" or block.bold else None
         name = block.text[: match.start()] if match else ""
-        if match and (is_committee(name) or find_council_name(name) == name):
+        if match and wording.is_issuer(name):
             stamp = Remnant("item_stamp", match["stamp"], item_stamp(match["stamp"]), standalone=False)
             found.cut(index, replace(block, text=name), [stamp])

@@ -15,8 +15,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.conversion.found_furniture import Remnant
 from agendaparse.layout.conversion.furniture import find_furniture
 from agendaparse.layout.conversion.labels import with_labels
-from agendaparse.layout.conversion.merged_lines import split_merged_lines
 from agendaparse.layout.conversion.tables import repair_table
+from agendaparse.layout.conversion.wording import Wording
 from agendaparse.layout.headings import mark_headings
 
 NO_BOX = Box(0.0, 0.0, 0.0, 0.0)
@@ -41,13 +41,13 @@ class _OpenPage:
             self.items.append(item)
 
 
-def lay_out_conversion(document: Document) -> list[PageLayout]:
+def lay_out_conversion(document: Document, wording: Wording) -> list[PageLayout]:
     """The pages of a document whose reader made its blocks.
 
     Page breaks are the source's own if it has any (`document.paged`). Otherwise they are inferred.
     """
-    lines = (line for item in document.items if not _is_empty(item) for line in split_merged_lines(item))
-    found = find_furniture(list(with_labels(lines)))
+    lines = (line for item in document.items if not _is_empty(item) for line in wording.split_lines(item))
+    found = find_furniture(list(with_labels(lines)), wording)
     stamps_end_pages = found.stamps_end_pages()
     open_pages = [_OpenPage()]
     for index, item in enumerate(found.items):

@@ -13,15 +13,14 @@ from typing import NamedTuple
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
-from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.text import fold
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
+from agendaparse.layout.conversion.wording import Wording
 
 MAX_WORDS = 16
 MIN_CHARS = 6
-MIN_COPIES = 3  # that must be out of place, unless the line has a number or names a committee or council
+MIN_COPIES = 3  # that must be out of place, unless the line has a number or names its issuer
 MIN_SENTENCE_CHARS = 31  # of a block that may be an interrupted sentence
 
 _FINAL_NUMBER = regex.compile(r"(?<!\d)\d++\s*$")
@@ -37,14 +36,14 @@ class _Neighbour(NamedTuple):
     after_stamp: bool
 
 
-def take_running_heads(found: FoundFurniture) -> None:
+def take_running_heads(found: FoundFurniture, wording: Wording) -> None:
     """Record the running heads among the blocks that are not yet furniture."""
     by_text: dict[str, dict[int, Block]] = defaultdict(dict)
     for index, block in found.blocks():
         if _may_be_head(block):
             by_text[_FINAL_NUMBER.sub("#", fold(block.text))][index] = block
     for copies in by_text.values():
-        for index in _heads_among(copies, found):
+        for index in _heads_among(copies, found, wording):
             found.take(index, Remnant("running_head", copies[index].text))
 
 
@@ -55,12 +54,12 @@ def _may_be_head(block: Block) -> bool:
     return len(text.split()) <= MAX_WORDS and not _SENTENCE_END.search(text)
 
 
-def _heads_among(copies: Mapping[int, Block], found: FoundFurniture) -> list[int]:
+def _heads_among(copies: Mapping[int, Block], found: FoundFurniture, wording: Wording) -> list[int]:
     """The indices of the copies of a line that are running heads. The first may be the title of the paper."""
     first, block = next(iter(copies.items()))
     text = block.text
     if len(copies) == 1:
-        is_head = _is_committee_and_date(text) and (_interrupts(found, first) or _starts_page(found, first))
+        is_head = _is_issuer_and_date(text, wording) and (_interrupts(found, first) or _starts_page(found, first))
         return [first] if is_head else []
     if len(copies) >= MIN_COPIES and _ADDRESS.fullmatch(text):  # a contact address on every page
         return list(copies)
@@ -68,16 +67,12 @@ def _heads_among(copies: Mapping[int, Block], found: FoundFurniture) -> list[int
     stamped = {index for index in copies if found.is_a(index - 1, "page_stamp") or found.is_a(index + 1, "page_stamp")}
     if len(copies) >= MIN_COPIES and len(stamped) >= len(copies) - 1:
         proven |= stamped
-    if len(proven) >= MIN_COPIES or (proven and _is_specific(text)):
+    if len(proven) >= MIN_COPIES or (proven and (any(map(str.isdecimal, text)) or wording.mentions_issuer(text))):
         return [index for index in copies if index in proven or index != first]
     return []
 
 
-def _is_specific(text: str) -> bool:
-    return any(map(str.isdecimal, text)) or is_committee(text) or find_council_name(text) is not None
-
-
-def _is_committee_and_date(text: str) -> bool:
+def _is_issuer_and_date(text: str, wording: Wording) -> bool:
     """Whether a text is like "CABINET - 22.4.32"."""
     if not any(map(str.isdecimal, text)):
         return False
@@ -85,7 +80,7 @@ def _is_committee_and_date(text: str) -> bool:
     spans = [date.span()] if date else [(one.start, one.end) for one in find_dates(text)]
     if len(spans) != 1 or spans[0][1] < len(text.rstrip()):
         return False
-    return BODY_ALONE.fullmatch(text[: spans[0][0]].rstrip(" -–—,")) is not None
+    return wording.is_issuer_before_date(text[: spans[0][0]].rstrip(" -–—,"))
 
 
 def _starts_title(found: FoundFurniture, index: int, block: Block) -> bool:
