@@ -7,10 +7,12 @@ from pathlib import Path
 import pytest
 from typer.testing import Result
 
+from agendaparse.display.readings import describe_choice
 from agendaparse.display.roles import Roles
 from agendaparse.errors import UsageError
 from agendaparse.layout import lay_out
 from agendaparse.readers import open_source, read
+from agendaparse.roles.readings import Reading, choose
 from tests.cli.commands import run
 from tests.conftest import FIXTURES
 
@@ -41,6 +43,26 @@ def test_item_headings_give_their_reason(roles: Roles) -> None:
     assert (
         "item heading     6. Declarations of Interest\n      why   emphasised (underlined); numbered 6 after 5" in text
     )
+
+
+@pytest.mark.parametrize(
+    ("page", "subjects"), [(1, ["agenda"]), (3, ["outline", "attendance"]), (5, ["title block", "outline"])]
+)
+def test_the_readings_of_a_paper_are_shown(roles: Roles, page: int, subjects: list[str]) -> None:
+    for text in (roles.text(page), roles.explain(page, "1")):
+        shown = [line[10:].partition(":")[0] for line in text.splitlines() if line.startswith("readings")]
+        assert [subject for subject in shown if subject != "kind"] == subjects
+
+
+def test_the_reading_that_was_used_comes_first_with_its_margin() -> None:
+    choice = choose(
+        [Reading("rules", (1, 2), 3), Reading("capitals", (1,), 1), Reading("bold", (1, 2, 3), 3.25)], lead=1
+    )
+    assert describe_choice("outline", choice) == (
+        "outline: rules, 2 found, score 3.00 (used, margin -0.25); "
+        "bold, 3 found, score 3.25; capitals, 1 found, score 1.00"
+    )
+    assert describe_choice("kind", choose([Reading("work_plan", "work_plan", 1)])).endswith("(used, unopposed)")
 
 
 def test_a_block_is_explained_by_its_words_or_number(roles: Roles) -> None:

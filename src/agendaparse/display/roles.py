@@ -12,6 +12,7 @@ from agendaparse.api import run_stages
 from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
+from agendaparse.display.readings import describe_choice
 from agendaparse.document import Block, DocumentLayout, PageLayout, Role
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
@@ -84,6 +85,7 @@ class Roles:
     def text(self, page: int | None) -> str:
         """List the blocks of a page, each with its role, the reason for it and its fields."""
         lines = [self._paper(section) for section in self._sections(page)]
+        lines += [_wrapped("readings", text) for text in self._readings(page)]
         for explained in self.on(page):
             role, block = explained.role, explained.block
             lines.append(
@@ -145,6 +147,7 @@ class Roles:
                 yield "above" if other.number < explained.number else "below", f"{other.name}: {_text(other.block, 80)}"
         for section in self._sections(explained.page):
             yield "paper", self._paper(section)
+        yield from (("readings", text) for text in self._readings(explained.page))
         pages = {page for page, _ in block.where}
         for diagnostic in self._pack.diagnostics:
             if any(page.page in pages for page in diagnostic.where) and explained.page:
@@ -155,6 +158,13 @@ class Roles:
         if page is None:
             return list(self._pack.sections)
         return [one for one in self._pack.sections if (one.first_page or 0) <= page <= (one.last_page or 0)]
+
+    def _readings(self, page: int | None) -> Iterator[str]:
+        """Describe each decision between competing readings in the papers that a page belongs to."""
+        for paper, subject, choice in self._labelled.choices:
+            if page is None or paper.first_page <= page <= paper.last_page:
+                several = page is None and len(self._pack.sections) > 1
+                yield describe_choice(f"{subject} ({paper.kind.replace('_', ' ')})" if several else subject, choice)
 
     def _paper(self, section: Section) -> str:
         """Describe a paper's kind and the evidence for it."""

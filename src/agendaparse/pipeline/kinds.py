@@ -148,7 +148,8 @@ def resolve_kinds(
             message = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " ")
             ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1])
         kind = _standalone_kind(kind, evidence, has_agenda=has_agenda) if standalone else kind
-        return replace(paper, kind=kind, kind_probabilities={kind: 1.0})
+        choice = evidence.choice if _is_uncertain(paper) else None
+        return replace(paper, kind=kind, kind_probabilities={kind: 1.0}, kind_choice=choice)
 
     return revise_papers(papers, resolve)
 

@@ -5,15 +5,16 @@ The rules for minutes and for reports are most of the package, so they are impor
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.extractors.context import Context
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
 from agendaparse.roles.agenda import Agenda
 from agendaparse.roles.front import FrontSheet, label_agenda, label_front_sheet
+from agendaparse.roles.readings import Choice
 from agendaparse.roles.source_roles import SourceRoles
 from agendaparse.split import Paper, cases_in
 
@@ -39,6 +40,14 @@ class LabelledReport:
     appendix_tables: Sequence[DataTable]
 
 
+class PaperChoice(NamedTuple):
+    """A decision between competing readings, and the paper that it was made for."""
+
+    paper: Paper
+    subject: str
+    choice: Choice[object]
+
+
 @dataclass(frozen=True, slots=True)
 class LabelledPack:
     """The papers of a pack with their structure. Papers that no requested part needs are not labelled."""
@@ -48,6 +57,23 @@ class LabelledPack:
     front: FrontSheet
     minutes: Sequence[tuple[Paper, Outline]]
     reports: Sequence[LabelledReport]
+
+    @property
+    def choices(self) -> list[PaperChoice]:
+        """Every decision that was made between competing readings."""
+        return [PaperChoice(paper, subject, choice) for paper, subject, choice in self._choices() if choice is not None]
+
+    def _choices(self) -> Iterator[tuple[Paper, str, Choice[object] | None]]:
+        yield from ((paper, "kind", paper.kind_choice) for paper in self.papers)
+        front = next((paper for paper in self.papers if paper.kind in ("front_sheet", "supplement_letter")), None)
+        if front is not None:
+            yield front, "agenda", self.agenda.choice
+        for paper, outline in self.minutes:
+            yield paper, "outline", outline.choice
+            yield paper, "attendance", outline.attendance.choice
+        for report in self.reports:
+            yield report.part, "title block", report.structure.title_choice
+            yield report.part, "outline", report.structure.outline_choice
 
     def source_roles(self, *, reports: bool = True) -> SourceRoles:
         """The roles of layout's blocks; `reports` says whether to include those of reports, which are the most."""

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.models.section import SectionKind
+from agendaparse.roles.readings import Choice
 
 
 @dataclass(slots=True)
@@ -23,6 +24,7 @@ class Paper:
         parent: The report an appendix belongs to, or None.
         bookmarked: Whether `title` is from a bookmark.
         kind_probabilities: The classifier's probability of its kind, and of a close runner-up.
+        kind_choice: The kinds that were compared by the structure that it has as each, or None.
     """
 
     kind: SectionKind
@@ -33,6 +35,7 @@ class Paper:
     parent: Paper | None = None
     bookmarked: bool = False
     kind_probabilities: dict[SectionKind, float] = field(default_factory=dict)
+    kind_choice: Choice[SectionKind] | None = None
 
     @property
     def first_page(self) -> int:

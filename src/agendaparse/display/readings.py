@@ -1,0 +1,22 @@
+"""Describe the competing readings of a decision, for `agendaparse inspect`."""
+
+from __future__ import annotations
+
+from agendaparse.roles.readings import Choice, Reading
+
+MAX_READINGS = 5  # shown for one decision
+
+
+def describe_choice(subject: str, choice: Choice[object]) -> str:
+    """The reading that was used with its margin, then the others from the highest score down."""
+    others = sorted((one for one in choice.readings if one is not choice.best), key=lambda one: -one.score)
+    margin = "unopposed" if choice.margin is None else f"margin {choice.margin:.2f}"
+    shown = [f"{_describe(choice.best)} (used, {margin})", *map(_describe, others[: MAX_READINGS - 1])]
+    more = f"; and {len(others) + 1 - MAX_READINGS} more" if len(others) >= MAX_READINGS else ""
+    return f"{subject}: {'; '.join(shown)}{more}"
+
+
+def _describe(reading: Reading[object]) -> str:
+    value = reading.value
+    count = f", {len(value)} found" if isinstance(value, list | tuple) else ""
+    return f"{reading.name.replace('_', ' ')}{count}, score {reading.score:.2f}"
