@@ -90,6 +90,12 @@ ENTRIES = (
         "Nothing, if you want what is printed. A PDF viewer can still select the text in the area given in `where`.",
     ),
     CatalogueEntry(
+        "two-pages-on-sheet",
+        "warning",
+        "Two pages are printed side by side. Each was read in turn, but a paper that starts on the right is not found.",
+        "Check the papers and the agenda, or parse a copy that has one page on each sheet.",
+    ),
+    CatalogueEntry(
         "line-numbers-removed",
         "info",
         "A page has line numbers in its margin, as drafts do. They were left out of the text.",

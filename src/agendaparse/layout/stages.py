@@ -30,6 +30,8 @@ from agendaparse.layout.furniture.line_numbers import remove_line_numbers
 from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
+from agendaparse.layout.sheets import find_halves, take_furniture_from_halves
+from agendaparse.layout.side_tables import order_side_by_side
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
 from agendaparse.layout.tables import FoundTable, GridCache, find_ruled_tables, without
 from agendaparse.layout.tagged import join_labels, rotated_lines
@@ -46,7 +48,9 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
     layout = DocumentLayout(document)
     if not document.items:
         layout.notes += _prepare(document)
-        layout.pages = _lay_out_pages(document)
+        halves = find_halves(document)
+        layout.notes += _report_halves(sorted(halves))
+        layout.pages = _lay_out_pages(document, halves)
         if document.paged:
             return layout
         # Plain text without form feeds has its furniture between the lines, like Markdown.
@@ -72,37 +76,43 @@ def _prepare(document: Document) -> list[Notice]:
     return notes
 
 
-def _lay_out_pages(document: Document) -> list[PageLayout]:
+def _lay_out_pages(document: Document, halves: dict[int, list[Page]]) -> list[PageLayout]:
     grids = GridCache()
-    furniture = _furniture(document, grids)
+    furniture = _furniture(document, halves, grids)
     tagged = read_structure_tree(document, grids)
     pages: list[PageLayout] = []
     open_columns = 0  # of a table in plain text that reaches the bottom of the page before
     for page in document.pages:
-        rest = [run for run in page.runs if id(run) not in tagged.runs]
-        text_tables: list[FoundTable] = []
-        if not document.drawn:
-            text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), open_columns)
-            rest = without(rest, text_tables)
-        items = _items_by_geometry(page, rest, tagged.table_boxes[page.number], grids)
-        for found in text_tables:
-            _insert(items, found.table)
-        items = _merge(join_labels(tagged.items[page.number]), items)
-        grids.forget(page)
-        mark_centred(items, page.width)
+        items: list[Item] = []
+        for part in halves.pop(page.number, [page]):
+            rest = [run for run in part.runs if id(run) not in tagged.runs]
+            text_tables: list[FoundTable] = []
+            if not document.drawn:
+                text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), open_columns)
+                rest = without(rest, text_tables)
+            found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids)
+            for one in text_tables:
+                _insert(found, one.table)
+            found = _merge(join_labels(tagged.items.pop(page.number, [])), found)
+            grids.forget(page)
+            mark_centred(found, page.width)
+            items += found
         pages.append(_page_layout(page, items, furniture[page.number] + tagged.repeated_headers[page.number]))
         page.runs, page.shapes, page.links = [], [], []
     mark_headings((page.items for page in pages), drawn=document.drawn)
     return pages
 
 
-def _furniture(document: Document, grids: GridCache) -> dict[int, list[Furniture]]:
+def _furniture(document: Document, halves: dict[int, list[Page]], grids: GridCache) -> dict[int, list[Furniture]]:
     """The furniture of each page. A source without pages has no margins, so `lay_out_conversion` finds it there."""
+    found = document.furniture or []
     if document.paged and document.furniture is None:
         traits = SourceTraits(document.drawn, document.measured, ids_exclude_furniture(document))
-        return take_furniture(document.pages, traits, grids)
+        if not halves:
+            return take_furniture(document.pages, traits, grids)
+        found = take_furniture_from_halves(document.pages, halves, traits)
     by_page: dict[int, list[Furniture]] = defaultdict(list)
-    for furniture in document.furniture or ():
+    for furniture in found:
         by_page[furniture.page].append(furniture)
     return by_page
 
@@ -112,12 +122,24 @@ def _report_textless(pages: Sequence[Page]) -> list[Notice]:
     numbers = [page.number for page in pages if page.is_textless]
     if not numbers:
         return []
-    listed = ", ".join(map(str, numbers[:MAX_LISTED_PAGES])) + (" …" if len(numbers) > MAX_LISTED_PAGES else "")
+    listed = _listed(numbers)
     if len(numbers) == 1:
         message = f"PDF page {listed} is a picture without text, so nothing on it was read."
     else:
         message = f"{len(numbers)} PDF pages ({listed}) are pictures without text, so nothing on them was read."
     return [Notice("no-text-layer", message, numbers[0])]
+
+
+def _report_halves(numbers: Sequence[int]) -> list[Notice]:
+    """One notice for all PDF pages that were read as two."""
+    if not numbers:
+        return []
+    message = f"Two pages are printed side by side on PDF page{'s' * (len(numbers) > 1)} {_listed(numbers)}."
+    return [Notice("two-pages-on-sheet", message, numbers[0])]
+
+
+def _listed(numbers: Sequence[int]) -> str:
+    return ", ".join(map(str, numbers[:MAX_LISTED_PAGES])) + " …" * (len(numbers) > MAX_LISTED_PAGES)
 
 
 def _attach_links(page: Page) -> None:
@@ -158,7 +180,7 @@ def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box]
     ]
     for found in (*ruled, *numeric, *headed):
         _insert(items, found.table)
-    return items
+    return order_side_by_side(items)
 
 
 def _merge(tagged: list[Item], others: list[Item]) -> list[Item]:

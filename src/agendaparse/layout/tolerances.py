@@ -49,6 +49,7 @@ MIN_GUTTER_PT = 10.0
 MIN_COLUMN_WIDTH_PT = 90.0
 COLUMN_EDGE_PT = 1.5  # a line may start this far left of its column
 MAX_COLUMN_LEADING_EM = 2.2  # a line further from the others belongs to no column
+MAX_CAPTION_GAP_PT = 36.0  # from a caption to its table
 
 # Headers, footers and stamps
 HEADER_SHARE, FOOTER_SHARE = 0.13, 0.87  # of the page height: furniture is above the first or below the second
@@ -58,6 +59,7 @@ TOP_MARGIN_SHARE = 0.065  # of the page height: a running head that occurs only 
 MIN_HEAD_GAP_EM = 0.8  # between such a head and the text
 MAX_FIELD_GAP_EM = 1.8  # between two rows of a title block
 SAME_HEIGHT_PT = 3.0  # between the copies of a running head
+MAX_PARAGRAPH_STEP_EM = 3.0  # between the baselines of two paragraphs; a foot is further from the text on some page
 MAX_TITLE_GAP_PT = 72.0  # from a minute number at the top of a page to its title
 MIN_CORNER_LEFT_PT = 350.0  # a label in the top right corner starts beyond it
 CORNER_LABEL_SPREAD_PT = 60.0  # between the left edges of its lines

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from agendaparse.document import Box, Furniture, FurnitureKind, Page, PageLayout, Run, Shape
@@ -338,3 +340,21 @@ def test_a_title_block_in_the_header_of_a_tagged_page_is_text() -> None:
     header = [run("Committee: Cabinet", y=50), run("Date: 4 May 2031", y=68)]
     (only,) = layout_pages(page([*header, run(BODY[:80], y=200, mcid=1), run(BODY[80:160], y=214, mcid=1)]))
     assert texts(only)[:2] == ["Committee: Cabinet", "Date: 4 May 2031"]
+
+
+@pytest.mark.parametrize(
+    ("foot", "text_ends", "is_text"),
+    [
+        (run("RESOLVED that the report be noted.", y=765), (740, 740, 740, 740), True),
+        (run("Printed on recycled paper.", y=765), (740, 740, 740, 400), False),
+        (run("Printed on recycled paper.", y=765, size=8), (740, 740, 740, 740), False),
+        (run("Printed on recycled paper.", x=220, y=765), (740, 740, 740, 740), False),
+        (run("Initials of the Chair .......", y=765), (740, 740, 740, 740), False),
+    ],
+)
+def test_a_sentence_that_ends_the_text_of_several_pages_is_no_foot(foot, text_ends, is_text) -> None:
+    contents = [
+        [run("The Clerk reported.", y=y - 28), run(f"Members thanked {name}.", y=y), replace(foot)]
+        for name, y in zip(("Ash", "Elm", "Oak", "Yew"), text_ends, strict=True)
+    ]
+    assert [foot.text in texts(layout) for layout in pages(*contents)] == [is_text] * 4

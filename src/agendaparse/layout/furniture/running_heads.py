@@ -17,7 +17,13 @@ from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables import GridCache
-from agendaparse.layout.tolerances import MAX_FIELD_GAP_EM, SAME_HEIGHT_PT
+from agendaparse.layout.tolerances import (
+    ALIGNED_PT,
+    FOOTER_SHARE,
+    MAX_FIELD_GAP_EM,
+    MAX_PARAGRAPH_STEP_EM,
+    SAME_HEIGHT_PT,
+)
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
@@ -27,6 +33,7 @@ MAX_HEADER_LINES = 4  # of a table in plain text
 MAX_HEADER_CHARS = 32  # of one of its columns
 
 _FIELD = regex.compile(r"\p{Lu}[\p{L} ]{1,30}:")  # "Committee: Cabinet"
+_SENTENCE_END = regex.compile(r"\p{L}{2}\)?\.$")  # not the dots of a line to sign on
 # Text that repeats above tables and columns but belongs to them.
 _PART_OF_TEXT = regex.compile(
     r""":\ ?[-–—]?$                                                   # "Present:", "The Committee resolved:-"
@@ -57,7 +64,9 @@ def running_heads(
     repeated: set[int] = set()
     for copies in _grouped(upright):
         repeats_on = _pages_with_repeats(copies, papers, sizes)
-        if repeats_on and _is_coincidence(copies, prose):
+        if repeats_on and (
+            _is_coincidence(copies, prose) or all(_ends_text(one, by_number[one.page]) for one in copies)
+        ):
             repeats_on = set()
         for strip in copies:
             repeats = bool(repeats_on) and (strip.page in repeats_on or not papers[strip.page])
@@ -163,6 +172,20 @@ def _is_coincidence(copies: Sequence[MarginStrip], prose: Mapping[int, Sequence[
         for page in range(first.page - 1, copies[-1].page + 2)
         for other in prose.get(page, ())
     )
+
+
+def _ends_text(strip: MarginStrip, page: Page) -> bool:
+    """Whether a line at the foot is the last sentence of the text: it is set like the text and follows it directly."""
+    if strip.at_top or not strip.traits.measured or not _SENTENCE_END.search(strip.text):
+        return False
+    size, baseline = strip.run.style.size, strip.run.baseline
+    above = [run for run in page.runs if run.baseline < baseline and run.style.size == size and not run.rotation]
+    body = [run for run in above if run.box.top < FOOTER_SHARE * page.height]
+    if not any(abs(run.box.x0 - strip.box.x0) <= ALIGNED_PT for run in body):
+        return False
+    last = max(run.baseline for run in body)
+    baselines = sorted({baseline, *(run.baseline for run in above if run.baseline >= last)})
+    return all(lower - upper <= MAX_PARAGRAPH_STEP_EM * size for upper, lower in pairwise(baselines))
 
 
 def _is_repeat(text: str, later: str, page_step: int) -> bool:
