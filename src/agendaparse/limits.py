@@ -11,6 +11,7 @@ MB: Final = 2**20
 MAX_PAGES: Final = 20_000
 MAX_STREAM_BYTES: Final = 64 * MB  # inflated; the largest maps in real packs have a tenth of it
 MAX_PAGE_OBJECTS: Final = 60_000
+MAX_ANNOTATION_CHARACTERS: Final = 200_000
 MAX_OCR_PIXELS: Final = 20_000_000  # A3 at 300 dpi
 
 # Text, Markdown, HTML and Word

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import datetime as dt
+import re
 from html import escape
 from html.parser import HTMLParser
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
-from agendaparse.exporters.markdown import report_to_markdown
+from agendaparse.exporters.markdown import report_to_markdown, syntax
 from agendaparse.models import Contact, MinuteItem, Minutes, Report
 from agendaparse.models.common import Clause
 from agendaparse.models.report import BackgroundPaper, Implication, Part, Recommendation, ReportParagraph
@@ -178,3 +180,18 @@ def test_a_pack_stored_without_its_text_is_written_from_its_records() -> None:
     pack = examples.pack().model_copy(update={"sections": ()})
     assert pack.reports[0].to_markdown() in pack.to_markdown()
     assert pack.chunks() == []
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("See https://x.example/local_plan_2027.", "See https://x.example/local_plan_2027."),
+        ("(www.x.example/local_plan) a_b", r"(www.x.example/local_plan) a\_b"),
+        ("At https://x.example/_layouts/~a_, *now*", r"At <https://x.example/_layouts/~a_>, \*now\*"),
+        ("[https://x.example/plan]", r"\[<https://x.example/plan>\]"),
+        ("https://x.example/<b>|", r"<https://x.example/>\<b\>\|"),
+    ],
+)
+def test_web_addresses_have_no_backslashes(text: str, expected: str) -> None:
+    assert syntax.inline(text) == expected
+    assert re.sub("<[^>]*>", "", MarkdownIt().renderInline(expected)) == escape(text, quote=False)

@@ -77,6 +77,7 @@ CASES = {
     "lines": (lambda _: b"Noted\n" * 500_001, "500,000 lines"),
     "form feeds": (lambda _: b"Noted\n\f" * 20_001, "20,000 pages"),
     "HTML tags": (lambda _: b"<html>" + b"<p>" * 4_000_001, "4,000,000 tags"),
+    "HTML table": (lambda _: b"<html><table>" + (b"<tr>" + b"<td>a" * 10) * 20_001, "200,000 cells"),
     "ragged table": (lambda _: b"# A\n\n# B\n\n" + b"| a " * 5000 + b"|\n" + b"| a | b |\n" * 5000, "200,000 cells"),
     "long Markdown paragraph": (lambda _: b"# Minutes\n\n## Rents\n\n" + SENTENCE * 5000, "parsed"),
     "nested MIME parts": (lambda _: nested_mime(2000), "20 MIME parts that contain"),

@@ -8,6 +8,7 @@ import pikepdf
 import pytest
 from pikepdf import Array, Dictionary, Name, String
 
+from agendaparse import limits
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
 
@@ -91,3 +92,62 @@ def test_a_layer_that_is_off_is_not_read(off: bool) -> None:
 def test_attachments_are_reported_by_name() -> None:
     (note,) = read(pdf_with(files=True)).notes
     assert (note.code, "minutes.pdf" in note.message) == ("files-enclosed", True)
+
+
+def layered(content: bytes, name: bytes = b"Draft") -> bytes:
+    """/Off and /On are layers of one name, /Member needs both, and the form /X and a note are on /Off."""
+    with pikepdf.open(io.BytesIO(pdf_with(content=WORDS + b" " + content))) as pdf:
+        off, on = (pdf.make_indirect(Dictionary(Type=Name.OCG, Name=String(name))) for _ in range(2))
+        member = pdf.make_indirect(Dictionary(Type=Name.OCMD, OCGs=[off, on], P=Name.AllOn))
+        page = pdf.pages[0]
+        form = pdf.make_stream(DECISION, Subtype=Name.Form, BBox=[0, 0, 595, 842], OC=off)
+        page.Resources.Properties, page.Resources.XObject = (
+            Dictionary(Off=off, On=on, Member=member),
+            Dictionary(X=form),
+        )
+        page.Annots = [pdf.make_indirect(annotation("FreeText", (72, 300, 300, 320), Contents="A draft note", OC=off))]
+        pdf.Root.OCProperties = Dictionary(OCGs=[off, on], D=Dictionary(OFF=[off]))
+        pdf.save(out := io.BytesIO())
+    return out.getvalue()
+
+
+DECISION = b"BT /F1 12 Tf 72 500 Td (A draft decision) Tj ET"
+
+
+@pytest.mark.parametrize("engine", ["pdfium", "pdfplumber"])
+@pytest.mark.parametrize(
+    ("data", "is_shown"),
+    [
+        (layered(b"/OC /Off BDC %s EMC" % DECISION, b"\xfe\xff" + "Draft".encode("utf-16-be")), False),
+        (layered(b"/OC /Off BDC %s EMC" % DECISION, b"Drafft \xe2"), False),
+        (layered(b"/OC /Member BDC %s EMC" % DECISION), False),
+        (layered(b"/X Do"), False),
+        (layered(b"/OC /On BDC %s EMC" % DECISION), True),
+    ],
+    ids=["UTF-16 name", "accented name", "membership", "form", "visible layer of the same name"],
+)
+def test_layers_are_known_by_identity(data: bytes, is_shown: bool, engine: str) -> None:
+    found = [run.text.strip() for run in read(data, engine=engine).pages[0].runs]
+    assert found == ["Committee:", "Item withdrawn", *["A draft decision"] * is_shown]
+
+
+@pytest.mark.parametrize(("limit", "words", "is_cut"), [(30_000, 5_000, False), (10_000, 2_000, True)])
+def test_a_long_note_is_read_up_to_the_limit(monkeypatch, limit: int, words: int, is_cut: bool) -> None:
+    monkeypatch.setattr(limits, "MAX_ANNOTATION_CHARACTERS", limit)
+    note = annotation("FreeText", (50, 20, 550, 580), DA=String("/F1 4 Tf"), Contents=String("note " * 5_000))
+    (page,) = read(pdf_with(note)).pages
+    assert (sum(run.text.count("note") for run in page.runs), page.problem is not None) == (words, is_cut)
+
+
+@pytest.mark.parametrize(("kind", "number"), [("/GoTo", 1), ("/GoToR", None), ("/GoToE", None)])
+def test_only_bookmarks_and_links_within_the_file_have_a_page(kind: str, number: int | None) -> None:
+    def action() -> Dictionary:
+        return Dictionary(S=Name(kind), F=String("other.pdf"), D=Array([0, Name.Fit]))
+
+    with pikepdf.open(io.BytesIO(pdf_with(annotation("Link", (72, 696, 150, 712), A=action())))) as pdf:
+        with pdf.open_outline() as outline:
+            outline.root.append(pikepdf.OutlineItem("5 Moorings", action=action()))
+        pdf.save(out := io.BytesIO())
+    document = read(out.getvalue())
+    assert [entry.page for entry in document.outline] == [number]
+    assert [link.page for link in document.pages[0].links] == [1] * (number is not None)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -38,6 +39,10 @@ def suites() -> dict[str, list[Path]]:
 
 
 SUITES = suites()
+
+
+def test_the_library_runs_on_the_oldest_manylinux() -> None:
+    assert max(map(int, re.findall(rb"GLIBC_2\.(\d+)", library_path(HERE).read_bytes())), default=0) <= 17
 
 
 def read_pages(scanner: PageScanner, count: int) -> list[Page | str]:

@@ -44,6 +44,7 @@ def test_the_command_line_has_the_segmentation_mode_languages_and_dpi(
     arguments = (tmp_path / "arguments").read_text()
     assert mode in arguments
     assert "-l eng+cym --dpi 240" in arguments
+    assert arguments.endswith("-c tessedit_create_hocr=1\n")  # needs no file of settings
 
 
 def test_output_for_too_few_pictures_is_an_error(engine: Tesseract) -> None:

@@ -11,6 +11,10 @@ from agendaparse.models import Table
 MAX_HEADING_DEPTH = 6
 
 _SPECIAL = regex.compile(r"([\\`*_\[\]<>~|$]|&(?=#?\w+;))")
+_ADDRESS = regex.compile(r"\b((?:https?://|www\.)\w\S*+)")
+_NOT_IN_ADDRESS = regex.compile(r"[<>|\\`\[\]\p{C}]|&(?=#?\w+;)")
+_INNER_UNDERSCORE = regex.compile(r"(?<=[A-Za-z0-9])_(?=[A-Za-z0-9])")  # Markdown takes it literally
+_HASH = regex.compile(r"(?<!\w|/)#")  # not that of an address, which cannot close a heading
 _BLOCK_START = regex.compile(
     r"""(?mx) ^(?:
         (?P<mark> (?: \#{1,6} | [-+] ) (?=\s|$)     # "# heading", "- item"
@@ -30,8 +34,27 @@ def document(blocks: Iterable[str]) -> str:
 
 
 def inline(text: str) -> str:
-    """Escape a text for use inside a line."""
-    return _SPECIAL.sub(r"\\\1", " ".join(text.split()))
+    """Escape a text for use inside a line.
+
+    GitHub makes a link of a web address together with any backslash in it, so an address is not escaped. It is put in
+    angle brackets if it needs protection.
+    """
+    parts = _ADDRESS.split(" ".join(text.split()))
+    return "".join(_address(part) if index % 2 else _escaped(part) for index, part in enumerate(parts))
+
+
+def _escaped(text: str) -> str:
+    return _SPECIAL.sub(r"\\\1", text)
+
+
+def _address(word: str) -> str:
+    """Protect a web address and whatever follows it without a space."""
+    if not _SPECIAL.search(_INNER_UNDERSCORE.sub("", word)):
+        return word
+    address = _NOT_IN_ADDRESS.split(word, maxsplit=1)[0].rstrip(".,;:!?)*'\"")
+    if "://" not in address:
+        return "_".join(map(_escaped, _INNER_UNDERSCORE.split(word)))
+    return f"<{address}>{_escaped(word[len(address) :])}"
 
 
 def paragraph(text: str) -> str:
@@ -47,7 +70,7 @@ def labelled(label: str | None, text: str) -> str:
 
 def heading(text: str, depth: int) -> str:
     """A heading; depth 1 is the highest."""
-    escaped = inline(text).replace("#", "\\#")
+    escaped = _HASH.sub(r"\\#", inline(text))
     return f"{'#' * min(depth, MAX_HEADING_DEPTH)} {escaped}"
 
 
@@ -84,7 +107,7 @@ def link(title: str, url: str | None) -> str:
         return paragraph(title)
     if not _SAFE_URL.match(url):
         return f"{paragraph(title)} ({inline(url)})"
-    return f"[{inline(title)}]({_UNSAFE_IN_URL.sub(lambda found: quote(found[0], safe=''), url)})"
+    return f"[{_escaped(' '.join(title.split()))}]({_UNSAFE_IN_URL.sub(lambda found: quote(found[0], safe=''), url)})"
 
 
 def comparable(text: str) -> str:

@@ -6,6 +6,7 @@ only if it declares its dark text itself, whereas a highlight in a line also cou
 
 from __future__ import annotations
 
+from functools import lru_cache
 from itertools import islice
 from typing import TYPE_CHECKING
 
@@ -75,6 +76,7 @@ def _background(element: HtmlElement) -> str:
     return (declared or element.get("bgcolor") or "").lower()
 
 
+@lru_cache(maxsize=256)
 def _is_black(colour: str) -> bool:
     if colour == "windowtext":  # Word's name for black
         return True

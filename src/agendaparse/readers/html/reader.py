@@ -18,6 +18,7 @@ from agendaparse.readers.html.item_page import as_meeting_page
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
+from agendaparse.readers.html.tables import check_table_sizes
 from agendaparse.readers.invisible import invisible_words
 from agendaparse.readers.text.reader import read_text
 
@@ -46,6 +47,7 @@ def read_html(text: str) -> Document:
     document = Document("", "", "text/html", paged=False)
     if root is None:
         return document
+    check_table_sizes(root)
     document.properties = _properties(root)
     document.language = root.get("lang") or root.get("xml:lang")
     plain = _plain_text(root)

@@ -21,6 +21,7 @@ BlocksOf = Callable[["HtmlElement"], list[Block]]
 
 _BORDER = regex.compile(r"border[\w-]*+\s*+:[^;]{0,60}\b(?:solid|double|dotted|dashed)\b", regex.IGNORECASE)
 _BACKGROUND = regex.compile(r"background(?:-color)?\s*:\s*([^;]+)", regex.IGNORECASE)
+_CELL_COUNT = "count(tr/*) + count(thead/tr/*) + count(tbody/tr/*) + count(tfoot/tr/*)"
 WHITE = 0xFFFFFF
 
 
@@ -53,13 +54,18 @@ def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> T
                 )
             )
         number += 1
-        check_table_size(len(cells))
     if not any(cell.blocks or cell.drawings or cell.fill is not None for cell in cells):
         return None
     height = number
     for cell in cells:
         cell.rowspan = min(cell.rowspan, height - cell.row)
     return Table(cells, "source", _is_ruled(element), (page,))
+
+
+def check_table_sizes(root: HtmlElement) -> None:
+    """Raise `TooLargeError` if a table in a tree has too many cells, before any time is spent on them."""
+    for table in root.iter("table"):
+        check_table_size(int(table.xpath(_CELL_COUNT)))
 
 
 def check_table_size(cells: int) -> None:

@@ -26,7 +26,7 @@ from agendaparse.readers.pdf.compiled_scanner import scanner_for
 from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
-from agendaparse.readers.pdf.layers import hidden_layers
+from agendaparse.readers.pdf.layers import name_hidden_layers
 from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
 from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, release_freed_memory
@@ -63,14 +63,15 @@ def read_pdf(
         structure = open_structure(source, password, notes)
         if structure is not None:
             stack.enter_context(structure)
-        document = stack.enter_context(opened(source, password, structure, notes))
+        shown, hidden_layers = name_hidden_layers(source, structure)
+        document = stack.enter_context(opened(shown, password, structure, notes))
         numbers = _page_numbers(pages, len(document), source.called)
 
-        read = _read_pages(document, structure, numbers, progress)
+        read = _read_pages(document, structure, hidden_layers, numbers, progress)
         repair_characters(read, structure)
         garbled = {page.number for page in read if is_garbled(page)}
         if engine != "pdfium":
-            notes += reread_with_pdfplumber(source, password, read, garbled, all_pages=engine == "pdfplumber")
+            notes += reread_with_pdfplumber(shown, password, read, garbled, all_pages=engine == "pdfplumber")
             garbled = {p.number for p in read if (p.number in garbled or engine == "pdfplumber") and is_garbled(p)}
         if ocr:
             notes += _read_scans(document, read, garbled, anew=ocr is True)
@@ -130,12 +131,13 @@ def _page_numbers(pages: range | None, count: int, name: str) -> range:
 def _read_pages(
     document: pypdfium2.PdfDocument,
     structure: pikepdf.Pdf | None,
+    hidden_layers: frozenset[str],
     numbers: range,
     progress: Callable[[int, int], None] | None,
 ) -> list[Page]:
     with suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
         document.init_forms()
-    scanner = scanner_for(document, hidden_layers(structure))
+    scanner = scanner_for(document, hidden_layers)
     guard = Guard(structure) if structure else None
     pages: list[Page] = []
     for number in numbers:

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 
 import pypdfium2.raw as c
 
+from agendaparse import limits
 from agendaparse.document import Box, Page, Run, Shape, Style
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
@@ -22,7 +23,6 @@ MAX_SIZE_PT, MAX_SIZE_SHARE = 200.0, 0.75  # of a declared size; of a chosen siz
 LEADING, FIRST_BASELINE = 1.15, 0.85  # ems
 MARGIN_PT = 2.0  # between the edge of a field and its text
 MAX_ANNOTATIONS = 5_000  # on one page
-MAX_TEXT_BYTES = 40_000  # of one text
 
 _HIDDEN = 2 | 32  # the annotation flags Hidden and NoView
 _COVERING = (
@@ -34,9 +34,17 @@ _FONT_SIZE = re.compile(r"(?<![\d.])(\d+\.?\d*|\.\d+)\s+Tf")
 
 def add_annotations(page: c.FPDF_PAGE, to_page: Matrix, result: Page, forms: c.FPDF_FORMHANDLE | None) -> None:
     """Add the visible annotations of an open page to `result`. `forms` is the document's form environment, if any."""
+    left = limits.MAX_ANNOTATION_CHARACTERS
     for annotation, kind in _visible(page):
-        if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT):
-            result.runs.extend(_text_runs(annotation, kind, to_page, forms))
+        if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT) and left >= 0:
+            is_field = kind == c.FPDF_ANNOT_WIDGET
+            text = _field_value(annotation, forms) if is_field else _string_value(annotation, b"Contents").strip()
+            result.runs.extend(_text_runs(annotation, text[:left], to_page))
+            if (left := left - len(text)) < 0:
+                result.problem = (
+                    f"The notes and fields of the page have more than {limits.MAX_ANNOTATION_CHARACTERS:,} characters; "
+                    "the rest was not read."
+                )
         elif kind == c.FPDF_ANNOT_STRIKEOUT:
             result.shapes.extend(_strike_rules(annotation, to_page))
 
@@ -60,16 +68,9 @@ def _visible(page: c.FPDF_PAGE) -> Iterator[tuple[c.FPDF_ANNOTATION, int]]:
                 c.FPDFPage_CloseAnnot(annotation)
 
 
-def _text_runs(
-    annotation: c.FPDF_ANNOTATION, kind: int, to_page: Matrix, forms: c.FPDF_FORMHANDLE | None
-) -> Iterator[Run]:
+def _text_runs(annotation: c.FPDF_ANNOTATION, text: str, to_page: Matrix) -> Iterator[Run]:
     """The text of a field or note, as one run for each line."""
     rect = c.FS_RECTF()
-    text = (
-        _field_value(annotation, forms)
-        if kind == c.FPDF_ANNOT_WIDGET
-        else _string_value(annotation, b"Contents").strip()
-    )
     if not text or not c.FPDFAnnot_GetRect(annotation, rect):
         return
     box = box_of(to_page, rect.left, rect.bottom, rect.right, rect.top)
@@ -110,15 +111,16 @@ def _shared_field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE) -> s
 def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
     """Wrap text into lines as a viewer would."""
     for paragraph in re.split(r"\r\n?|\n", text):
-        line = ""
+        words: list[str] = []
+        length = 0.0
         for word in paragraph.split():
-            longer = f"{line} {word}" if line else word
-            if line and length_of(longer, FONT, False) * size > width:
-                yield line
-                longer = word
-            line = longer
-        if line:
-            yield line
+            length += length_of(f" {word}" if words else word, FONT, False)
+            if words and length * size > width:
+                yield " ".join(words)
+                words, length = [], length_of(word, FONT, False)
+            words.append(word)
+        if words:
+            yield " ".join(words)
 
 
 def _strike_rules(annotation: c.FPDF_ANNOTATION, to_page: Matrix) -> Iterator[Shape]:
@@ -138,8 +140,8 @@ def _string_value(annotation: c.FPDF_ANNOTATION, key: bytes) -> str:
 
 
 def _utf16(call: Callable[[ctypes.Array[ctypes.c_ushort] | None, int], int]) -> str:
-    """Call a PDFium function that fills a UTF-16 buffer, and return at most `MAX_TEXT_BYTES` of the text."""
-    size = min(call(None, 0), MAX_TEXT_BYTES)
+    """Call a PDFium function that fills a UTF-16 buffer, which it leaves empty unless the whole text fits."""
+    size = call(None, 0)
     if size <= 2:
         return ""
     buffer = (ctypes.c_ushort * (size // 2))()

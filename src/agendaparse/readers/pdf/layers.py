@@ -3,31 +3,76 @@
 from __future__ import annotations
 
 import ctypes
+from contextlib import suppress
+from io import BytesIO
 from typing import Any
 
 import pikepdf
 import pypdfium2.raw as c
 
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
+from agendaparse.readers.source import Source, from_bytes
 
+_HIDDEN_NAME = "agendaparse: hidden"
 _MAX_NAME_BYTES = 512
 _MAX_MARKS = 8  # marked-content sequences around one object
 
 
-def hidden_layers(structure: pikepdf.Pdf | None) -> frozenset[str]:
-    """The names of the layers that are off when the file is opened."""
-    try:
-        if structure is None or "/OCProperties" not in structure.Root:
-            return frozenset()
-        properties = structure.Root.OCProperties
-        defaults = properties.get("/D", pikepdf.Dictionary())
-        off = list(defaults.get("/OFF", []))
-        if defaults.get("/BaseState") == "/OFF":
-            on = {layer.objgen for layer in defaults.get("/ON", [])}
-            off += [layer for layer in properties.get("/OCGs", []) if layer.objgen not in on]
-        return frozenset(str(layer.get("/Name", "")) for layer in off) - {""}
-    except STRUCTURE_ERRORS:
-        return frozenset()
+def name_hidden_layers(source: Source, structure: pikepdf.Pdf | None) -> tuple[Source, frozenset[str]]:
+    """Return the file to read, and the names of its layers that are off when it is opened.
+
+    PDFium tells only the name of the layer around an object. Names may be repeated, PDFium decodes them all as UTF-8,
+    and it tells nothing about form XObjects and annotations. So a file with hidden layers is read from a copy in which
+    they have one known name, and in which those forms and annotations are blank. This changes `structure`.
+    """
+    names: frozenset[str] = frozenset()
+    with suppress(*STRUCTURE_ERRORS):
+        if structure is None or not (off := _layers_off(structure)):
+            return source, names
+        names = frozenset(str(layer.get("/Name", "")) for layer in off) - {""}  # in case no copy can be made
+        ids = {layer.objgen for layer in off}
+        for one in structure.objects:
+            if isinstance(one, pikepdf.Dictionary | pikepdf.Stream):
+                _mark(one, ids)
+        structure.save(copy := BytesIO(), encryption=False, compress_streams=False, fix_metadata_version=False)
+        return from_bytes(source.name, copy.getvalue()), frozenset({_HIDDEN_NAME})
+    return source, names
+
+
+def _layers_off(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
+    if "/OCProperties" not in structure.Root:
+        return []
+    properties = structure.Root.OCProperties
+    defaults = properties.get("/D", pikepdf.Dictionary())
+    off = list(defaults.get("/OFF", []))
+    if defaults.get("/BaseState") == "/OFF":
+        on = {layer.objgen for layer in defaults.get("/ON", []) if layer is not None}
+        off += [layer for layer in properties.get("/OCGs", []) if layer is not None and layer.objgen not in on]
+    return [layer for layer in off if isinstance(layer, pikepdf.Dictionary)]
+
+
+def _mark(one: pikepdf.Object, off: set[tuple[int, int]]) -> None:
+    """Rename an object if it is a hidden layer, and blank it if it is a form XObject or an annotation on one."""
+    if _is_hidden(one, off):
+        one.Name = pikepdf.String(_HIDDEN_NAME)
+    elif _is_hidden(one.get("/OC"), off):
+        if one.get("/Subtype") == "/Form":
+            one.write(b"")
+        elif "/Rect" in one:
+            one.F = c.FPDF_ANNOT_FLAG_HIDDEN
+
+
+def _is_hidden(layer: object, off: set[tuple[int, int]]) -> bool:
+    """Whether an object is a layer that is off, or a membership dictionary whose layers do not meet its policy."""
+    if not isinstance(layer, pikepdf.Dictionary):
+        return False
+    members = layer.get("/OCGs") if layer.get("/Type") == "/OCMD" else None
+    if members is None:
+        return layer.objgen in off
+    listed = list(members) if isinstance(members, pikepdf.Array) else [members]
+    on = [member.objgen not in off for member in listed if isinstance(member, pikepdf.Dictionary)]
+    shown = {"/AllOn": all(on), "/AnyOff": not all(on), "/AllOff": not any(on)}.get(str(layer.get("/P")), any(on))
+    return bool(on) and not shown
 
 
 class Layers:

@@ -24,8 +24,13 @@ def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> 
             buffer = ctypes.create_string_buffer(size)
             c.FPDFAction_GetURIPath(document, action, buffer, size)
             yield Link(box, uri=buffer.value.decode("utf-8", "replace"))
-        else:
-            target = c.FPDFLink_GetDest(document, link)
-            page_index = c.FPDFDest_GetDestPageIndex(document, target) if target else -1
-            if page_index >= 0:
-                yield Link(box, page=page_index + 1)
+        elif (number := page_of(document, c.FPDFLink_GetDest(document, link), action)) is not None:
+            yield Link(box, page=number)
+
+
+def page_of(document: c.FPDF_DOCUMENT, target: c.FPDF_DEST, action: c.FPDF_ACTION) -> int | None:
+    """The PDF page that a link or bookmark leads to. PDFium gives a page of another file as if it were local."""
+    if not target or (action and c.FPDFAction_GetType(action) in (c.PDFACTION_REMOTEGOTO, c.PDFACTION_EMBEDDEDGOTO)):
+        return None
+    index: int = c.FPDFDest_GetDestPageIndex(document, target)
+    return index + 1 if index >= 0 else None

@@ -14,6 +14,7 @@ import pypdfium2.raw as c
 from agendaparse.document import OutlineEntry
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
+from agendaparse.readers.pdf.links import page_of
 
 MAX_ENTRIES = 20_000
 MAX_DEPTH = 40
@@ -33,10 +34,9 @@ def read_outline(document: c.FPDF_DOCUMENT) -> list[OutlineEntry]:
         if address is None or address in seen:
             continue
         seen.add(address)
-        target = c.FPDFBookmark_GetDest(document, bookmark)
-        page = c.FPDFDest_GetDestPageIndex(document, target) if target else -1
+        page = page_of(document, c.FPDFBookmark_GetDest(document, bookmark), c.FPDFBookmark_GetAction(bookmark))
         title = _ESCAPED.sub(" ", _utf16(partial(c.FPDFBookmark_GetTitle, bookmark)))
-        entries.append(OutlineEntry(" ".join(title.split()), level, page + 1 if page >= 0 else None))
+        entries.append(OutlineEntry(" ".join(title.split()), level, page))
         stack.append((c.FPDFBookmark_GetNextSibling(document, bookmark), level))
         if level < MAX_DEPTH:
             stack.append((c.FPDFBookmark_GetFirstChild(document, bookmark), level + 1))

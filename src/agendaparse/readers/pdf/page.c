@@ -269,7 +269,7 @@ static void add_text(Handle object, int container) {
     record->flags = page.after_space ? AFTER_SPACE : 0, page.after_space = 0;
     record->start = start, record->end = end, record->mcid = pdfium.mcid_of(form ? form : object);
     pdfium.get_font_size(object, &size);
-    record->size = rounded(size * (m.c == 0 ? fabs(m.d) : hypot(m.c, m.d)));
+    record->size = rounded(size * sqrt(m.c * m.c + m.d * m.d)); /* `hypot` would need glibc 2.35 */
     /* Remember it for `COPIES` more objects. */
     if (page.drawn_count == COPIES) memmove(page.drawn, page.drawn + 1, (COPIES - 1) * sizeof *page.drawn);
     else page.drawn_count++;

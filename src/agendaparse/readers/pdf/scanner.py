@@ -11,7 +11,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
-from math import hypot
+from math import sqrt
 from typing import NamedTuple
 
 import pypdfium2.raw as c
@@ -185,18 +185,25 @@ class PageScanner:
         """Yield every object of a page, including those in form XObjects."""
         address = bindings.address_of(page.handle)
         handles = (bindings.page_object(address, i) for i in range(c.FPDFPage_CountObjects(page.handle)))
-        return self._flatten(handles, page.to_page, None, 0)
+        return self._flatten(page, handles, page.to_page, None, 0)
 
-    def _flatten(self, handles: Iterable[int], matrix: Matrix, form: int | None, depth: int) -> Iterator[_PageObject]:
+    def _flatten(
+        self, page: OpenPage, handles: Iterable[int], matrix: Matrix, form: int | None, depth: int, off: bool = False
+    ) -> Iterator[_PageObject]:
+        """Yield the objects that are shown, and move the text of hidden layers to the page's `invisible`."""
         for handle in handles:
-            if self._layers and self._layers.hides(handle):
-                continue
             kind = bindings.kind_of(handle)
-            if kind != c.FPDF_PAGEOBJ_FORM:
+            is_off = off or (self._layers is not None and self._layers.hides(handle))
+            if kind == c.FPDF_PAGEOBJ_FORM:
+                count = bindings.count_form_objects(handle) if depth < MAX_FORM_DEPTH else 0
+                inner = (bindings.form_object(handle, i) for i in range(count))
+                within = self._objects.matrix(handle, matrix)
+                yield from self._flatten(page, inner, within, form or handle, depth + 1, is_off)
+            elif not is_off:
                 yield _PageObject(handle, kind, matrix, form)
-            elif depth < MAX_FORM_DEPTH:
-                inner = (bindings.form_object(handle, i) for i in range(bindings.count_form_objects(handle)))
-                yield from self._flatten(inner, self._objects.matrix(handle, matrix), form or handle, depth + 1)
+            elif kind == c.FPDF_PAGEOBJ_TEXT and (text := clean(page.characters.text_of(handle)[0]).strip()):
+                font, own = self._font(bindings.font_of(handle), page.fonts), self._objects.matrix(handle, matrix)
+                page.result.invisible.append(self._run(handle, text, own, matrix, form, font))
 
     def _read_graphic(self, page: OpenPage, handle: int, kind: int, container: Matrix, form: int | None) -> None:
         mcid = marked_content_id(handle, form)
@@ -235,7 +242,7 @@ class PageScanner:
         colour = self._objects.colour(bindings.get_fill, handle)
         style = Style(
             font.name,
-            round(self._objects.font_size(handle) * hypot(up_x, up_y), 2),
+            round(self._objects.font_size(handle) * sqrt(up_x * up_x + up_y * up_y), 2),
             font.bold or mode == c.FPDF_TEXTRENDERMODE_FILL_STROKE,
             font.italic or (rotation == 0 and is_slanted(up_x, up_y)),
             WHITE if colour is None else colour,  # transparent text counts as white

@@ -26,7 +26,7 @@ _MISSING_LANGUAGE = regex.compile(r"Failed loading language '([^'\n]+)'")
 def find_tesseract() -> Tesseract | None:
     """The engine, or None where the command is not installed."""
     command = shutil.which("tesseract")
-    return Tesseract(command, os.environ.get("AGENDAPARSE_OCR_LANGUAGES", "eng")) if command else None
+    return Tesseract(command, os.environ.get("AGENDAPARSE_OCR_LANGUAGES") or "eng") if command else None
 
 
 class Tesseract:
@@ -61,7 +61,8 @@ class Tesseract:
         return [list(words_of(page, rotated=False)) for page in pages]
 
     def _run(self, source: str, shape: Shape, dpi: int) -> bytes:
-        command = [self._command, source, "-", "-l", self._languages, "--dpi", str(dpi), "--psm", _MODES[shape], "hocr"]
+        command = [self._command, source, "-", "-l", self._languages, "--dpi", str(dpi), "--psm", _MODES[shape]]
+        command += ["-c", "tessedit_create_hocr=1"]  # the file `configs/hocr` may be missing under TESSDATA_PREFIX
         # One thread each: running pages in parallel uses the processors better.
         environment = {**os.environ, "OMP_THREAD_LIMIT": "1"}
         try:
