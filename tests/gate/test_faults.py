@@ -1,0 +1,36 @@
+"""The small documents that each show one fault of a release: all their gold facts and expected texts are right."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from agendaparse.models import AgendaPack
+from tests.corpus import parsed
+from tests.gate import facts
+from tests.gate.papers import Paper, papers
+
+FAULTS = [paper for paper in papers() if paper.suite == "faults"]
+
+
+def holds(line: str, pack: AgendaPack) -> bool:
+    """Whether a line of `expect.txt`, such as "markdown lacks: Ash" or "markdown order: Ash < Elm", is true."""
+    test, text = line.split(": ", 1)
+    if test == "chunk contains":
+        return any(text in chunk.text for chunk in pack.chunks())
+    output = (
+        pack.model_dump_json() if test.startswith("json") else re.sub(" +", " ", pack.to_markdown().replace("\\", ""))
+    )
+    if test.endswith("order"):
+        first, second = text.split(" < ")
+        return -1 < output.find(first) < output.find(second)
+    return (text in output) == test.endswith("contains")
+
+
+@pytest.mark.parametrize("paper", FAULTS, ids=lambda paper: paper.name)
+def test_the_fault_is_fixed(paper: Paper) -> None:
+    pack = parsed(paper.path)
+    assert [fact for fact in facts.count(paper.gold, pack.model_dump(mode="json")) if fact[1] != "right"] == []
+    expected = paper.path.with_name("expect.txt").read_text("utf8").splitlines()
+    assert [line for line in expected if not holds(line, pack)] == []
