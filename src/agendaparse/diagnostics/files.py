@@ -92,7 +92,7 @@ ENTRIES = (
     CatalogueEntry(
         "two-pages-on-sheet",
         "warning",
-        "Two pages are printed side by side. Each was read in turn, but a paper that starts on the right is not found.",
+        "Two pages are printed side by side. A paper or agenda item that starts on the right may be missed.",
         "Check the papers and the agenda, or parse a copy that has one page on each sheet.",
     ),
     CatalogueEntry(
