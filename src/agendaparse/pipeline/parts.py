@@ -41,7 +41,9 @@ def only_parts(pack: AgendaPack, parts: tuple[PartName, ...] | None) -> AgendaPa
     """Empty the parts that were not requested, and drop the records of their corrections."""
     if parts is None:
         return pack
-    emptied = {name: AgendaPack.model_fields[name].default for name in ALL_PARTS if name not in parts}
+    emptied: dict[str, object] = {
+        name: AgendaPack.model_fields[name].default for name in ALL_PARTS if name not in parts
+    }
     corrections = tuple(one for one in pack.corrections if one.path.startswith(parts))
     return pack.model_copy(update={**emptied, "corrections": corrections, "parts": parts})
 

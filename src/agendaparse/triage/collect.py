@@ -197,7 +197,9 @@ def _json_texts(file: FoundFile) -> Iterator[tuple[str, bytes]]:
     """The location and text of each JSON value in a file."""
     with opened(file.source) as stream:
         if file.name.lower().endswith(".jsonl"):
-            yield from ((f"{file.source}:{number}", line) for number, line in enumerate(stream, 1) if line.strip())
+            yield from (
+                (f"{file.source}:{number}", line.strip()) for number, line in enumerate(stream, 1) if line.strip()
+            )
         else:
             yield file.source, stream.read()
 
