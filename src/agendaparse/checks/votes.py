@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from agendaparse.grammar.debates.votes import Side, outcome_by_majority
+from agendaparse.grammar.debates.votes import Side, names_special_majority, outcome_by_majority
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.models import Diagnostic, Minutes, Motion, Vote, VoteSide
 
@@ -20,7 +20,8 @@ def check_votes(minutes: Minutes) -> Iterator[Diagnostic]:
             if motion.vote is not None:
                 yield from _count_mismatches(motion.vote, minute)
                 yield from _voters_on_two_sides(motion.vote, [one.person.name for one in minutes.attendance], minute)
-                yield from _outcome_mismatch(motion, motion.vote, minute)
+                if motion.outcome != "lost" or not any(names_special_majority(one.text) for one in item.paragraphs):
+                    yield from _outcome_mismatch(motion, motion.vote, minute)
 
 
 def _sides(vote: Vote) -> dict[Side, VoteSide]:

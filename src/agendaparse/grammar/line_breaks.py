@@ -21,6 +21,7 @@ from agendaparse.grammar.sentences import ENDING_CHARS, ends_clause, ends_in_abb
 MIN_RAGGED_BREAKS = 3  # of a short line whose sentence continues on a long one
 MIN_RAGGED_SHARE = 0.05  # of the breaks inside sentences
 MAX_STUB_WORDS = 3  # on a line that was broken early
+MAX_OPEN_LINES = 3  # after which a bracket or quotation mark is taken never to close
 MAX_FIELD_WORDS = 4  # in the label of a field
 MIN_PROSE_CHARS = 40  # a line this long was not broken early
 FULL_SHARE = 0.95  # of the margin, with the next word
@@ -126,9 +127,10 @@ class _Habits:
         verdict = judge_break(above, line)
         if verdict is Break.END:
             return ends_in_abbreviation(above) and self._is_full(above, line)
-        if verdict is Break.INSIDE or _is_open(" ".join(paragraph[-3:])) or is_label(f"{above} {line.split(':')[0]}"):
+        is_open = above.endswith((" was", " were")) or _is_open(" ".join(paragraph[-MAX_OPEN_LINES:]))
+        if verdict is Break.INSIDE or is_open or is_label(f"{above} {line.split(':')[0]}"):
             return True
-        if _after_label(paragraph[0]).startswith("That") and self._completes_sentence(line, following):
+        if _after_label(paragraph[0]).startswith(("That", "The ")) and self._completes_sentence(line, following):
             return True
         wraps_field = " " not in following and _is_field(f"{line} {following}")
         if _is_field(line) or wraps_field or is_label(line) or is_label(above):
@@ -179,4 +181,4 @@ class _Habits:
 
 def _is_open(text: str) -> bool:
     """Whether a text ends inside brackets or quotation marks."""
-    return text.rfind("(") > text.rfind(")") or text.rfind("“") > text.rfind("”")
+    return any(text.rfind(opening) > text.rfind(closing) for opening, closing in ("()", "“”", "‘’"))

@@ -74,7 +74,8 @@ IMPERSONAL: regex.Pattern[str] = regex.compile(
     rf"""
     (?:(?:[-–—*]|\d+\.)\s*)? (?:to\s+(?=(?-i:RECOMMEND)\b)|and\s+(?=(?:\w+ly\s+)?resolved\b))?
     (?:(?-i:DECISION\s+(?=(?:AGREED|APPROVED|DECIDED|NOTED)\b)))?       # a caption that layout joined to its text
-    (?P<was>{INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED})?
+    (?P<was>{INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED}
+      | (?:and\s+)?(?:now,?\s+)?(?:therefore,?\s+)?be\s+it\s+(?=(?:\w+\s+)?resolved))?
     {_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER}""",
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -21,7 +21,7 @@ from agendaparse.grammar.debates.questions import (
     reference_in,
 )
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
-from agendaparse.grammar.debates.votes import NUMBER, Outcome, VoteText, outcome_of, parse_vote
+from agendaparse.grammar.debates.votes import NUMBER, Outcome, VoteText, misses_majority, outcome_of, parse_vote
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -32,7 +32,7 @@ _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
-    "rejected", "abst", "by all",
+    "rejected", "abst", "by all", "majority",
     "successful", " won", "seconder", "not seconded", "resolved (",
     "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
@@ -118,6 +118,7 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
     _FLAGS,
 )
 _HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d)|might|if|will)\b", regex.IGNORECASE)
+_CONDITIONAL = regex.compile(r"\b(?:if|unless|would|should)\b", regex.IGNORECASE)
 _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
     r"""
       \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition|proposal)\s+of\b
@@ -296,6 +297,8 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     voted = put or (contains_any(lower, ("vot", "division", "hands")) and _VOTE_TAKEN.search(clause) is not None)
     if vote is None and "voted" in lower and (body := _BODY_VOTED.match(clause)):
         return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")
+    if misses_majority(clause) and not _CONDITIONAL.search(clause):
+        return VoteResult(start, end, reference_in(clause), "lost", vote, put)
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
     if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "substantive" in lower):
         return None

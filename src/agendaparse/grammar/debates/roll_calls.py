@@ -33,7 +33,8 @@ _QUESTION = r"""
         (?:\s+(?:by|of|in\s+the\s+name\s+of)\s+(?:the\s+)?(?-i:(?:\p{Lu}[\p{L}'’.-]*\s?){1,4}))? )"""
 _HEADING = regex.compile(
     rf"""
-    (?: ^\(? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s) | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
+    (?: ^\(?(?:and\s)? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s|\bvote\swas\s)
+      | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
     (?: (?P<count>{NUMBER})\s+(?![-–])                                  # 4 Councillors voted in favour
       | ^(?P<count>{NUMBER})\s[-–]\s(?=(?:in\s)?\w+$) )?                # 4 - In favour
     (?:the\s+following\s+(?:(?P<count>{NUMBER})\s+)?)?
@@ -53,7 +54,7 @@ _HEADING = regex.compile(
 )
 _AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the motion (2)."
     rf"""
-    \s(?:(?:all\s+)?vot(?:ed|ing)\s+|(?=abstain)) {_SIDE}
+    \s(?:(?:all\s+)?vot(?:ed|ing)\s+|recorded\s+(?:his|her|their)\s+votes?\s+|(?=abstain)) {_SIDE}
     (?:\s+from\s+(?:voting|the\s+vote))? (?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?
     (?:\s*\((?P<count>{NUMBER})\))? [.;,)]*""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -89,7 +90,7 @@ _DIVISION_SCORE = regex.compile(  # both sides at once: "the amendment was carri
     regex.IGNORECASE | regex.VERBOSE,
 )
 _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the start of its paragraph
-    r"""\b(?: (?:for|yes|yea|no|noes?|nays?|ayes?|agree|disagree)\b | not\ (?:present|vot) | in\ the\ chair
+    r"""\b(?: (?:for|yes|yeas?|no|noes?|nays?|ayes?|agree|disagree)\b | not\ (?:present|vot) | in\ the\ chair
             | favou?r | support | blaid | against | oppos | dissent | erbyn | abs | ymatal | vot | conflict )""",
     regex.VERBOSE,
 )
@@ -238,7 +239,7 @@ def _side_text(match: regex.Match[str], names: str) -> SideText:
 
 def _names_first(text: str) -> RollText | None:
     """Find sides whose names come first: "Councillors Ash and Elm voted in favour and Councillor Fir abstained"."""
-    if not contains_any(text, ("voted", "voting", "abstained")):
+    if not contains_any(text, (" vot", "abstained")):
         return None
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:

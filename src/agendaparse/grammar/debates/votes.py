@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
@@ -16,7 +17,7 @@ Outcome = Literal["carried", "lost", "withdrawn", "deferred"]
 """What becomes of a motion."""
 
 SIDES: dict[Side, str] = {
-    "ayes": r"(?:(?<!not\s)in\s+favou?r|in\s+support|for|ayes?|yes|yea|o\s+blaid|supporting|supported)",
+    "ayes": r"(?:(?<!not\s)in\s+favou?r|in\s+support|for|ayes?|yes|yeas?|o\s+blaid|supporting|supported)",
     "noes": (
         r"(?:against|noes?|nays?|opposed|opposing|yn\s+erbyn|dissenting|dissent|not\s+in\s+favou?r"
         r"|(?<=yes\W{1,3}\d\d?\W{1,3})no)"  # "Yes 5, No 2", but not "Amendment No 2"
@@ -54,13 +55,18 @@ _NUMBER_WORD = "|".join(
 NUMBER: str = rf"(?:(?<![\d£/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_WORD}))\b"
 """A number of votes in digits or words, as a pattern."""
 
+_MONTH = regex.any_of(MONTHS)
 _FILLER = r"""
     (?: \s*\(? (?: members? | councillors? | cllrs?\.? | votes? | voting | voted | were | was | people | persons
                  | in | of | the | them | who | had | having | being | cast
                  | aelodau? | pleidlais | recorded | with ) \b\)? )*"""
+_NO_NOUN_NEXT = rf"""  # a number that another word follows counts something else: "5 January", "3 years"
+    (?!\s+(?!(?:votes?|members?|councillors?|cllrs?|and|with|to|but|so|the|there|it|as|not|being|whil\w+|none|nil|no
+              |{"|".join(SIDES.values())})\b)(?:(?-i:\p{{Ll}})|(?:{_MONTH})\b))"""
+_NO_PURPOSE_NEXT = r"(?!(?<=for)\s+(?:consideration|information|decision|discussion|noting|further|an?)\b)"
 _COUNT_FIRST: dict[Side, regex.Pattern[str]] = {  # "7 members voting for"
     side: regex.compile(
-        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*{words}(?!\w)",
+        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*{words}(?!\w){_NO_PURPOSE_NEXT}",
         regex.IGNORECASE | regex.VERBOSE,
     )
     for side, words in SIDES.items()
@@ -68,8 +74,8 @@ _COUNT_FIRST: dict[Side, regex.Pattern[str]] = {  # "7 members voting for"
 _SIDE_FIRST: dict[Side, regex.Pattern[str]] = {  # "For the motion: 7"
     side: regex.compile(
         rf"\b{words}(?:\s+(?:of\s+)?the\s+\w+(?:\s+\w+)??)?\s*"
-        rf"(?:(?P<mark>[:=–—(-]+|\b(?:was|were)(?=\s+\d))\s*|\s)(?!a\b)(?P<n>{NUMBER})",
-        regex.IGNORECASE,
+        rf"(?:(?P<mark>[:=–—(-]+|\b(?:was|were)(?=\s+\d))\s*|\s)(?!a\b)(?P<n>{NUMBER})(?(mark)|{_NO_NOUN_NEXT})",
+        regex.IGNORECASE | regex.VERBOSE,
     )
     for side, words in SIDES.items()
 }
@@ -85,14 +91,17 @@ _SCORE = regex.compile(
     | \b(?:carried|lost|agreed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
-    | \b(?:carried|lost|resolved)\s*\((?P<first>\d{{1,3}}):(?P<second>\d{{1,3}})\)      # carried (5:2)
+    | \b(?:carried|lost|resolved|passed|failed|defeated)(?:\s+unanimously)?\s*
+      \((?P<first>\d{{1,3}})(?:[:/]|\sto\s)(?P<second>\d{{1,3}})\)                      # carried (5:2)
+    | \b(?:carried|lost|defeated)(?:\s+unanimously)?\s+(?P<first>\d\d?)/(?P<second>\d\d?)\b(?!/)   # carried 5/2
     | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_MEASURE = regex.compile(rf"\s+(?:{_MONTH}|days|weeks|months|years)\b", regex.IGNORECASE)  # "by 5 to 7 May"
 _DIGIT, _WORD = regex.compile(r"\d"), regex.compile(r"[a-z]+")
 _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
-    rf"\d\s*(?:[-–:]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE
+    rf"\d\s*(?:[-–:/]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE
 )
 _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining; a date has a longer last part
     r"\b(?:vot(?:e|es|ed|ing)\s*[:–-]?\s*\(?|resolved\s*\((?=\d+:))(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b",
@@ -107,6 +116,19 @@ _UNANIMOUS = regex.compile(
         | unfrydol | ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_SPECIAL = r"""
+    (?: (?:required|requisite|necessary|special|absolute|qualified|two[\s-]thirds?|three[\s-]quarters?|2/3\w*|\d\d\s?%)
+        \s+(?:\S+\s+){0,2}?majority | majority\s+(?:of\s+)?(?:two[\s-]thirds|required|needed) )"""
+_MAJORITY_MISSED = regex.compile(
+    rf"""
+    (?: (?: (?:\bnot|n['’]t)\s+(?:having\s+)?(?:reach|achiev|receiv|obtain|secur|gain|attain|meet|met|get)\w*
+          | \b(?:short\s+of|less\s+than|lack(?:ed|ing|\s+of)?|there\s+(?:was|being)\s+not?) )
+        \s+(?:\w+\s+){{0,2}}?{_SPECIAL}
+      | {_SPECIAL}\s+(?:\w+\s+){{0,3}}?not\s+(?:(?:having\s+)?be(?:en|ing)\s+)?
+        (?:reached|achieved|obtained|secured|attained|met) )""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_SPECIAL_MAJORITY = regex.compile(_SPECIAL, regex.IGNORECASE | regex.VERBOSE)
 _OUTCOMES: tuple[Outcome, ...] = ("lost", "carried", "withdrawn", "deferred")
 _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weaker evidence than "... was lost"
     regex.compile(
@@ -169,10 +191,22 @@ def parse_vote(text: str) -> VoteText | None:
 
 def outcome_of(text: str) -> Outcome | None:
     """Return the outcome that a clause states, if any."""
+    if misses_majority(text):
+        return "lost"
     for pattern in _OUTCOME_WORDS:
         if (match := pattern.search(text)) is not None:
             return next(outcome for outcome in _OUTCOMES if match.groupdict().get(outcome))
     return None
+
+
+def names_special_majority(text: str) -> bool:
+    """Return whether a text says that more than a simple majority is needed."""
+    return "majority" in text.lower() and _SPECIAL_MAJORITY.search(text) is not None
+
+
+def misses_majority(text: str) -> bool:
+    """Return whether a text says that the majority that was needed was not reached."""
+    return "majority" in text.lower() and _MAJORITY_MISSED.search(text) is not None
 
 
 def outcome_by_majority(counts: Mapping[Side, int]) -> Outcome | None:
@@ -190,13 +224,14 @@ def _score(text: str) -> dict[Side, int] | None:
         return None
     if (three := _THREE_COUNTS.search(text)) is not None:
         return {side: parse_int(count) or 0 for side, count in zip(SIDES, three.groups(), strict=True)}
-    match = _SCORE.search(text)
+    match = next((one for one in _SCORE.finditer(text) if not _MEASURE.match(text, one.end())), None)
     if match is None:
         return None
     first, second = parse_number(match["first"]), parse_number(match["second"])
     if first is None or second is None:
         return None
-    if first > second and (outcome_of(text) == "lost" or text[match.end() :].lstrip().startswith("against")):
+    is_outvoted = outcome_of(text) == "lost" and not names_special_majority(text)
+    if first > second and (is_outvoted or text[match.end() :].lstrip().startswith("against")):
         first, second = second, first
     return {"ayes": first, "noes": second}
 

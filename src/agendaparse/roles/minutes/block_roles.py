@@ -13,6 +13,7 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
@@ -137,7 +138,7 @@ def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | 
         return Role(RoleName.TABLE)
     if block.number is not None:
         return _numbered_role(block, block.number, blocks[index - 1] if index else None)
-    if (role := _role_from_position(block)) is not None:
+    if (role := _role_in_motion(blocks, index) or _role_from_position(block)) is not None:
         return role
     if is_closing(block.text):
         return Role(RoleName.CLOSING)
@@ -159,6 +160,16 @@ def _numbered_role(block: Block, number: Label, above: Block | None) -> Role | N
         return Role(RoleName.CLAUSE, "a numbered block under a decision cue")
     declares = number.raw[:1].isalpha() and starts_with_person(block.text)  # "Item 6 - Councillor Ash"
     return Role(RoleName.PARAGRAPH, "names an item and a person") if declares else None
+
+
+def _role_in_motion(blocks: Sequence[Block], index: int) -> Role | None:
+    """The role of a line of a motion that is set out as a block, however it is styled and wherever it is."""
+    parts = parts_of(blocks[index].text)
+    if parts == {Part.OUTCOME} and not cues_in(blocks[index]):
+        return Role(RoleName.VOTE, "an outcome on a line of its own")
+    if parts and parts <= {Part.CAPTION, Part.SERIAL} and index + 1 < len(blocks):
+        parts = parts_of(blocks[index + 1].text)
+    return Role(RoleName.MOTION, "names the movers, or is their caption") if Part.MOVER in parts else None
 
 
 def _role_from_position(block: Block) -> Role | None:

@@ -11,6 +11,7 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_applications, powers_of, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.body.decisions import find_decisions
+from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks
 from agendaparse.roles.minutes.body.paragraphs import group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.declarations import label_declarations
@@ -50,9 +51,10 @@ def label_minutes(
 def _label_item(heading: OutlineItem, names: list[PersonText], powers: BodyPowers) -> None:
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
-    heading.decisions = find_decisions(heading.body, heading.paragraphs)
+    set_out = find_motion_blocks(heading.body, names)
+    heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
     title = heading.sources[0] if heading.sources else None
-    heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
+    heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names, set_out)
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(
         title, heading.title or "", heading.body, heading.decisions, powers, carried

@@ -16,8 +16,9 @@ from agendaparse.grammar.debates.advice import (
     recommends_formally,
     repeats_advice,
 )
-from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VERBS, VOTE_NOTE
+from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VERBS, VOTE_NOTE, Verb
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
+from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
 from agendaparse.grammar.debates.narrative import (
     is_action,
@@ -34,6 +35,7 @@ from agendaparse.roles.minutes.block_roles import DECIDED
 from agendaparse.roles.minutes.blocks import cues_in, opening_cue_of, text_of_blocks
 from agendaparse.roles.minutes.body.clauses import DecisionClause, find_clauses
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
+from agendaparse.roles.minutes.body.motion_blocks import MotionBlock
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.roles.minutes.body.quotations import inside_quotations
 
@@ -58,7 +60,7 @@ _DECISION_CAPTION = regex.compile(
       | recommendations?\ to\ (?:the\ |full\ )?(?:council|cabinet|executive)
       | (?P<noted>noted(?=:))                                               # Noted:
       | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
-      | (?:decision|resolution)\ (?:no\.?\ )?\d[\d/.]*                        # Resolution No. 31/12
+      | decision\ (?:no\.?\ )?\d[\d/.]*                                     # Decision No. 31/12
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
     ) [\s:–-]*""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -108,20 +110,48 @@ class Decision:
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 
-def find_decisions(body: Sequence[Block], paragraphs: Sequence[ItemParagraph]) -> list[Decision]:
-    """Return the decisions of a minute in printed order."""
+def find_decisions(
+    body: Sequence[Block], paragraphs: Sequence[ItemParagraph], set_out: Sequence[MotionBlock] = ()
+) -> list[Decision]:
+    """Return the decisions of a minute in printed order. `set_out` are its motions that are set out as blocks."""
     starts = paragraph_starts(paragraphs)
     quoted = inside_quotations(body)
+    motions = [motion for motion in set_out if motion.wording or motion.cue is None]
     found: list[Decision] = []
     index = 0
-    while index < len(body):
-        here = [] if index in quoted else _decisions_at(body, index, starts)
-        found += [decision for decision in here if not _LEAD_IN_ONLY.fullmatch(decision.text)]
-        index = here[-1].end if here else index + 1
+    for motion in [*motions, None]:
+        before = body[: motion.start] if motion is not None else body
+        while index < len(before):
+            here = [] if index in quoted else _decisions_at(before, index, starts)
+            found += [decision for decision in here if not _LEAD_IN_ONLY.fullmatch(decision.text)]
+            index = here[-1].end if here else index + 1
+        if motion is not None:
+            found += filter(None, [_decision_of(motion)])
+            index = motion.end
     found = _without_advice(_without_narrative(found, body), body)
     for decision in found:
         decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
     return found
+
+
+def _decision_of(motion: MotionBlock) -> Decision | None:
+    """Return the resolution in a motion that did not fail. It needs a cue, as a caption or in the wording."""
+    if motion.outcome not in (None, "carried") or not motion.wording:
+        return None
+    if motion.cue is not None:
+        first = next(block for block in motion.head if motion.cue.text in block.text)
+        verb: Verb = "recommended" if motion.cue.text.lower().endswith("recommendation") else "resolved"
+        verb = "resolved" if motion.cue.part is Part.ADVICE else verb
+        cue, wording = Cue(verb, 0, len(first.text), punctuated=True), motion.wording
+        if (own := opening_cue_of(wording[0])) is not None and own.verb == "resolved" and not own.present_tense:
+            return Decision(own, wording[0], wording[0].text[own.end :], motion.start, motion.end, wording[1:])
+        return Decision(cue, first, "", motion.start, motion.end, wording)
+    for at, block in enumerate(motion.wording):
+        if (own := opening_cue_of(block)) is not None and own.formal and not own.present_tense:
+            return Decision(own, block, block.text[own.end :], motion.start, motion.end, motion.wording[at + 1 :])
+        if is_operative(block.text):  # a cue below it introduces only one clause
+            break
+    return None
 
 
 def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[Decision]:
@@ -168,9 +198,12 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
     """
     text = body[index].text
     caption = _DECISION_CAPTION.fullmatch(text) if len(text) <= MAX_CAPTION_CHARS else None
-    if caption is None or index + 1 == len(body):
+    if index + 1 == len(body):
         return False
     below = body[index + 1]
+    if caption is None:  # "Council Resolution 31/12"
+        is_cue = "resolution" in text.lower() and parts_of(text) - {Part.SERIAL} == {Part.CUE}
+        return is_cue and is_operative(below.text)
     if caption["noted"]:
         return below.number is not None
     if caption["advice"]:  # as a heading it may introduce the officers' advice

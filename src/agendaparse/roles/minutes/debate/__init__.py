@@ -11,8 +11,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
+from agendaparse.grammar.debates.votes import names_special_majority
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.body.decisions import Decision
+from agendaparse.roles.minutes.body.motion_blocks import MotionBlock
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph
 from agendaparse.roles.minutes.debate.ballots import join_ballots
 from agendaparse.roles.minutes.debate.events import Question
@@ -29,6 +31,7 @@ def label_debate(
     paragraphs: Sequence[ItemParagraph],
     decisions: Sequence[Decision],
     attending: Sequence[PersonText],
+    set_out: Sequence[MotionBlock] = (),
 ) -> list[Question]:
     """Return the motions of one minute, in the order in which they were moved.
 
@@ -38,8 +41,9 @@ def label_debate(
         paragraphs: The same blocks grouped into paragraphs, to which a vote may refer by number.
         decisions: The decisions found in the blocks.
         attending: The people known to attend, who may be named without a title or by their office.
+        set_out: The motions that are set out as blocks.
     """
-    debate = Debate()
-    for event in join_ballots(EventReader(body, paragraphs, decisions, attending).read(heading)):
+    debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
+    for event in join_ballots(EventReader(body, paragraphs, decisions, attending, set_out).read(heading)):
         debate.apply(event)
     return debate.motions

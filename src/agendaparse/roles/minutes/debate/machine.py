@@ -36,8 +36,9 @@ _MAIN = ("original", "substantive")
 class Debate:
     """Applies the events of one minute in order."""
 
-    def __init__(self) -> None:
-        """Start with no question before the meeting."""
+    def __init__(self, *, simple_majority: bool = True) -> None:
+        """Start with no question before the meeting. Without `simple_majority`, more ayes than noes prove nothing."""
+        self._simple_majority = simple_majority
         self._questions: list[Question] = []
         self._pending: list[Question] = []
         self._last_moved: Question | None = None
@@ -130,8 +131,13 @@ class Debate:
             question.conflicts += ballot.sources
         elif outcome is not None:
             self._decide(question, outcome)
-        elif question.outcome is None and question.tally.majority is not None:
-            self._decide(question, question.tally.majority, inferred=True)
+        elif question.outcome is None and (majority := self._majority(question.tally)) is not None:
+            self._decide(question, majority, inferred=True)
+
+    def _majority(self, tally: Tally) -> Outcome | None:
+        """Return the outcome that follows from a tally alone."""
+        is_unsure = tally.majority == "carried" and not self._simple_majority and tally.sides["noes"].size > 0
+        return None if is_unsure else tally.majority
 
     def _on_division(self, event: Division) -> None:
         """Record a division on each of its questions: the ayes are its own supporters, the noes all the others."""

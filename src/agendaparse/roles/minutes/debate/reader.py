@@ -8,6 +8,7 @@ from itertools import zip_longest
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, find_unnamed_move, is_procedural, strip_quotes
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.debates.narrative import is_operative
@@ -19,6 +20,7 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentences
 from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.body.decisions import Decision
+from agendaparse.roles.minutes.body.motion_blocks import MotionBlock
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.roles.minutes.body.quotations import quotation_end, starts_quotation
 from agendaparse.roles.minutes.debate.events import (
@@ -60,6 +62,7 @@ class EventReader:
         paragraphs: Sequence[ItemParagraph],
         decisions: Sequence[Decision],
         attending: Sequence[PersonText],
+        set_out: Sequence[MotionBlock] = (),
     ) -> None:
         """Index the paragraphs and decisions by block."""
         self._body = body
@@ -69,6 +72,7 @@ class EventReader:
         self._decision_at = {decision.start: decision for decision in decisions}
         self._decision_before = {decision.end: decision for decision in decisions}
         self._in_decision = {id(block) for decision in decisions for block in decision.continuation}
+        self._set_out_at = {motion.start: motion for motion in set_out}
         self._events: list[Event] = []
         self._last_event = -1  # the index of the last block with a move or a vote
         self._last_move: int | None = None
@@ -78,8 +82,35 @@ class EventReader:
         """Return the events in printed order."""
         index = self._read_heading(heading) if heading is not None else 0
         while index < len(self._body):
-            index = self._read_recorded_vote(index) or self._read_block(index)
+            index = self._read_set_out(index) or self._read_recorded_vote(index) or self._read_block(index)
         return self._events
+
+    def _read_set_out(self, index: int) -> int | None:
+        """Read a motion that is set out as a block from this index, and return the index after its wording."""
+        motion = self._set_out_at.get(index)
+        if motion is None:
+            return None
+        sources = list(sources_of(motion.head))
+        above = None if motion.wording else self._decision_above(index)
+        if motion.is_moved:
+            label = self._labels.get(id(motion.head[-1]))
+            question = Question(motion.kind, motion.proposer, motion.seconder, label=label, sources=list(sources))
+            _add_wording(question, motion.wording)
+            if above is not None:
+                self._add_wording_above(question, index)
+            _note_procedure(question)
+            self._events.append(Moved(question, self._moved_in_heading, after_decision=above is not None))
+            self._last_move = motion.end - 1
+        self._last_event = motion.end - 1
+        stated = motion.stated or (self._body[motion.end].text if motion.end < len(self._body) else "")
+        if motion.stated or (is_outcome_line(stated) and not find_results(stated)):
+            tally = Tally.from_text(parse_vote(stated), sources)
+            self._events.append(Ballot(tally=tally, outcome=outcome_of(stated), with_movers=True, sources=sources))
+        elif above is not None and motion.outcome is None:
+            self._events.append(Ballot(outcome="carried", with_movers=True))
+        for at in range(index, motion.end) if motion.outcome is None or not motion.is_moved else ():
+            self._read_decision(at, with_movers=False)
+        return motion.end
 
     def _read_heading(self, heading: Block) -> int:
         """Read a motion whose movers are in the heading, and return the index after its wording."""
@@ -182,22 +213,21 @@ class EventReader:
         if is_last and move.text is not None:  # the mover's own block may start a long quotation
             wording = self._body[index + 1 : quotation_end(self._body, index) + 1]
         elif is_last and not voted:
-            wording = wording_below(self._body, index, self._starts, announced=move.follows)
+            wording = wording_below(self._until_set_out(index), index, self._starts, announced=move.follows)
         _add_wording(question, wording)
         if move.proposer is None:
             self._events.append(Seconded(move.seconder, question.sources, question.text))
         else:
             after_decision = self._decision_above(index) is not None
             self._add_wording_above(question, index)
-            if (
-                question.kind == "original"
-                and wording
-                and len(wording) <= MAX_PROCEDURAL_BLOCKS
-                and is_procedural(question.text or "")
-            ):
-                question.kind = "procedural"
+            if 0 < len(wording) <= MAX_PROCEDURAL_BLOCKS:
+                _note_procedure(question)
             self._events.append(Moved(question, move.recalled or self._moved_in_heading, after_decision))
         return index + 1 + len(wording)
+
+    def _until_set_out(self, index: int) -> Sequence[Block]:
+        """Return the body up to the first motion after an index that is set out as a block."""
+        return self._body[: min((start for start in self._set_out_at if start > index), default=len(self._body))]
 
     def _question(self, move: Move, block: Block) -> Question:
         return Question(
@@ -297,6 +327,11 @@ def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
         question.text = strip_quotes(f"{question.text or ''} {text_of_blocks(blocks)}") or None
         question.struck += [text for block in blocks for text in block.struck]
         question.sources += sources_of(blocks)
+
+
+def _note_procedure(question: Question) -> None:
+    if question.kind == "original" and is_procedural(question.text or ""):
+        question.kind = "procedural"
 
 
 def _is_wording(result: VoteResult, moves: Sequence[Move], text: str) -> bool:

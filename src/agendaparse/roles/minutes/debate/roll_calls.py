@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column
@@ -21,9 +22,6 @@ from agendaparse.roles.minutes.debate.tally import Tally, TallySide, VoteSource
 ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
 
-_OUTCOME_ONLY = regex.compile(  # capitalised like a name: "Motion Carried"
-    r"(?:the\s+)?(?:(?:motion|amendment)\s+)?(?:carried|lost|defeated|agreed|resolved|approved)\W*", regex.IGNORECASE
-)
 _TITLE_ONLY = regex.compile(rf"(?:{ANY_CLLR}|alderm[ae]n)s?\W*", regex.IGNORECASE)  # a sub-heading within a side
 _TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
 
@@ -192,7 +190,7 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
         lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
     if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
         text = block.full_text  # an initial
-    is_outcome = _OUTCOME_ONLY.fullmatch(text) is not None
+    is_outcome = bool(parts_of(text) - {Part.NAME, Part.SERIAL})  # "Motion Carried" is capitalised like a name
     return lacks_names and not is_outcome and add_voters(votes, text, block.sources, attending)
 
 

@@ -1,0 +1,138 @@
+"""The lines of a motion that is set out as a block: its caption, its movers and its outcome.
+
+Such a line has no sentence. It is a run of labels and names in any order ("Resolved (Ash/Elm)", "Moved by:",
+"CARRIED 7/0"), so it is read token by token. Movers in a sentence are read by `motions`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import Enum, auto
+from functools import lru_cache
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motions import MotionKind
+from agendaparse.grammar.debates.questions import reference_in
+from agendaparse.grammar.debates.voters import OFFICE, holder_of
+from agendaparse.grammar.names.parse import PersonText, parse_people
+
+MAX_LINE_CHARS = 200
+MAX_TOKENS = 12
+
+
+class Part(Enum):
+    """What a token of a motion's line is."""
+
+    CUE = auto()  # "COUNCIL RESOLUTION", which makes the wording a resolution
+    ADVICE = auto()  # "RECOMMENDATION", which does so only if the meeting adopts it
+    CAPTION = auto()  # "First Amendment"
+    OUTCOME = auto()
+    MOVERS = auto()  # the label of both names
+    MOVER = auto()
+    SECONDER = auto()
+    SERIAL = auto()
+    SLASH = auto()
+    NAME = auto()
+
+
+class Token(NamedTuple):
+    """A label or a name, as printed."""
+
+    part: Part
+    text: str
+
+
+class MotionLine(NamedTuple):
+    """The tokens that a text starts with, and the offset of the wording after them: its length if there is none."""
+
+    tokens: tuple[Token, ...]
+    end: int
+
+
+_BODY = r"(?:council|committee|board|panel|sub-?committee|commission)(?:['’]s)?"
+_QUESTION = r"""
+    (?:the\s+)? (?:(?:main|original|initial|substantive|procedural|amended|amending|first|second|third|further)\s+){0,2}
+    (?:motion|amendment) (?:\s+to\s+the\s+(?:\w+\s+)?(?:motion|amendment))? (?:,?\s+as\s+amended)?"""
+_KEYWORD = r"""
+    (?i:that|be\sit|whereas|and|moved|mover|propose[dr]|second(?:ed|er)?|resolved|resolution|carried|lost|defeated
+      |agreed|motion|all|unanimous(?:ly)?|vot(?:e|ing))\b"""
+_NAME_WORD = rf"(?!{_KEYWORD})\p{{Lu}}(?:[\p{{L}}'’]|-(?=\p{{L}}))*+(?:(?<=\b\p{{L}}{{1,5}})\.(?=\s?\p{{Lu}}))?"
+_TOKEN = regex.compile(
+    rf"""
+    (?:[\s:;,.()\[\]–—&-]|\b(?i:and|it\s+was)\b)*+
+    (?: (?i: (?P<OUTCOME> (?:{_QUESTION},?\s+)? (?:was\s+)? (?:put\s+and\s+)? (?:declared\s+)? (?:unanimously\s+)?
+               (?:(?:not\s+)?carried|lost|defeated|passed|failed|adopted|agreed|approved|withdrawn)\b
+               (?:[\s,(]+(?:unanimous(?:ly)?|as\s+amended|by\s+(?:all|the\s+required|an?)(?:\s+[\w/-]+){{0,3}}))*
+               (?:[\s(:]+\d{{1,2}}\s?(?:[/:–-]|to)\s?\d{{1,2}}\b)? )
+           | (?P<CUE> (?:officer(?:['’]?s['’]?)?\s+recommendation\s*(?:/|and)\s*)?
+               (?: (?:{_BODY}\s+)?(?:resolution|resolved(?:\s+unanimously)?)
+                 | {_BODY}\s+(?:decision|recommendation) | decision\s+of\s+(?:the\s+)?{_BODY} )\b )
+           | (?P<ADVICE> recommendations?\b )
+           | (?P<MOVERS> (?:moved|mover|proposed|proposer)(?:\s*/\s*|\s+and\s+)second(?:ed|er)\b(?:\s+by\b)?
+               | (?:up)?on\s+(?:the\s+)?(?:motion|proposal)\s+of\b )
+           | (?P<MOVER> (?:moved|proposed)\s+by | (?:moved|mover|proposed|proposer)\b )
+           | (?P<SECONDER> seconded\s+by | second(?:ed|er)\b | (?:second|2nd)(?=\s*:) )
+           | (?P<CAPTION> {_QUESTION}\b (?:\s+(?-i:[A-H])\b(?!\.?\s?\p{{Lu}}))? )
+           | (?P<SERIAL> (?:(?:no\.?|number|\#)\s*)? (?-i:[A-Z]{{0,6}})[/.-]?\d[\w/.-]*+ ) )
+      | (?P<SLASH> / )
+      | (?P<NAME> (?:the\s)? {_NAME_WORD}
+          (?: \s? \({_NAME_WORD}\) | (?:\s(?:(?:the|v[ao]n|de[lnr]?|d[aiu]|l[ae]|te|ap)\s){{0,2}}|(?<=\.)){_NAME_WORD}
+          ){{0,7}} ) )""",
+    regex.VERBOSE,
+)
+_END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b))")
+_TAIL_START = regex.compile(r"(?<=[.;”\"])\s+(?=\(?\p{Lu})|(?<=[\p{Ll}\d)])\s+(?=(?:CARRIED|LOST|DEFEATED)\b)")
+_OFFICE_ONLY = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?{OFFICE}")
+_OFFICE_BEFORE_NAME = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?(?:Acting\s+)?{OFFICE}\s+")
+_PLURAL_TITLE = regex.compile(r"(?i:(?<=^(?:councillor|cllr|cr))s)\b")
+
+
+@lru_cache(maxsize=2048)  # the outline and the debate ask for the same text
+def parse_motion_line(text: str) -> MotionLine | None:
+    """Read a text that has only labels and names, up to its end or to wording that starts with "That"."""
+    tokens: list[Token] = []
+    at = 0
+    while len(tokens) < MAX_TOKENS and (match := _TOKEN.match(text, at, MAX_LINE_CHARS)) is not None:
+        name = match.lastgroup or ""
+        tokens.append(Token(Part[name], match[name]))
+        at = match.end()
+        if (end := _END.match(text, at)) is not None:
+            return MotionLine(tuple(tokens), end.end())
+    return None
+
+
+def parts_of(text: str) -> frozenset[Part]:
+    """Return the kinds of token in a text that is a line of a motion and nothing else; empty for any other text."""
+    line = parse_motion_line(text) if len(text) <= MAX_LINE_CHARS else None
+    return frozenset(token.part for token in line.tokens) if line and line.end == len(text) else frozenset()
+
+
+def is_outcome_line(text: str) -> bool:
+    """Return whether a text is only the outcome of a vote: "CARRIED", "Motion Passed (5 to 0)"."""
+    return parts_of(text) == {Part.OUTCOME}
+
+
+def tail_start(text: str) -> int:
+    """Return where the movers or the outcome start at the end of a motion's wording; the length of the text if not."""
+    for gap in _TAIL_START.finditer(text, max(0, len(text) - MAX_LINE_CHARS)):
+        parts = parts_of(text[gap.end() :])
+        if parts & {Part.MOVER, Part.MOVERS, Part.SLASH} or parts == {Part.OUTCOME}:
+            return gap.end()
+    return len(text)
+
+
+def kind_of_caption(caption: str) -> MotionKind:
+    """Return the kind of motion that a caption such as "Main Motion as Amended" announces."""
+    kind = reference_in(caption).kind
+    return "original" if kind is None or kind == "motion" else kind
+
+
+def person_named(name: str, attending: Sequence[PersonText]) -> PersonText:
+    """Return the person in a `Part.NAME` token, who may be named by an office alone."""
+    if (office := _OFFICE_ONLY.fullmatch(name)) is not None:
+        return holder_of(office, attending)
+    prefix = _OFFICE_BEFORE_NAME.match(name)
+    bare = _PLURAL_TITLE.sub("", name[prefix.end() :] if prefix else name)
+    people = parse_people(bare)
+    return people[0] if len(people) == 1 else PersonText(name=bare, raw=name)

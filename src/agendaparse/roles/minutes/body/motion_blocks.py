@@ -1,0 +1,315 @@
+"""Motions that are set out as a block: a caption, the movers, the wording, the voters and the outcome, in any order.
+
+Each block of a minute is a line of labels and names (`grammar.debates.motion_lines`), or text, or both. Consecutive
+lines make the head of one motion. Its wording is the text below the head, up to the vote, or else the text above it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.document import Block, RoleName
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import (
+    Part,
+    Token,
+    is_outcome_line,
+    kind_of_caption,
+    parse_motion_line,
+    person_named,
+    tail_start,
+)
+from agendaparse.grammar.debates.motions import MotionKind, find_moves, has_move
+from agendaparse.grammar.debates.narrative import is_afterword, is_narrative, is_operative
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
+from agendaparse.grammar.debates.voters import is_known
+from agendaparse.grammar.debates.votes import Outcome, outcome_of
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.roles.minutes.blocks import opening_cue_of
+from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
+from agendaparse.roles.minutes.body.quotations import starts_quotation
+
+MAX_BLOCKS_ABOVE = 40  # between a caption and the movers below its wording
+MAX_LEAD_IN_CHARS = 100  # of a line that names the body before a list: "The Harbour Committee:"
+
+_CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
+_LABELS = frozenset({Part.MOVER, Part.SECONDER, Part.MOVERS})
+_PREAMBLE = regex.compile(r"[“\"]?(?:and\s+)?(?:whereas|(?:now\s+)?(?:therefore,?\s+)?be\s+it)\b", regex.IGNORECASE)
+_VOTE_CAPTION = regex.compile(r"(?:\W*\w+\W+){0,2}(?:vote|voting|division)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE)
+
+
+@dataclass(slots=True)
+class MotionBlock:
+    """A motion that is set out as a block.
+
+    Attributes:
+        start, end: Its range of indexes in the body. A recorded vote and its outcome may follow `end`.
+        head: The blocks with its caption and its movers.
+        wording: The blocks of its wording, without any labels that share them.
+        cue: The caption that makes it a resolution, or None.
+        is_moved: Whether it names a mover or says that it was moved.
+        stated: The outcome that is printed in `head` or at the end of the wording, or "".
+        outcome: That outcome, or else the first that is declared below it.
+        is_closed: Whether a vote or an outcome directly follows its wording.
+    """
+
+    start: int
+    end: int
+    head: list[Block] = field(default_factory=list)
+    wording: list[Block] = field(default_factory=list)
+    kind: MotionKind = "original"
+    cue: Token | None = None
+    proposer: PersonText | None = None
+    seconder: PersonText | None = None
+    is_moved: bool = False
+    stated: str = ""
+    outcome: Outcome | None = None
+    is_closed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class _Row:
+    """A line of labels and names, or else text. One block may give several rows."""
+
+    index: int
+    block: Block
+    tokens: tuple[Token, ...] = ()
+
+    @property
+    def parts(self) -> set[Part]:
+        """The kinds of its tokens; none for a lone name or number, which is text unless a head takes it."""
+        parts = {token.part for token in self.tokens}
+        return set() if parts in ({Part.NAME}, {Part.SERIAL}) else parts
+
+
+def find_motion_blocks(body: Sequence[Block], attending: Sequence[PersonText]) -> list[MotionBlock]:
+    """Return the motions of a minute that are set out as blocks, in printed order."""
+    rows = [row for index, block in enumerate(body) for row in _rows_of(index, block, attending)]
+    found: list[MotionBlock] = []
+    at = free = 0  # `free` is the first row that no earlier motion has taken
+    while at < len(rows):
+        head = _Head(rows, at)
+        motion = _motion(rows, head, free, attending) if head.end > at else None
+        if motion is None:
+            at += 1
+            continue
+        found.append(motion)
+        while at < len(rows) and rows[at].index < motion.end:
+            at += 1
+        free = at
+    return found
+
+
+def _rows_of(index: int, block: Block, attending: Sequence[PersonText]) -> Iterator[_Row]:
+    line = parse_motion_line(block.text) if block.table is None else None
+    if line is not None and block.text[line.end : line.end + 1].islower() and has_move(block.text):
+        line = None  # a sentence
+    if line is not None and _is_plausible(line.tokens, attending, alone=line.end == len(block.text)):
+        yield _Row(index, block, line.tokens)
+        if line.end == len(block.text):
+            return
+        block = replace(block, text=block.text[line.end :], label=None, number=None)
+    is_wording = block.table is None and (block.number is not None or _starts_with_that(block))
+    cut = tail_start(block.text) if is_wording and is_operative(block.text) else len(block.text)
+    tail = parse_motion_line(block.text[cut:]) if cut < len(block.text) else None
+    if tail is None or not _is_plausible(tail.tokens, attending, alone=True):
+        yield _Row(index, block)
+    else:
+        yield _Row(index, replace(block, text=block.text[:cut].rstrip()))
+        yield _Row(index, block, tail.tokens)
+
+
+def _is_plausible(tokens: Sequence[Token], attending: Sequence[PersonText], *, alone: bool) -> bool:
+    """Whether tokens are labels and people. Without a label, capitalised words may as well be a title."""
+    parts = [token.part for token in tokens]
+    names = [token.text for token in tokens if token.part is Part.NAME]
+    if not _LABELS.isdisjoint(parts):
+        return len(names) <= 2
+    if not names:
+        return Part.SLASH not in parts and (alone or Part.SERIAL not in parts)
+    if parts == [Part.NAME]:
+        return alone
+    is_pair = len(names) == 2 and parts.count(Part.SLASH) == 1
+    known = [name for name in names if starts_with_person(name) or is_known(name, attending)]
+    return bool(known) and (is_pair or (len(names) == 1 and Part.CUE in parts))
+
+
+class _Head:
+    """The consecutive lines that belong to one motion, and the names that its labels take."""
+
+    def __init__(self, rows: Sequence[_Row], start: int) -> None:
+        self.start = self.end = start
+        self.tokens: list[Token] = []
+        self.names: dict[Part, str] = {}  # by label; "" until the name is found
+        while self.end < len(rows) and self._belongs(rows[self.end]):
+            self._add(rows[self.end].tokens)
+            self.end += 1
+
+    def first(self, *parts: Part) -> Token | None:
+        return next((token for token in self.tokens if token.part in parts), None)
+
+    def _belongs(self, row: _Row) -> bool:
+        parts = row.parts
+        if row.tokens and not parts:  # a name below its label, or a number below its caption
+            return "" in self.names.values() if row.tokens[0].part is Part.NAME else bool(self.tokens)
+        if not self.tokens:
+            return bool(parts - {Part.OUTCOME, Part.SERIAL})
+        starts_another = Part.SECONDER not in parts and bool(parts & {Part.MOVER, Part.MOVERS, Part.SLASH})
+        if (starts_another or Part.MOVER in parts or Part.CAPTION in parts) and self.names.get(Part.MOVER):
+            return False
+        return bool(parts) and self.first(Part.OUTCOME) is None
+
+    def _add(self, tokens: Sequence[Token]) -> None:
+        latest: Part | None = None  # the last label of this line, which takes a name before those above it
+        for token in tokens:
+            self.tokens.append(token)
+            if token.part in (Part.MOVER, Part.MOVERS):
+                self.names.setdefault(latest := Part.MOVER, "")
+            if token.part in (Part.SECONDER, Part.MOVERS):
+                self.names.setdefault(Part.SECONDER, "")
+                latest = Part.SECONDER if token.part is Part.SECONDER else latest
+            if token.part is Part.NAME:
+                order = (latest or Part.MOVER, Part.MOVER, Part.SECONDER)
+                if (label := next((one for one in order if not self.names.get(one)), None)) is not None:
+                    self.names[label] = token.text
+
+
+def _motion(rows: Sequence[_Row], head: _Head, free: int, attending: Sequence[PersonText]) -> MotionBlock | None:
+    """The motion of a head; None if it is only a caption, or is better read as a sentence."""
+    motion = MotionBlock(rows[head.start].index, rows[head.end - 1].index + 1, is_moved=Part.MOVER in head.names)
+    motion.head = list({row.index: row.block for row in rows[head.start : head.end]}.values())
+    end, closed = _wording_below(rows, head.end)
+    above = _wording_above(rows, free, head.start) if motion.is_moved and not head.first(*_CAPTIONS) else head.start
+    tokens = list(head.tokens)
+    if end > head.end and (above == head.start or (closed and not head.first(Part.OUTCOME))):
+        motion.wording, motion.is_closed = [row.block for row in rows[head.end : end]], closed
+        if (agreed := head.first(Part.OUTCOME)) is not None and agreed.text.lower() == "agreed":
+            tokens.append(Token(Part.CUE, agreed.text))  # above the wording, it introduces a decision
+        if end < len(rows) and rows[end].index == rows[end - 1].index:  # the outcome is in the last block
+            tokens += rows[end].tokens
+        motion.end = rows[end - 1].index + 1
+    elif above < head.start:
+        motion.wording = [row.block for row in rows[above : head.start] if not row.parts]
+        motion.start, motion.is_closed, end = rows[above].index, head.first(Part.OUTCOME) is not None, head.end
+        motion.head[:0] = [rows[above].block] if rows[above].parts else []
+        tokens[:0] = rows[above].tokens
+    _describe(motion, tokens, rows[end:])
+    motion.proposer, motion.seconder = (
+        person_named(name, attending) if (name := head.names.get(label)) else None
+        for label in (Part.MOVER, Part.SECONDER)
+    )
+    return motion if _is_set_out(motion, rows[head.start : head.end], attending) else None
+
+
+def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_Row]) -> None:
+    """Give a motion the kind, cue and outcome that its lines state."""
+    printed = {token.part: token for token in tokens}
+    captions = [kind_of_caption(token.text) for token in tokens if token.part is Part.CAPTION]
+    motion.kind = next((kind for kind in captions if kind != "original"), "original")
+    motion.stated = printed[Part.OUTCOME].text if Part.OUTCOME in printed else ""
+    motion.outcome = outcome_of(motion.stated) or _outcome_below(below)
+    motion.cue = printed.get(Part.CUE) or (printed.get(Part.ADVICE) if motion.outcome == "carried" else None)
+
+
+def _is_set_out(motion: MotionBlock, head: Sequence[_Row], attending: Sequence[PersonText]) -> bool:
+    """Whether the parts make a motion that the readers of sentences and of decisions would not read as well."""
+    if motion.proposer is None:
+        return motion.is_closed and (motion.is_moved or motion.cue is not None)
+    if motion.is_closed or (motion.cue is not None and motion.wording):
+        return True
+    with_movers = [row for row in head if row.parts - _CAPTIONS - {Part.OUTCOME, Part.SERIAL}]
+    if len(with_movers) == 1 and any(move.proposer for move in find_moves(with_movers[0].block.text, attending)):
+        return False
+    return bool(motion.wording or motion.outcome or any(row.parts & _LABELS for row in head))
+
+
+def _wording_below(rows: Sequence[_Row], start: int) -> tuple[int, bool]:
+    """Return the row after the wording that starts at a row, and whether its vote or outcome is there."""
+    is_marked = start < len(rows) and _starts_wording(rows[start])
+    end = start + is_marked
+    while end < len(rows) and not _ends_wording(rows[end]):
+        end += 1
+    if start < end < len(rows) and _is_vote(rows[end]):
+        return end, True
+    if not is_marked:
+        return start, False
+    rest = Continuation(Block(), "", frozenset(), lambda _: False).read([row.block for row in rows[start:end]])
+    return start + max(len(rest), 1), False
+
+
+def _wording_above(rows: Sequence[_Row], free: int, end: int) -> int:
+    """Return the row at which the wording above a head starts, or its caption; `end` if there is none."""
+    start = end
+    for at in range(end - 1, max(free, end - MAX_BLOCKS_ABOVE) - 1, -1):
+        row = rows[at]
+        if row.parts & _CAPTIONS and row.parts <= _CAPTIONS | {Part.SERIAL}:
+            return at if at + 1 < end and _starts_wording(rows[at + 1]) else start
+        if _ends_wording(row) or (row.block.label is None and _has_decision_cue(row.block)):
+            break
+        if _starts_with_that(row.block):
+            start = at
+    return start
+
+
+def _starts_wording(row: _Row) -> bool:
+    block = row.block
+    if row.parts or block.table is not None or not block.text:
+        return False
+    if not _starts_with_that(block) and has_move(block.text):
+        return False
+    if is_operative(block.text) or _PREAMBLE.match(block.text) or starts_quotation(block):
+        return True
+    if (cue := opening_cue_of(block)) is not None:
+        return cue.verb == "recommended" and not cue.capitals
+    is_lead_in = block.text.endswith(":") and len(block.text) <= MAX_LEAD_IN_CHARS
+    return (is_lead_in or starts_list(block)) and not _ends_wording(row)
+
+
+def _ends_wording(row: _Row) -> bool:
+    block = row.block
+    if row.parts or _is_vote(row):
+        return True
+    if block.table is not None or _starts_with_that(block) or _PREAMBLE.match(block.text):
+        return False
+    if has_move(block.text) or block.has_role(RoleName.CLOSING):
+        return True
+    is_note = is_afterword(block.text) and not block.text.lower().startswith("note")
+    return block.label is None and (is_narrative(block.text) or is_note or _has_decision_cue(block))
+
+
+def _starts_with_that(block: Block) -> bool:
+    return block.text[:5].lower() in ("that ", "that,")
+
+
+def _has_decision_cue(block: Block) -> bool:
+    cue = opening_cue_of(block)
+    return cue is not None and cue.formal and not cue.present_tense and not _PREAMBLE.match(block.text)
+
+
+def _is_vote(row: _Row) -> bool:
+    """Whether a row is an outcome, or the start of a vote."""
+    block = row.block
+    if row.parts:
+        return row.parts == {Part.OUTCOME}
+    if block.table is not None:
+        return any(parse_side(cell.text) is not None for cell in block.table.rows[0])
+    if block.bullet or is_operative(block.text):
+        return False
+    if _VOTE_CAPTION.fullmatch(block.text) or ((roll := find_roll(block.full_text)) is not None and not roll.start):
+        return True
+    return block.label is None and bool(find_results(block.text)) and not has_move(block.text)
+
+
+def _outcome_below(rows: Sequence[_Row]) -> Outcome | None:
+    """The first outcome that is declared before the next motion."""
+    for row in rows[:MAX_BLOCKS_ABOVE]:
+        text = row.block.text
+        if is_outcome_line(text):
+            return outcome_of(text)
+        if row.parts & {*_LABELS, *_CAPTIONS, Part.SLASH} or has_move(text):
+            break
+        if row.block.table is None and (outcome := next((one.outcome for one in find_results(text)), None)):
+            return outcome
+    return None

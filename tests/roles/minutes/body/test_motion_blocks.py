@@ -1,0 +1,96 @@
+# ruff: noqa: E501  (one example per line)
+"""Motions that are set out as a block. In the examples " | " separates blocks."""
+
+import pytest
+
+from tests.extractors.minutes.build import minutes_of
+from tests.roles.minutes.debate.build import OPENING, summary
+
+LET = "That the pier be let."
+
+
+def item_of(text):
+    return minutes_of(OPENING, text.replace(" | ", "\n"), "**2. ROADS**\nNothing.").items[0]
+
+
+def described(item):
+    return [(summary(one), one.seconder and one.seconder.name.split()[-1], one.text) for one in item.motions]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"Councillor Ash/Councillor Elm | {LET} | **CARRIED**",
+        f"Councillors Ash / Elm | {LET} | Carried",
+        f"Ash/Elm | {LET} | Adopted",
+        f"Moved: | Ann Ash | Seconded: | Ben Elm | {LET} | Carried",
+        f"Moved: | Seconded: Ben Elm | His Worship the Mayor Ann Ash | {LET} | CARRIED",
+        f"Seconded by B. Elm | Moved by A. Ash | {LET} | **Motion Passed**",
+        f"- Moved byCouncillor Ash | Seconded byCouncillor Elm | {LET} | Motion Carried Unanimously, By All Members Present",
+        f"Moved A. Ash - B. Elm: | {LET} | Carried",
+        f"MOVED/SECONDED (Ash/Elm) | {LET} | Carried",
+        f"{LET} | Moved: | Ann Ash | Seconded: | Ben Elm | Carried",
+        f"{LET} | (Ash/Elm) CARRIED",
+        f"{LET} Councillor Ash/Councillor Elm. Carried",
+        f"Motion No. C31-4 | Moved by Ash, Seconded by Elm | {LET} CARRIED",
+        f"Moved: Ann Ash Seconded: Ben Elm {LET} CARRIED",
+        f"Ash/Elm CARRIED | {LET}",
+        f"Ash/Elm | {LET} | Councillor Fir left the meeting. | CARRIED",
+    ],
+)
+def test_the_parts_of_a_motion_are_read_in_any_order(text):
+    item = item_of(text)
+    assert described(item) == [("original Ash carried", "Elm", LET)]
+    assert not item.resolutions
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"**COUNCIL RESOLUTION** | Ash/Elm | {LET} | Carried",
+        f"**COMMITTEE RESOLUTION 2031/10** | Moved: Ann Ash | Seconded: Ben Elm | {LET}",
+        f"Committee's recommendation | Councillors Ash / Elm | {LET} | Carried",
+        f"31/152 | Resolved (Councillor Ann Ash / Councillor Ben Elm) | {LET} | Carried",
+        f"RESOLVED on the motion of Councillors Ash and Elm {LET}",
+        f"Resolution | Moved Councillor Ash, seconded Councillor Elm and resolved | {LET}",
+        f"**RECOMMENDATION** | {LET} | Moved: | Ann Ash | Seconded: | Ben Elm | Carried",
+        f"Officer's Recommendation | That the pier be sold. | Council resolution | Ash/Elm | {LET} | Carried",
+        f"Proposed by Councillor Ash | Seconded by Councillor Elm | AND AGREED | “{LET}”",
+    ],
+)
+def test_under_a_cue_the_wording_is_a_resolution_too(text):
+    item = item_of(text)
+    assert described(item) == [("original Ash carried", "Elm", LET)]
+    assert [one.text for one in item.resolutions] == [LET]
+
+
+@pytest.mark.parametrize(
+    ("text", "motions", "resolutions"),
+    [
+        ("Moved by Ash, Seconded by Elm | Be it resolved that the pier be let. | Carried.", "original Ash carried", ["that the pier be let."]),
+        ("Moved by Ash, Seconded by Elm | Be it resolved that the pier be let. | Defeated.", "original Ash lost", []),
+        (f"Council resolution | Ash/Elm | {LET} | The motion was put and LOST", "original Ash lost", []),
+        (f"Council resolution | {LET} | Carried", "", [LET]),
+        (f"**RECOMMENDATION** | {LET} | Adopted", "", [LET]),
+        (f"**RECOMMENDATION** | {LET} | Members asked about the rent.", "", []),
+        (f"It was MOVED and SECONDED | {LET} | CARRIED", "original carried", []),
+        (f"Moved by Councillor Ash | {LET} | MOTION DEFEATED", "original Ash lost", []),
+        (f"Ash/Elm | {LET} | CARRIED 4/1", "original Ash carried 4-1", []),
+        (f"Ash/Elm | {LET} | Vote: | Yeas: | A. Ash | B. Elm | Motion Passed (2 to 0)", "original Ash carried 2-0", []),
+        (f"Ash/Elm | {LET} | The vote was 2 IN SUPPORT (Councillors Ash and Elm) | And 1 AGAINST (Councillor Fir)", "original Ash carried 2-1", []),
+        (f"Ash/Elm | {LET} | Amendment | Fir/Oak | That it be sold. | CARRIED | Main Motion as Amended | Ash/Elm | That it be sold. | CARRIED", "original Ash; amendment Fir carried; substantive Ash carried", []),
+        (f"{LET} | Ash/Elm | Carried | That the kiosk be sold. | Fir/Oak | Lost", "original Ash carried; original Fir lost", []),
+        (f"Harbours/Roads | {LET} | Members agreed with the report.", "", []),
+    ],
+)  # fmt: skip
+def test_outcomes_and_resolutions(text, motions, resolutions):
+    item = item_of(text)
+    assert "; ".join(map(summary, item.motions)) == motions
+    assert [one.text for one in item.resolutions] == resolutions
+
+
+def test_the_wording_runs_to_the_vote():
+    item = item_of("Ash/Elm | The Pier Committee: | a. Let the kiosk | SCHEDULE | Plot 4 | Councillor Fir recorded her vote AGAINST the motion | Carried")  # fmt: skip
+    (motion,) = item.motions
+    assert motion.text == "The Pier Committee: a. Let the kiosk SCHEDULE Plot 4"
+    assert [one.name for one in motion.vote.noes.people] == ["Fir"]
