@@ -1,8 +1,8 @@
-"""Whether a line or a paragraph continues in the next one."""
+"""The sentence splitter, and how a line ends."""
 
 import pytest
 
-from agendaparse.grammar.sentences import continues_sentence, ends_mid_phrase
+from agendaparse.grammar.sentences import ends_mid_phrase, last_sentence, sentences
 
 
 @pytest.mark.parametrize(
@@ -14,8 +14,13 @@ def test_ends_mid_phrase(text, expected):
 
 
 @pytest.mark.parametrize(
-    ("above", "below", "expected"),
-    [("It was", "agreed", True), ("It was agreed:", "to pay", False), ("Roads", "The Chair spoke.", False)],
+    "expected",
+    [
+        ["Cllr. Ash of No. 2 St. Anne's Lane spoke.", "Mr. J. Elm replied."],
+        ["It was lost.", "4 voted for it."],
+        ["Is it “safe?”", "It is."],
+    ],
 )
-def test_continues_sentence(above, below, expected):
-    assert continues_sentence(above, below) is expected
+def test_sentences(expected):
+    assert [sentence for _, sentence in sentences(" ".join(expected))] == expected
+    assert last_sentence(" ".join(expected)) == expected[-1]

@@ -1,184 +1,64 @@
-"""Decide from the wording whether a line break is inside a sentence, and rejoin text that has no other evidence.
+"""Decide from the wording whether a line break is inside a sentence.
 
-Every stage that joins lines or blocks asks `judge_break` first, and uses what it knows of the layout only if the
-wording leaves the question open. In these comments " / " marks a line break.
+Whatever joins lines or blocks asks `judge_break`, and weighs the answer against what it knows of the layout. In these
+comments " / " marks a line break.
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Sequence
-from enum import Enum, auto
-from itertools import pairwise
+from enum import IntEnum
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import is_label
-from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
-from agendaparse.grammar.numbers.labels import BULLETS, DASH_BULLETS, parse_label
-from agendaparse.grammar.sentences import ENDING_CHARS, ends_clause, ends_in_abbreviation, ends_mid_phrase
+from agendaparse.grammar.dates import is_date_split
+from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
+from agendaparse.grammar.sentences import ends_clause, ends_mid_phrase
 
-MIN_RAGGED_BREAKS = 3  # of a short line whose sentence continues on a long one
-MIN_RAGGED_SHARE = 0.05  # of the breaks inside sentences
-MAX_STUB_WORDS = 3  # on a line that was broken early
-MAX_OPEN_LINES = 3  # after which a bracket or quotation mark is taken never to close
-MAX_FIELD_WORDS = 4  # in the label of a field
-MIN_PROSE_CHARS = 40  # a line this long was not broken early
-FULL_SHARE = 0.95  # of the margin, with the next word
-MARGIN_QUANTILE = 0.95  # of the line lengths
-MAX_LABEL_CHARS = 40  # at the start of a line, in which its label is looked for
+OPEN_END_CHARS = 32  # at the end of a line, in which its last words are looked for
 
-_BEFORE_NAME = regex.compile(rf"(?:^|[\s(/])(?:{ANY_TITLE}\.?(?:\s\p{{Lu}}\.?)*|Acting|Deputy)$")  # "moved by Cllr J."
+_NEEDS_NEXT_WORD = regex.compile(
+    rf"""(?: \b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on) | &    # "the report of"
+           | (?<=\S\ )(?:{ANY_TITLE}|{SHORT_TITLE}\.)(?:\ \p{{Lu}}\.?)*   # "moved by Cllr J."
+        )$""",
+    regex.VERBOSE,
+)
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
-_VERB = regex.compile(r"\b(?:is|are|was|were|be|been|has|have|had|will|would|\p{Ll}{3,}ed)\b")
-_STARTS_LINE = regex.compile(rf"(?:That|THAT|The|There|It|To|Mayor|{ANY_CLLR})\b")
-_FIELD = regex.compile(r"\p{Lu}[^:]{0,40}:(?:\s\s|$)")
 
 
-class Break(Enum):
-    """What the words on each side of a line break show."""
+class Break(IntEnum):
+    """What the words on each side of a line break show, in order of the evidence that the sentence continues."""
 
-    INSIDE = auto()  # the sentence continues
-    END = auto()  # the line ends a sentence or a clause
-    UNKNOWN = auto()
+    END = 0  # "It was noted. / The"
+    UNKNOWN = 1  # "Harbour fees / Members"
+    PAUSE = 2  # "Mill Lane, / Marlbeck", "REPORT OF / THE CLERK", "the budget / 2031."
+    LOWER_CASE = 3  # "The report / was noted"
+    PHRASE = 4  # "the report of / Ann Ash", "held on 4 / May 2031"
 
 
 def judge_break(above: str, below: str) -> Break:
     """Classify the break between two lines. The caller has checked that `below` does not start with a label."""
-    if _BEFORE_NAME.search(above, max(0, len(above) - 2 * ENDING_CHARS)) and below[:1].isupper():
-        return Break.INSIDE
+    if needs_next_word(above):
+        return Break.PHRASE
     if ends_clause(above):
         return Break.END
-    if below[:1].islower() or ends_mid_phrase(above) or _splits_date(above, below):
-        return Break.INSIDE
-    return Break.UNKNOWN
+    if below[:1].islower():
+        return Break.LOWER_CASE
+    if _may_split_date(above, below) and is_date_split(above, below):
+        return Break.PHRASE
+    is_paused = ends_mid_phrase(above) or (above[-1:].isalpha() and starts_with_year(below))
+    return Break.PAUSE if is_paused else Break.UNKNOWN
 
 
-def _splits_date(above: str, below: str) -> bool:
-    """Whether a break is before a year, or between a day and its month."""
-    if above[-1:].isalpha():
-        return _YEAR.match(below) is not None
-    day = above.rpartition(" ")[2]
-    return day.isdecimal() and starts_with_date(f"{day} {below[:MAX_LABEL_CHARS]}")
+def needs_next_word(text: str) -> bool:
+    """Return whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
+    return _NEEDS_NEXT_WORD.search(text, max(len(text) - OPEN_END_CHARS, 0)) is not None
 
 
-def is_ragged(text: str) -> bool:
-    """Return whether lines break at any point, as in a web page whose tags were deleted.
-
-    In print, a short line is never continued by one more than twice as long.
-    """
-    lines = (line.strip() for line in text.split("\n"))
-    inside = [(a, b) for a, b in pairwise(lines) if a[-1:].isalpha() and b[:1].islower() and not _has_label(b)]
-    early = sum(len(below) >= max(MIN_PROSE_CHARS, 2 * len(above)) for above, below in inside)
-    return early >= max(MIN_RAGGED_BREAKS, MIN_RAGGED_SHARE * len(inside))
+def starts_with_year(text: str) -> bool:
+    """Return whether a line starts with a year that a sentence ends in or continues after."""
+    return _YEAR.match(text) is not None
 
 
-def ragged_paragraphs(text: str) -> list[list[str]]:
-    """Group the lines of a text for which `is_ragged` is true into paragraphs."""
-    lines = [line.strip() for line in text.split("\n")]
-    habits = _Habits([line for line in lines if line])
-    paragraphs: list[list[str]] = []
-    for index, line in enumerate(lines):
-        following = lines[index + 1] if index + 1 < len(lines) else ""
-        if index and lines[index - 1] and line and habits.continues(paragraphs[-1], line, following):
-            paragraphs[-1].append(line)
-        elif line:
-            paragraphs.append([line])
-    return paragraphs
-
-
-def _has_label(line: str) -> bool:
-    return parse_label(line[:MAX_LABEL_CHARS]) is not None
-
-
-def _after_label(line: str) -> str:
-    label = parse_label(line[:MAX_LABEL_CHARS])
-    return line[label.end :] if label else line
-
-
-def _is_field(line: str) -> bool:
-    """Whether a line starts with the label of a field: "Venue:", "Present:    Cllr Ash"."""
-    field = _FIELD.match(line)
-    return field is not None and len(field.group().split()) <= MAX_FIELD_WORDS
-
-
-class _Habits:
-    """What a text shows about its own lines: the margin, the words that go together, and the lines that recur."""
-
-    def __init__(self, lines: Sequence[str]) -> None:
-        lengths = sorted(map(len, lines)) or [0]
-        self._margin = lengths[round(MARGIN_QUANTILE * (len(lengths) - 1))]
-        self._word_pairs = {pair for line in lines for pair in pairwise(line.split())}
-        # A line of its own, such as "Carried", recurs and is never continued or a continuation.
-        breaks = [(a, b) for a, b in pairwise(lines) if judge_break(a, b) is Break.INSIDE and not _has_label(b)]
-        broken = {line for pair in breaks for line in pair}
-        self._followers: dict[str, set[str]] = defaultdict(set)
-        for above, below in pairwise(lines):
-            self._followers[above].add(below)
-        self._standalone = {line for line, count in Counter(lines).items() if count > 1 and line not in broken}
-
-    def continues(self, paragraph: Sequence[str], line: str, following: str) -> bool:
-        """Whether a line belongs to the paragraph above it."""
-        above = paragraph[-1]
-        if len(paragraph) == 1 and not _after_label(above):  # a number or bullet above its text
-            return above in BULLETS or not (above.isdecimal() or self._starts_item(line))
-        if self._starts_item(line):
-            return line[0] in DASH_BULLETS and paragraph[0][0] not in DASH_BULLETS and above[-1].isalnum()
-        verdict = judge_break(above, line)
-        if verdict is Break.END:
-            return ends_in_abbreviation(above) and self._is_full(above, line)
-        is_open = above.endswith((" was", " were")) or _is_open(" ".join(paragraph[-MAX_OPEN_LINES:]))
-        if verdict is Break.INSIDE or is_open or is_label(f"{above} {line.split(':')[0]}"):
-            return True
-        if _after_label(paragraph[0]).startswith(("That", "The ")) and self._completes_sentence(line, following):
-            return True
-        wraps_field = " " not in following and _is_field(f"{line} {following}")
-        if _is_field(line) or wraps_field or is_label(line) or is_label(above):
-            return False
-        if (above.split()[-1], line.split()[0]) in self._word_pairs:
-            return True
-        return self._is_cut(paragraph, line, following)
-
-    def _starts_item(self, line: str) -> bool:
-        """Whether a line starts with a label. A number that one space follows may be a quantity or a day."""
-        label = parse_label(line[:MAX_LABEL_CHARS])
-        if label is None or _YEAR.match(line):
-            return False
-        is_plain = label.kind in ("number", "decimal") and not label.style
-        return not is_plain or label.end >= len(line) or label.end - len(label.raw) > 1
-
-    def _is_full(self, above: str, below: str) -> bool:
-        return len(" ".join(above.split())) + len(below.split()[0]) >= FULL_SHARE * self._margin
-
-    def _is_cut(self, paragraph: Sequence[str], line: str, following: str) -> bool:
-        """Whether a line without closing punctuation is continued by one that starts with a capital or a digit."""
-        above = paragraph[-1]
-        if _STARTS_LINE.match(line) or (line[0] == "(" and line[-1] == ")"):
-            return False
-        words = _after_label(above)
-        is_stub = len(words.split()) <= MAX_STUB_WORDS
-        if len(paragraph) == 1 and words != above and is_stub:  # "4.  Harbour / Fees"
-            return line not in self._standalone or len(words.split()) == 1
-        if line in self._standalone or self._heads_text(above) or (line.isupper() and not above.isupper()):
-            return False
-        if self._is_full(above, line) or above.endswith(("’s", "'s")) or line[0] == "(":
-            return True
-        if _VERB.search(" ".join(paragraph[:MAX_STUB_WORDS])) or _STARTS_LINE.match(paragraph[0]):
-            return self._completes_sentence(line, following)
-        if not is_stub or not above[-1].isalpha() or _VERB.search(line):
-            return False
-        is_first_word = len(paragraph) == 1 and " " not in above and " " in line
-        return is_first_word or (above + line).isupper() or self._is_full(line, following or line)
-
-    def _completes_sentence(self, line: str, following: str) -> bool:
-        """Whether a line reads as the rest of a sentence, and not as a heading or a new sentence."""
-        runs_on = len(line) >= MIN_PROSE_CHARS or judge_break(line, following) is Break.INSIDE
-        return (runs_on or ends_clause(line)) and not _STARTS_LINE.match(line)
-
-    def _heads_text(self, line: str) -> bool:
-        return line in self._standalone and len(self._followers[line]) > 1
-
-
-def _is_open(text: str) -> bool:
-    """Whether a text ends inside brackets or quotation marks."""
-    return any(text.rfind(opening) > text.rfind(closing) for opening, closing in ("()", "“”", "‘’"))
+def _may_split_date(above: str, below: str) -> bool:
+    """A cheap test: the break is after a day or before a year."""
+    day = above[above.rfind(" ") + 1 :]
+    return below[:4].isdecimal() or (day[:1].isdecimal() and len(day) <= len("31st") and below[:1].isupper())

@@ -1,4 +1,4 @@
-"""Where sentences end, and whether a line or a paragraph continues in the next one."""
+"""The sentence splitter, and how a line or a paragraph ends."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ from agendaparse.grammar.text import JOINING_WORDS
 
 ENDING_CHARS = 16  # at the end of a text, which the patterns for its last word need
 
-_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|Nos?|St|Rev|Esq|Ltd|Co|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh|\p{{Lu}})"
+_SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Rev|Prof|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
+_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|\p{{Lu}})"
 _SENTENCE_END = regex.compile(
     rf"""
     (?=[.!?])
@@ -18,7 +19,7 @@ _SENTENCE_END = regex.compile(
     [.!?]["”’)]*
     (?= \s+[\p{{Lu}}“"]           # "... was lost. The Chair"
       | \s*$
-      | (?<=\p{{Ll}}[.!?])\s+\d   # "... was lost. 4 voted for it"
+      | (?<=\p{{Ll}}["”’)]?[.!?])\s+\d   # "... was lost. 4 voted for it"
     )""",
     regex.VERBOSE,
 )
@@ -55,11 +56,6 @@ def ends_in_abbreviation(text: str) -> bool:
     return _ABBREVIATION_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
 
 
-def continues_sentence(above: str, below: str) -> bool:
-    """Return whether one text is the rest of another: it starts in lower case, after no closing punctuation."""
-    return below[:1].islower() and above[-1:] not in ".:;!?"
-
-
 def sentence_end(text: str, start: int = 0) -> int:
     """Return the offset just after the sentence that contains `start`, its full stop included."""
     end = _SENTENCE_END.search(text, start)
@@ -73,3 +69,14 @@ def sentences(text: str) -> Iterator[tuple[int, str]]:
         end = sentence_end(text, start)
         yield start, text[start:end]
         start = len(text) - len(text[end:].lstrip())
+
+
+def first_sentence(text: str) -> str:
+    """Return the first sentence of a text, with its full stop."""
+    return text[: sentence_end(text)]
+
+
+def last_sentence(text: str) -> str:
+    """Return the sentence that a text ends or breaks off in; "" if it breaks off after the space between two."""
+    ends = (match.end() for match in _SENTENCE_END.finditer(text) if match.end() < len(text))
+    return text[max(ends, default=0) :].lstrip()

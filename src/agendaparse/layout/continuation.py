@@ -10,11 +10,12 @@ import re
 from collections.abc import Sequence
 
 from agendaparse.document import Run, Segment
+from agendaparse.grammar.line_breaks import Break, judge_break, needs_next_word
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
-from agendaparse.layout.breaks import needs_next_word, next_word_fitted
+from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import is_range, is_reference_number, split_label
 from agendaparse.layout.margins import Margins, ends_with_space
 from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
@@ -345,11 +346,10 @@ def _continues_sentence(last: Segment, segment: Segment, margins: Margins) -> bo
     if margins.stops_short(last):
         return False
     text = segment.text
-    if text[:1].islower() and last.text[-1:] not in ".:;?!" and "@" not in text.split(" ", 1)[0]:
+    verdict = judge_break(last.text, text)
+    if verdict is Break.PHRASE or (verdict is Break.LOWER_CASE and "@" not in text.split(" ", 1)[0]):
         return True
-    if (last.text.endswith(",") or text[:1] in "‘“") and _is_unfinished_prose(last, margins):
-        return True
-    return needs_next_word(last.text)
+    return (last.text.endswith(",") or text[:1] in "‘“") and _is_unfinished_prose(last, margins)
 
 
 def _is_unfinished_prose(last: Segment, margins: Margins) -> bool:

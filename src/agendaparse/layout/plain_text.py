@@ -5,13 +5,12 @@ from __future__ import annotations
 import re
 
 from agendaparse.document import Segment
+from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
-from agendaparse.layout.breaks import needs_next_word
 from agendaparse.layout.tolerances import TEXT_WIDTH_ERROR_SHARE
 
 MIN_PROSE_SPACES = 6  # a line with fewer is not prose
 
-_SENTENCE_END = re.compile(r"[.:;?!…][\"'”’)\]]*[-–—]?$")
 # The two halves of a venue: "Council / Chamber", "Village / Hall".
 _VENUE_START = re.compile(r"\b(?:Council|Committee|Board|Town|Village|Parish|Church|Civic|County|City|Shire)$")
 _VENUE_END = re.compile(r"(?:Chambers?|Rooms?|Hall|Centre|Offices|Suite)\b")
@@ -37,11 +36,12 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
     """
     if last.text.isupper() and " " in last.text and not segment.text.isupper():  # a title in capitals
         return True
-    if needs_next_word(last.text) or (_VENUE_START.search(last.text) and _VENUE_END.match(segment.text)):
+    verdict = judge_break(last.text, segment.text)
+    if verdict is Break.PHRASE or (_VENUE_START.search(last.text) and _VENUE_END.match(segment.text)):
         return False
     character_width = last.box.width / max(printed_length(last.text), 1)
     spare = limit - last.box.x1 - printed_length(" " + segment.text.split(" ", 1)[0]) * character_width
-    if not _SENTENCE_END.search(last.text):
+    if verdict is not Break.END:
         if last.text.count(" ") < MIN_PROSE_SPACES:
             return spare > character_width
         return spare > TEXT_WIDTH_ERROR_SHARE * last.box.width and not segment.text[0].islower()

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Line, Segment
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import is_label, is_reference_number
 from agendaparse.layout.margins import Margins, baseline_of, size_of
@@ -66,7 +67,7 @@ def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:
     if is_on_grid(before) or is_label(before.text) or is_reference_number(before.text):
         return False
     is_next_line = baseline_of(below) - baseline_of(after) <= margins.max_leading * size_of(below)
-    is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and after.text[-1] not in ".:;?!"
+    is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and not ends_clause(after.text)
     # A short line in lower case may be the rest of a label ("Portfolio / holder"), unless the label is mid-sentence.
     is_prose = below.box.x1 > after.box.x0 or before.text[:1].islower()
     return is_next_line and is_unfinished and is_prose and not next_word_fitted(after, below, margins.right)

@@ -11,9 +11,9 @@ from statistics import median
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.titles import SHORT_TITLE
+from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.sentences import ends_mid_phrase
+from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
 from agendaparse.grammar.text_widths import printed_length
 
 MAX_LINE_CHARS = 150  # longer lines are whole paragraphs
@@ -31,8 +31,6 @@ _PAGE_RULE = regex.compile(r"-{3,5}")
 _PAGE_NUMBER = regex.compile(r"(?:Page )?\d{1,3}(?: of \d{1,3})?")
 _LONE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,2})*|[a-z]|[ivx]{2,4})[.)]|(?i:item) \d{1,3}\.?|[•\ue000-\uf8ff]")
 _BOLD_LEAD = regex.compile(r"\*\*[^*]{1,60}(?::\s*\*\*|\*\*\s*:)")
-_SENTENCE_END = regex.compile(r"[.:;?!][-–”’\")\]]*$")
-_BEFORE_NAME = regex.compile(rf"(?:\b(?:{SHORT_TITLE}|Nos?|St|Co|CO)|(?<![\w.])\p{{Lu}})\.$|\b(?:Councillor|Cllr)s?$")
 _YEAR = regex.compile(r"(?:19|20)\d\d\b")
 _UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
 
@@ -67,8 +65,10 @@ def _is_long_prose(text: str) -> bool:
 
 
 def _is_mid_sentence(above: str, below: str) -> bool:
-    starts_lower = below[:1].islower() and parse_label(below[:40]) is None
-    return (starts_lower and not _SENTENCE_END.search(above)) or (ends_mid_phrase(above) and above[-1].isalpha())
+    verdict = judge_break(above, below)
+    if verdict is Break.LOWER_CASE and parse_label(below[:40]) is None:
+        return True
+    return verdict in (Break.PAUSE, Break.PHRASE) and above[-1].isalpha()
 
 
 def printed_paragraphs(text: str) -> list[PrintedParagraph]:
@@ -123,15 +123,15 @@ def _continues(above: _MarkdownLine, below: _MarkdownLine, margin: float) -> boo
     if _LONE_NUMBER.fullmatch(above.text):
         return not _is_numbered(below.text, after_initial=False)
     is_full = _is_full(above, below, margin)
-    if is_full and _BEFORE_NAME.search(above.text) and not _is_numbered(below.text, after_initial=True):
+    if is_full and ends_in_abbreviation(above.text) and not _is_numbered(below.text, after_initial=True):
         return True
-    if _SENTENCE_END.search(above.text):  # a full line may end its paragraph too, and a wrong join does more harm
+    if ends_clause(above.text):  # a full line may end its paragraph too, and a wrong join does more harm
         return False
     if len(above.text) >= MIN_LINE_CHARS and _YEAR.match(below.text) and not _emphasis_changes(above, below):
         return True
     if _is_numbered(below.text, after_initial=False):
         first = below.text.partition(" ")[0]
-        return is_full and (first.isdecimal() or _BEFORE_NAME.match(first) is not None)  # a quantity or an initial
+        return is_full and (first.isdecimal() or ends_in_abbreviation(first))  # a quantity or an initial
     return _is_mid_sentence(above.text, below.text) or (is_full and not _emphasis_changes(above, below))
 
 

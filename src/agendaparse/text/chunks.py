@@ -2,23 +2,23 @@
 
 from __future__ import annotations
 
-import re
 import uuid
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.errors import UsageError
+from agendaparse.grammar.sentences import sentences
 from agendaparse.models import AgendaPack, SectionBlock, TextChunk, Where
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.navigation import file_of
 from agendaparse.text.passages import Passage, pages_of_rows, passages_of
 
-MIN_FILL = 0.25  # share of `max_chars` from which a heading starts a new chunk
+MIN_FILL = 0.25  # share of `max_chars` from which a heading or a sentence starts a new chunk
 MAX_HEADER = 0.5  # share of `max_chars` that a table's header may take and still be repeated
 _ID_NAMESPACE = uuid.uuid5(uuid.NAMESPACE_URL, "agendaparse:chunk")
-_SENTENCE_END = re.compile(r"[.!?;][\"'”’)]* ")
 
 
 class _Span(NamedTuple):
@@ -67,10 +67,12 @@ def _spans(passage: Passage, max_chars: int) -> Iterator[_Span]:
 def _split(text: str, limit: int) -> Iterator[str]:
     """Divide a text into parts of at most `limit` characters, after a sentence if possible, else after a word."""
     start = 0
+    breaks = [offset for offset, _ in sentences(text)] if len(text) > limit else []
     while len(text) - start > limit:
         window = text[start : start + limit + 1]
-        sentence_ends = [found.end() for found in _SENTENCE_END.finditer(window, limit // 2)]
-        length = sentence_ends[-1] if sentence_ends else window.rfind(" ") + 1 or limit
+        length = breaks[bisect_right(breaks, start + limit + 1) - 1] - start
+        if length < max(MIN_FILL * limit, 1):
+            length = window.rfind("; ", limit // 2) + 1 or window.rfind(" ") + 1 or limit
         if part := window[:length].strip():
             yield part
         start += length

@@ -8,9 +8,9 @@ import pytest
 
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
+from agendaparse.layout.page_breaks import continues_paragraph
 from agendaparse.layout.tables import find_ruled_tables, join_cut_rows, stitch
 from agendaparse.layout.tables.header_rows import count_header_rows
-from agendaparse.layout.tables.stitch import continues_paragraph
 from tests.layout.tables.build import BOLD, ROWS, XS, Canvas, texts_of
 
 HEADER = [["Ref", "Action", "Lead", "Status", "Comment"]]
@@ -178,6 +178,12 @@ def test_only_an_unfinished_paragraph_continues_on_the_next_page():
     assert not continues_paragraph(replace(unfinished, kind="heading"), paragraph(2, "then more."))
     assert not continues_paragraph(paragraph(1, "Introduction", 800, BOLD), paragraph(2, "The Council met."))
     assert continues_paragraph(unfinished, paragraph(2, "Orwick District Council"))
+
+
+def test_a_paragraph_continues_after_the_footnotes_of_its_page():
+    first, rest = paragraph(1, "That the hall be let to the", 760), paragraph(2, "scouts for ten years.")
+    note = paragraph(1, "1 See the lease of 2021", 800, first.style._replace(size=first.style.size - 3))
+    assert [block.text for block in stitch([first, note, rest])] == [f"{first.text} {rest.text}", note.text]
 
 
 def test_unruled_tagged_tables_of_text_are_not_joined():

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import sentences
 
 ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
-_SENTENCE_END = regex.compile(
-    r"(?<!\b(?:No|Nos|Mr|Mrs|St|Ref|\p{Lu}|\d))[.;]\s+(?=[\p{Lu}\d(]|\p{Ll}\))"
-    r"|:-?\s+(?=\(?\w{1,3}[.)] )"
+_CLAUSE_BREAK = regex.compile(  # "...; 2. That", "... granted. (b) That", "RESOLVED: a) That"
+    r"(?<!\d)[.;]\s+(?=\(|\p{Ll}\))|(?<!\d);\s+(?=[\p{Lu}\d])|:-?\s+(?=\(?\w{1,3}[.)] )"
 )
 _OPENING = regex.compile(r"^(?:\(?\w{1,3}[.)]\s+|that\b[\s,:]*)+", regex.IGNORECASE)
 _RECOMMENDATION = r"(?:the\ )?(?:[\w'’]+\ ){0,3}recommendations?"
@@ -100,7 +100,8 @@ class StatedOutcome(NamedTuple):
 
 def decision_sentences(text: str) -> Iterator[str]:
     """The sentences and numbered clauses of a text, without their labels and a leading "That"."""
-    return filter(None, (_OPENING.sub("", part).strip(" .;:-–") for part in _SENTENCE_END.split(text)))
+    clauses = (clause for _, sentence in sentences(text) for clause in _CLAUSE_BREAK.split(sentence))
+    return filter(None, (_OPENING.sub("", f"{clause} ").strip(" .;:-–") for clause in clauses))
 
 
 def read_outcome(sentence: str) -> ApplicationOutcome | None:

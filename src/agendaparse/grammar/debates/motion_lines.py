@@ -16,6 +16,7 @@ from agendaparse.grammar.debates.motions import MotionKind
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.voters import OFFICE, holder_of
 from agendaparse.grammar.names.parse import PersonText, parse_people
+from agendaparse.grammar.names.titles import ANY_TITLE
 
 MAX_LINE_CHARS = 200
 MAX_TOKENS = 12
@@ -71,7 +72,8 @@ _TOKEN = regex.compile(
            | (?P<ADVICE> recommendations?\b )
            | (?P<MOVERS> (?:moved|mover|proposed|proposer)(?:\s*/\s*|\s+and\s+)second(?:ed|er)\b(?:\s+by\b)?
                | (?:up)?on\s+(?:the\s+)?(?:motion|proposal)\s+of\b )
-           | (?P<MOVER> (?:moved|proposed)\s+by | (?:moved|mover|proposed|proposer)\b )
+           | (?P<MOVER> (?:moved|proposed)\s+by | (?:moved|mover|proposer)\b
+               | proposed(?=\s*[:–-]|\s+{ANY_TITLE}\b|.{{2,60}}(?:/|\bsecond)) )        # not "Proposed Budget"
            | (?P<SECONDER> seconded\s+by | second(?:ed|er)\b | (?:second|2nd)(?=\s*:) )
            | (?P<CAPTION> {_QUESTION}\b (?:\s+(?-i:[A-H])\b(?!\.?\s?\p{{Lu}}))? )
            | (?P<SERIAL> (?:(?:no\.?|number|\#)\s*)? (?-i:[A-Z]{{0,6}})[/.-]?\d[\w/.-]*+ ) )

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 _BUSINESS = "item business agenda session matter report eitemau materion"
@@ -121,7 +122,6 @@ _MARKED = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_SENTENCE = regex.compile(r"[^.]+(?:\.(?!\s+\p{Lu})[^.]*)*\.?")
 _EXEMPTION_WORD = regex.compile(
     r"\b(?:exempt|not\s+for\s+publication|confidential|by\s+virtue|reason|ground|disclosure|restricted|schedule)\b",
     regex.IGNORECASE,
@@ -203,13 +203,13 @@ def find_ground(text: str) -> Ground | None:
     for bracket in _BRACKET.finditer(text):
         if bracket.start() <= start < bracket.end() and len(bracket.group()) > len(found.printed):
             return Ground(bracket.group()[1:-1].strip(), bracket.group())
-    sentence = next((one for one in _SENTENCE.finditer(text) if one.start() <= start < one.end()), None)
-    if found.text and sentence is not None:
-        words = sentence.group().strip()
+    offset, words = max(one for one in sentences(text) if one[0] <= start)
+    if found.text:
+        words = words.strip()
         if _EXEMPTION_WORD.search(words) and (
-            sentence.start() or len(words) < _WHOLE_TEXT_SHARE * len(text) or _EXEMPTION_WORD.match(words)
+            offset or len(words) < _WHOLE_TEXT_SHARE * len(text) or _EXEMPTION_WORD.match(words)
         ):
-            return Ground(words if sentence.start() else words.strip(" ."), words)
+            return Ground(words if offset else words.strip(" ."), words)
     return found
 
 

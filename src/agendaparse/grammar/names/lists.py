@@ -20,10 +20,10 @@ from agendaparse.grammar.names.person import (
 )
 from agendaparse.grammar.names.segments import ROLE_AT_END, NameSegment, apply_post, read_trailing
 from agendaparse.grammar.names.words import CIVIL_HONORIFICS
+from agendaparse.grammar.sentences import sentence_end
 
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
 _POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)
-_SENTENCE_END = regex.compile(r"\p{Ll}\.\s")
 _ELECTED_POST = regex.compile(r"\b(?:spokes\w+|leader|mayor|portfolio|cabinet\s+member|whip)\b", regex.IGNORECASE)
 _CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
 _PAID = regex.compile(r"\b(?:clerk|clerc|officer|solicitor)\b", regex.IGNORECASE)
@@ -372,5 +372,5 @@ def _continues_post(last: PersonText, segment: NameSegment) -> bool:
         and _POST_WORD.search(last.position) is not None
         and segment.value[:1].isupper()
         and len(segment.value) < _MAX_POST_PART
-        and not _SENTENCE_END.search(segment.value)
+        and sentence_end(segment.value) == len(segment.value)
     )

@@ -14,6 +14,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
+from agendaparse.grammar.sentences import sentences
 
 PartKind = Literal[
     "recommendations", "reason", "summary", "purpose", "implications", "implication", "topic",
@@ -186,7 +187,6 @@ _OPENING = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\. |\(?[a-z\d]\) |• ))")
-_SENTENCE_BREAK = regex.compile(r"(?<=[.?])\s+(?=\p{Lu})")
 _MERGED_KINDS = ("recommendations", "reason", "summary", "purpose", "contacts", "background_papers")
 _MIN_MERGED_CHARS, _MAX_MERGED_HEADING_CHARS = 60, 50
 _MAX_HEADING_WORDS, _MAX_HEADING_CHARS = 18, 150
@@ -298,8 +298,7 @@ def split_merged_sections(text: str, *, boxed: bool = False) -> list[str]:
     """Split "Summary: ... Recommendation: ..." before each heading. Unless `boxed`, the text must start with one."""
     if len(text) < _MIN_MERGED_CHARS or not (boxed or _starts_with_heading(text)):
         return [text]
-    sentences = (match.end() for match in _SENTENCE_BREAK.finditer(text))
-    starts = [offset for offset in sentences if _starts_with_heading(text[offset:]) in _MERGED_KINDS]
+    starts = [at for at, _ in sentences(text) if at and _starts_with_heading(text[at:]) in _MERGED_KINDS]
     return [text[start:end].strip() for start, end in pairwise([0, *starts, len(text)])]
 
 

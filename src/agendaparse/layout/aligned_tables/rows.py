@@ -14,7 +14,7 @@ from math import inf
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.sentences import ends_mid_phrase
+from agendaparse.grammar.sentences import ends_clause, ends_mid_phrase
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.tables.columns import is_numeric
@@ -40,7 +40,6 @@ MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at
 _CONTINUATION = regex.compile(r"[\p{Ll}&(),;]")
 _DATE_START = regex.compile(r"\p{L}+day,?(?: \d{1,2}(?:st|nd|rd|th)?(?: \p{L}+)?)?|\d{1,2}(?:st|nd|rd|th)? \p{L}+")
 _PART_OF_DATE = regex.compile(r"\p{L}+day \d\d?|\p{Lu}\p{Ll}+ 20\d\d|[\d.]+ ?[ap]m")
-_SENTENCE_END = regex.compile(r"[.!?:;]$")
 _REFERENCE = regex.compile(
     r"""  (?=.*\d)[\p{Lu}\d][\p{L}\d./ -]{0,11}     # KPI 4a
         | (?:\(?[a-z]\)|[a-z]\.)\s.*                # (b) Roads
@@ -162,7 +161,7 @@ def _boundary_score(lines: Sequence[TextLine], index: int) -> float:
 def _continues(above: str, text: str) -> bool:
     """Whether a line of a cell is the rest of a sentence or of a date: "Thursday 15" above "January 2031"."""
     if _CONTINUATION.match(text):
-        return not _SENTENCE_END.search(above)
+        return not ends_clause(above)
     return _DATE_START.fullmatch(above) is not None and starts_with_date(f"{above} {text}")
 
 

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Box, Document, Furniture, Image, Item, PageLayout, Table
-from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.conversion.found_furniture import Remnant
 from agendaparse.layout.conversion.furniture import find_furniture
 from agendaparse.layout.conversion.labels import with_labels
@@ -21,8 +21,6 @@ from agendaparse.layout.headings import mark_headings
 
 NO_BOX = Box(0.0, 0.0, 0.0, 0.0)
 MIN_CUT_SENTENCE_CHARS = 60  # a shorter paragraph without a full stop is a line of its own
-
-_OPEN_END = regex.compile(r"[\p{L}\p{N},)’”\"'-]$")
 
 
 @dataclass(slots=True)
@@ -94,7 +92,7 @@ def _starts_page(page: _OpenPage, item: Item | None, furniture: Sequence[Remnant
 def _is_cut_sentence(before: Block, after: Block) -> bool:
     if "heading" in (before.kind, after.kind) or after.label is not None or len(before.text) < MIN_CUT_SENTENCE_CHARS:
         return False
-    return after.text[:1].islower() and _OPEN_END.search(before.text[-1]) is not None
+    return after.text[:1].islower() and not ends_clause(before.text)
 
 
 def _page_layout(page: _OpenPage, number: int) -> PageLayout:

@@ -14,6 +14,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.numbers.labels import follows, parse_label
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import fold
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
 from agendaparse.layout.conversion.wording import Wording
@@ -24,7 +25,6 @@ MIN_COPIES = 3  # that must be out of place, unless the line has a number or nam
 MIN_SENTENCE_CHARS = 31  # of a block that may be an interrupted sentence
 
 _FINAL_NUMBER = regex.compile(r"(?<!\d)\d++\s*$")
-_SENTENCE_END = regex.compile(r"[.!?:;][\"'”’)\]]*$")
 _ADDRESS = regex.compile(r"[^\s@]++@[^\s@]+\.[^\s@]+|(?:https?://|www\.)\S+")
 _FINAL_DATE = regex.compile(r"\s*[-–—,]?\s*\d{1,2}([./-])\d{1,2}\1\d{2,4}$")  # " - 22.4.32"
 
@@ -51,7 +51,7 @@ def _may_be_head(block: Block) -> bool:
     text = block.text
     if block.label is not None or block.tag == "Item" or len(text) < MIN_CHARS:
         return False
-    return len(text.split()) <= MAX_WORDS and not _SENTENCE_END.search(text)
+    return len(text.split()) <= MAX_WORDS and not ends_clause(text)
 
 
 def _heads_among(copies: Mapping[int, Block], found: FoundFurniture, wording: Wording) -> list[int]:
@@ -105,7 +105,7 @@ def _interrupts(found: FoundFurniture, index: int) -> bool:
         return False
     if before.label is not None and after.label is not None and _are_one_list(before.label, after.label):
         return True
-    return after.text[:1].islower() and len(before.text) >= MIN_SENTENCE_CHARS and not _SENTENCE_END.search(before.text)
+    return after.text[:1].islower() and len(before.text) >= MIN_SENTENCE_CHARS and not ends_clause(before.text)
 
 
 def _are_one_list(before: str, after: str) -> bool:

@@ -8,8 +8,9 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
 from agendaparse.layout.tables.header_rows import count_header_rows
-from agendaparse.layout.tables.stitch import continues_paragraph, join_blocks, moved
+from agendaparse.layout.tables.stitch import moved
 
 USUAL_SHARE = 0.75  # of the rows fill a "usual" column
 MOSTLY_EMPTY = 0.6  # share of the usual columns that are empty in a row that is clearly a second half

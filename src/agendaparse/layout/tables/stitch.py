@@ -2,24 +2,20 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.grammar.sentences import ENDING_CHARS, ends_mid_phrase
-from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.page_breaks import add_block, on_later_page
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
 from agendaparse.layout.tables.normal_columns import with_normal_columns
 from agendaparse.layout.tables.padding import without_padding_columns
-from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING, SIZE_TOLERANCE
+from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING
 
 MAX_CAPTION_BLOCKS = 3  # repeated above each part of a table
 MAX_HIDDEN_COLUMNS = 2  # that a header alone at the foot of a page does not show
 MIN_SHARED_LABELS = 3  # in two copies of one form
-FULL_LINE = 0.92  # share of its paragraph's width
-_SENTENCE_END = re.compile(r"[.!?:;][\"'”’)\]]*$")
 
 
 def stitch(items: Sequence[Item]) -> list[Item]:
@@ -31,10 +27,8 @@ def stitch(items: Sequence[Item]) -> list[Item]:
     for item in items:
         if isinstance(item, Table):
             _add_table(joined, without_padding_columns(item) if item.method == "source" else item)
-        elif joined and isinstance(joined[-1], Block) and continues_paragraph(joined[-1], item):
-            joined[-1] = join_blocks(joined[-1], item)
         else:
-            joined.append(item)
+            add_block(joined, item)
     return [with_normal_columns(item) if isinstance(item, Table) else item for item in joined]
 
 
@@ -61,7 +55,7 @@ def _repeats_caption(items: Sequence[Item], index: int, page: int | None) -> boo
 
 def _continued_columns(above: Table, below: Table) -> Sequence[int] | None:
     """The column of `below` that continues each column of `above`; None if they are different tables."""
-    if not _on_later_page(above.pages, below.pages):
+    if not on_later_page(above.pages, below.pages):
         return None
     if above.method == "tagged" and not above.ruled and not below.ruled and not _holds_numbers(below):
         return None  # tables used for page layout
@@ -162,47 +156,3 @@ def moved(cell: Cell, row: int, column: int) -> Cell:
     return Cell(
         row, column, cell.blocks, cell.rowspan, cell.colspan, cell.fill, cell.header, cell.page, cell.box, cell.drawings
     )
-
-
-def continues_paragraph(above: Block, below: Block) -> bool:
-    """Whether `below` is on a later page and continues the sentence that `above` leaves unfinished."""
-    if not _on_later_page(above.pages, below.pages) or not _could_be_one_paragraph(above, below):
-        return False
-    if _SENTENCE_END.search(above.text[-ENDING_CHARS:]):
-        return False
-    if below.text[0].islower() or ends_mid_phrase(above.text) or above.text.endswith(" which"):
-        return True
-    return above.bold == below.bold and abs(above.indent - below.indent) <= EDGE_TOLERANCE and _last_line_is_full(above)
-
-
-def _could_be_one_paragraph(above: Block, below: Block) -> bool:
-    if not above.text or not below.text or below.label is not None or above.style is None or below.style is None:
-        return False
-    is_cut_bold_text = below.text[0].islower() and above.bold and below.bold  # its halves may look like headings
-    if "heading" in (above.kind, below.kind) and not is_cut_bold_text:
-        return False
-    return abs(above.style.size - below.style.size) <= SIZE_TOLERANCE
-
-
-def _last_line_is_full(block: Block) -> bool:
-    if len(block.lines) < 2:
-        return False
-    boxes = [line.box for line in block.lines]
-    left, right = min(box.x0 for box in boxes), max(box.x1 for box in boxes)
-    return boxes[-1].x1 - left >= FULL_LINE * (right - left)
-
-
-def join_blocks(above: Block, below: Block) -> Block:
-    """One paragraph from two halves."""
-    if not above.lines or not below.lines:
-        return replace(above, text=f"{above.text} {below.text}".strip(), pages=(*above.pages, *below.pages))
-    kind, level = above.kind, above.level
-    if kind == "heading" != below.kind:
-        kind, level = "paragraph" if above.label is None else "list_item", 0
-    joined = make_block([*above.lines, *below.lines], label=above.label, kind=kind, level=level, tag=above.tag)
-    return replace(joined, links=tuple(dict.fromkeys((*above.links, *below.links))))
-
-
-def _on_later_page(above: Sequence[int | None], below: Sequence[int | None]) -> bool:
-    last, first = above[-1], below[0]
-    return last is not None and first is not None and first > last

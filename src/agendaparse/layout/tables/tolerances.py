@@ -25,4 +25,3 @@ LINE_STEP_EMS = 1.6  # between the lines of such a row
 # Joining across pages
 EDGE_TOLERANCE = 4.0  # between the same column's edges on two pages
 MAX_GUTTER = 45.0  # by which text is shifted on alternate pages, for binding
-SIZE_TOLERANCE = 0.6  # between the font sizes of two halves of a paragraph

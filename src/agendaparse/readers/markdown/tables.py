@@ -12,6 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import printed_length
 
 Rows = list[list[str]]
@@ -38,7 +39,6 @@ _WORD_FRAGMENT = regex.compile(  # a word too long for its column leaves a lette
 
 _BREAK = regex.compile(r"\s*<br\s*/?>\s*", regex.IGNORECASE)
 _MARKUP = regex.compile(r"[*_~]{1,3}|</?\w{1,6}>")
-_SENTENCE_END = regex.compile(r"[.:;?!]$")
 _LOWER_CASE_WORD = regex.compile(r"\p{Ll}+(?:[ ,.]|$)")
 
 
@@ -196,9 +196,7 @@ def breaks_are_line_ends(text: str) -> bool:
     """Whether each `<br>` in the pipe tables is a printed line end, and not the end of a paragraph."""
     cells = (cell for line in text.split("\n") if line.startswith("|") and "<br" in line for cell in _PIPE.split(line))
     breaks = [pair for cell in cells for pair in pairwise(_plain(part) for part in _BREAK.split(cell))]
-    mid_sentence = sum(
-        _LOWER_CASE_WORD.match(below) is not None and not _SENTENCE_END.search(above) for above, below in breaks
-    )
+    mid_sentence = sum(_LOWER_CASE_WORD.match(below) is not None and not ends_clause(above) for above, below in breaks)
     return mid_sentence > MIN_MID_SENTENCE_SHARE * len(breaks)
 
 
@@ -222,7 +220,7 @@ def _with_breaks(lines: Sequence[str], width: float, wrapped: str) -> Iterator[s
     for above, below in pairwise(lines):
         text, word = _plain(above), _plain(below).split(" ")[0]
         fits = _length(above) + printed_length(f" {word}") <= width
-        if text.endswith("-") or (_LOWER_CASE_WORD.match(word) and not _SENTENCE_END.search(text)):
+        if text.endswith("-") or (_LOWER_CASE_WORD.match(word) and not ends_clause(text)):
             fits = False  # the sentence continues, however short the line
         ends = "**" in above and "**" not in below  # the title of a cell, its text below
         yield "<br>" if fits or ends or not word else wrapped

@@ -12,6 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
 from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import JOINING_WORDS
 from agendaparse.grammar.text_widths import printed_length
 
@@ -24,7 +25,6 @@ MIN_WORDS = 5  # in a line of prose
 
 _COLUMN_GAP = regex.compile(r" {3,}")
 _UNFINISHED = regex.compile(rf"[.,;:?!…\-–—/&]$|\b(?:{JOINING_WORDS}|is|was|were)$")
-_SENTENCE_END = regex.compile(r"[.:;?!…][\"'”’)\]]*$")
 _ITEM_NOTE = regex.compile(r"\((?:Agenda\s+)?Items?\s+[\w. ]+\)", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
     r"""[^@]*@\S+ | https?: | www\.                                               # an address
@@ -50,7 +50,7 @@ def heading_rows(lines: Sequence[str]) -> set[int]:
             continue
         is_usual = read_heading(words.removesuffix(".")) is not None
         after_gap = above is None or row - above > 1 or above in found
-        after_sentence = above is not None and _SENTENCE_END.search(lines[above]) is not None
+        after_sentence = above is not None and ends_clause(lines[above])
         starts_block = after_gap or (after_sentence and (is_usual or label is not None))
         if starts_block and _heads_next_line(label, is_usual, lines[below], margin - _printed_end(lines[row])):
             found.add(row)

@@ -10,12 +10,12 @@ from collections.abc import Sequence
 
 from agendaparse.document import Box, Document, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.line_breaks import is_ragged, ragged_paragraphs
 from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.text.headings import heading_rows, right_margin
 from agendaparse.readers.text.pseudo_markdown import as_columns
+from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
 
 WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # of a character cell and of the font, in points

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import ends_clause
 
 MIN_COLUMN_SHARE = 0.1  # of the lines have columns or indents, in a text that kept its layout
 MIN_LONE_LABELS = 2  # in a text that lost it
@@ -23,7 +24,6 @@ _NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?
 _LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
 _DATE = regex.compile(r"\d{1,2} \p{L}+,? \d{4}\b")  # a date, whose day is not a paragraph number
 _GAP = regex.compile(r"(?<=^\(?[\p{L}\d.]{1,8}[.)]?) {3,}")
-_OPEN_END = regex.compile(r"[\p{L}\d,]$")
 
 
 def lacks_layout(text: str) -> bool:
@@ -73,7 +73,7 @@ def _rearranged(lines: list[str]) -> list[str]:
             label = waiting.pop(0)
             indent = width if label.endswith(":") else NUMBER_INDENT_CHARS
             found.extend(("", label.ljust(indent) + line, *(" " * indent + words for words in group[1:])))
-        elif found and line[0].islower() and len(found[-1]) > MIN_PROSE_CHARS and _OPEN_END.search(found[-1]):
+        elif found and line[0].islower() and len(found[-1]) > MIN_PROSE_CHARS and not ends_clause(found[-1]):
             # An empty line inside a sentence.
             found.extend(" " * indent + words for words in group)
         else:

@@ -9,6 +9,7 @@ from agendaparse.document.blocks import lines_with
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.labels import split_label
@@ -49,7 +50,7 @@ def is_next_line(before: Block, block: Block) -> bool:
         return False
     if is_date_split(before.text, block.text):
         return True
-    if line_style(before.lines[-1]) != line_style(block.lines[0]) or before.text.endswith((".", "?", "!", ":", ":-")):
+    if line_style(before.lines[-1]) != line_style(block.lines[0]) or ends_clause(before.text):
         return False
     left = text_left(before)
     edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}

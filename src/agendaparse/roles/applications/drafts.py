@@ -17,6 +17,7 @@ from agendaparse.grammar.applications.outcomes import (
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
 from agendaparse.grammar.applications.subjects import Subject, address_score, clean, split_subject, starts_proposal
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.sentences import first_sentence
 from agendaparse.roles.applications.lines import FieldLine
 
 _BEFORE_REFERENCE = regex.compile(
@@ -121,7 +122,7 @@ class Draft:
             return False
         if any(_NARRATIVE.search(remark.text) for remark in self.remarks):
             return False
-        return starts_proposal(line.text) or not _NARRATIVE.search(line.text.partition(". ")[0])
+        return starts_proposal(line.text) or not _NARRATIVE.search(first_sentence(line.text))
 
     def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
         """Take a site, a proposal and any decision after them from a heading; return whether it had any of these."""

@@ -16,6 +16,7 @@ from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.meeting_lines import is_date_line
+from agendaparse.grammar.sentences import last_sentence
 from agendaparse.roles.front.lines import FrontMatter, is_before_items
 from agendaparse.roles.front.statements import FrontStatement, statements_of
 from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
@@ -84,10 +85,8 @@ _TIME_LABEL = regex.compile(
 _ONLY_TIME = regex.compile(
     r"(?:(?:commencing|starting|beginning|to\s+commence)\s+)?(?:at|am|@|from)?\s*", regex.IGNORECASE
 )
-_SENTENCE_END = regex.compile(r"(?<=(?:\p{L}{3}|\d\d|[)”\"])[.!?])\s+(?=\P{Ll})")  # not in "7.30 p.m. on"
 _DATED = regex.compile(r"(?:signed|dated?|this|day|on|of|the|\s)+", regex.IGNORECASE)
 _PUNCTUATION = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
-_FULL_STOP = regex.compile(r"(?<=\p{Ll}\p{Ll}|\d\d)\.\s+(?=\p{Lu})")
 _LEAD_TIME = regex.compile(r"\b(?:held|start\s*time|commenc\w+|begin\w*|starts?|starting)\b", regex.IGNORECASE)
 
 # The evidence that a date is the meeting's.
@@ -222,7 +221,7 @@ def _weight(date: DateText, text: str, line: Block) -> float:
     date is weighed by its position. A time soon after the date adds to the weight, and long prose reduces it.
     """
     before, after = text[: date.start], text[date.end :]
-    sentence = _SENTENCE_END.split(before)[-1]
+    sentence = last_sentence(before)
     if PUBLISHED.search(before) or _NEXT.search(sentence) or _REPLACED.search(sentence):
         return 0.0
     titled, of_meeting = _TITLED.match(sentence) is not None, MEETING_WORDS.search(sentence) is not None
@@ -289,10 +288,9 @@ def _times_after(mention: MeetingDate) -> Iterator[TimeText]:
 
 
 def _times_before(mention: MeetingDate) -> Iterator[TimeText]:
-    sentence = mention.text[max(0, mention.date.start - TIME_SEARCH_BEFORE_CHARS) : mention.date.start]
-    cut = max((m.end() for m in _FULL_STOP.finditer(sentence)), default=0)
-    for time in reversed(find_meeting_times(sentence[cut:])):
-        if not _END_TIME.search(sentence[cut:][: time.start]):
+    sentence = last_sentence(mention.text[max(0, mention.date.start - TIME_SEARCH_BEFORE_CHARS) : mention.date.start])
+    for time in reversed(find_meeting_times(sentence)):
+        if not _END_TIME.search(sentence[: time.start]):
             yield time
 
 

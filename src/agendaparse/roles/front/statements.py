@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.roles.front.lines import FrontMatter, is_before_items
 
 _OPEN_END = regex.compile(
@@ -29,7 +30,6 @@ _UNFINISHED = regex.compile(  # "Minutes of the Harbours and Waterways" / "Polic
 _NOUN = "|".join(BODY_NOUNS)
 _OPEN_NAME = regex.compile(rf"\b(?:at|by|of)\s+(?:the\s+)?\p{{Lu}}(?!.*\b(?:{_NOUN})\b)[^.:]{{3,80}}$")
 _REST_OF_NAME = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s+){{0,3}}(?:{_NOUN})\s+meeting\b")
-_ENDED = regex.compile(r"[.:;!?]$")
 MAX_OPEN_CHARS = 400  # a longer statement does not continue in the next paragraph
 
 
@@ -83,7 +83,7 @@ def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[B
     if (
         before.lines[-1].position != lines[0].position
         or len(before.text) > MAX_OPEN_CHARS
-        or _ENDED.search(last.text.rstrip())
+        or ends_clause(last.text.rstrip())
     ):
         return False
     if _OPEN_END.search(last.text.rstrip()) is not None or _CONTINUATION.match(text) is not None:

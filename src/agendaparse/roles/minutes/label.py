@@ -12,7 +12,7 @@ from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.body.decisions import find_decisions
 from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks
-from agendaparse.roles.minutes.body.paragraphs import group_paragraphs
+from agendaparse.roles.minutes.body.paragraphs import footnotes_last, group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.declarations import label_declarations
 from agendaparse.roles.minutes.outline import Outline, OutlineItem, find_outline
@@ -49,6 +49,7 @@ def label_minutes(
 
 
 def _label_item(heading: OutlineItem, names: list[PersonText], powers: BodyPowers) -> None:
+    heading.body = footnotes_last(heading.body)
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
     set_out = find_motion_blocks(heading.body, names)

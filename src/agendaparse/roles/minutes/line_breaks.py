@@ -12,10 +12,10 @@ from itertools import pairwise
 from agendaparse.document import Block, Line, Position, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 from agendaparse.roles.minutes.blocks import pair, working_copy
@@ -109,9 +109,9 @@ def _split(block: Block, margins: PaperMargins) -> list[Block]:
 def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred: bool) -> bool:
     """Whether a line break is manual: the next word would have fitted, or the next line is another person."""
     before, after = above.text.rstrip(), below.text.lstrip()
-    if not before or not after or above.page != below.page or ends_mid_phrase(before) or _NEEDS_NAME.search(before):
+    if not before or not after or above.page != below.page or _NEEDS_NAME.search(before):
         return False
-    if after[0].islower() or after[0] in "(&–—-":
+    if judge_break(before, after) >= Break.PAUSE or after[0].islower() or after[0] in "(&–—-":
         return False
     if starts_with_person(after) or _starts_with_name_and_post(after):
         return True

@@ -19,12 +19,10 @@ from agendaparse.grammar.reports.headings import (
     split_run_in,
     tidy_heading,
 )
-from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
 _MAX_HEADING_WORDS = 32  # of a block that layout classified as a heading
 _MAX_PLAIN_HEADING_WORDS = 14  # of any other
-_FOOTNOTE_SIZE_RATIO = 0.75  # of the number to its text, at most
 
 _LEADER = regex.compile(r"\s*(?:\.\s?){4,}\s*|\s*(?:…\s?){2,}")
 _WORD = regex.compile(r"\p{L}{2}")
@@ -32,7 +30,6 @@ _BRACKETED = regex.compile(r"\s*\([^()]{2,40}\)")
 _ADDRESS = regex.compile(r"(?:mailto:|https?:|www\.)|\S@\S")
 _ITEM_WORD = regex.compile(r"(?:agenda\s+)?(?:item|eitem)\b", regex.IGNORECASE)
 _PERIOD_LABEL = regex.compile(r"(?:day|week|month)s?\s[^:.]{1,30}:", regex.IGNORECASE)  # "8 Week Expiry Date:"
-_SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?[.):]?")
 
 Flow = list[Block | Table]
@@ -61,18 +58,6 @@ def has_all_lines(block: Block) -> bool:
 def is_numbered(block: Block) -> bool:
     """Whether a block's label is a number that a paragraph or heading of a report may have."""
     return block.label is not None and _PARAGRAPH_NUMBER.fullmatch(block.label) is not None
-
-
-def is_footnote(block: Block) -> bool:
-    """Whether a block starts with a superscript number."""
-    if not block.lines:
-        return _SUPERSCRIPT_NUMBER.match(block.text) is not None
-    if not has_digits((block.label or block.sources[0].text)[:1]):
-        return False
-    runs = [run for run in block.lines[0].runs if run.text.strip()][:2]
-    if len(runs) < 2 or not has_digits(runs[0].text.strip()[:1]):
-        return False
-    return runs[0].superscript or runs[0].style.size <= _FOOTNOTE_SIZE_RATIO * runs[1].style.size
 
 
 def known_heading(block: Block) -> HeadingText | None:

@@ -15,10 +15,10 @@ from agendaparse.grammar.reports.headings import is_opening_heading, read_headin
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
 from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
 from agendaparse.grammar.text import fold
+from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.roles.report.boundaries import closes_recommendations, last_clause, stays_in
 from agendaparse.roles.report.flow_blocks import (
     Flow,
-    is_footnote,
     is_heading,
     is_numbered,
     known_heading,

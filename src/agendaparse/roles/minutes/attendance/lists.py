@@ -17,6 +17,7 @@ from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import PersonText, is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 from agendaparse.roles.minutes.attendance.list_lines import (
     MIN_COUNCILLORS,
     ListLine,
@@ -43,7 +44,6 @@ _CHAIR_LABEL = regex.compile(
     regex.IGNORECASE,
 )
 _CIVIC_OFFICE = regex.compile(r"\b(?:mayor|provost)$", regex.IGNORECASE)
-_SENTENCE_END = regex.compile(r"(?<=\p{L}{3}|\))\.$")
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
@@ -274,7 +274,7 @@ def _completes_line(line: ListLine, above: ListLine, *, has_office: bool) -> boo
         return False
     if above.is_entry:
         return "\t" not in above.text and (is_job_title(line.text) or parse_role(line.text) is not None)
-    is_closed = _SENTENCE_END.search(above.text) is not None and line.text.endswith(".")
+    is_closed = is_finished(above.text) and not ends_in_abbreviation(above.text) and line.text.endswith(".")
     return has_office and len(line.text) < MAX_CONTINUATION and not is_closed
 
 

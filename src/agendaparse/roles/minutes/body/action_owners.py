@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block, RoleName
-from agendaparse.grammar.sentences import continues_sentence
+from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.roles.minutes.block_roles import OWNER, RIGHT_MARGIN_START
 
 
@@ -37,4 +37,4 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
 def _continues(interrupted: Block, block: Block) -> bool:
     """Whether a block continues the sentence that a name at the margin interrupted."""
     plain = block.label is None and block.table is None and not block.bullet
-    return plain and continues_sentence(interrupted.text, block.text)
+    return plain and judge_break(interrupted.text, block.text) >= Break.LOWER_CASE

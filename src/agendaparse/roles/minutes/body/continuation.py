@@ -24,6 +24,7 @@ from agendaparse.grammar.debates.narrative import (
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.numbers.labels import Label, follows
 from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.layout.page_breaks import is_footnote
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
 MAX_CAPTION_WORDS = 16
@@ -101,7 +102,7 @@ class Continuation:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
             return _Judgement.UNSURE
-        if block.has_role(RoleName.CLOSING) or self._is_next_field(block):
+        if block.has_role(RoleName.CLOSING) or self._is_next_field(block) or is_footnote(block, self.intro.size):
             return _Judgement.STOP
         if is_action(block.text):  # each clause may have its own
             return _Judgement.UNSURE if self._labels else _Judgement.STOP

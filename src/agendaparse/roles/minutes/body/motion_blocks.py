@@ -27,6 +27,7 @@ from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.body.quotations import starts_quotation
@@ -36,7 +37,10 @@ MAX_LEAD_IN_CHARS = 100  # of a line that names the body before a list: "The Har
 
 _CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
 _LABELS = frozenset({Part.MOVER, Part.SECONDER, Part.MOVERS})
-_PREAMBLE = regex.compile(r"[“\"]?(?:and\s+)?(?:whereas|(?:now\s+)?(?:therefore,?\s+)?be\s+it)\b", regex.IGNORECASE)
+_OUTCOME_WORDS = ("Carried", "CARRIED", "Lost", "LOST", "Defeated", "DEFEATED")
+_PREAMBLE = regex.compile(
+    r"[“\"]?(?:and\s+)?(?:whereas|now,?\s+therefore|(?:therefore,?\s+)?be\s+it)\b", regex.IGNORECASE
+)
 _VOTE_CAPTION = regex.compile(r"(?:\W*\w+\W+){0,2}(?:vote|voting|division)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE)
 
 
@@ -112,7 +116,8 @@ def _rows_of(index: int, block: Block, attending: Sequence[PersonText]) -> Itera
             return
         block = replace(block, text=block.text[line.end :], label=None, number=None)
     is_wording = block.table is None and (block.number is not None or _starts_with_that(block))
-    cut = tail_start(block.text) if is_wording and is_operative(block.text) else len(block.text)
+    may_have_tail = (is_wording and is_operative(block.text)) or block.text.rstrip(".").endswith(_OUTCOME_WORDS)
+    cut = tail_start(block.text) if may_have_tail else len(block.text)
     tail = parse_motion_line(block.text[cut:]) if cut < len(block.text) else None
     if tail is None or not _is_plausible(tail.tokens, attending, alone=True):
         yield _Row(index, block)
@@ -126,7 +131,7 @@ def _is_plausible(tokens: Sequence[Token], attending: Sequence[PersonText], *, a
     parts = [token.part for token in tokens]
     names = [token.text for token in tokens if token.part is Part.NAME]
     if not _LABELS.isdisjoint(parts):
-        return len(names) <= 2
+        return len(names) <= 2 and parts[0] is not Part.NAME  # not the sentence "Ash seconded the motion"
     if not names:
         return Part.SLASH not in parts and (alone or Part.SERIAL not in parts)
     if parts == [Part.NAME]:
@@ -146,6 +151,11 @@ class _Head:
         while self.end < len(rows) and self._belongs(rows[self.end]):
             self._add(rows[self.end].tokens)
             self.end += 1
+
+    @property
+    def is_moved(self) -> bool:
+        """Whether it names a mover, or says that the motion was moved and seconded."""
+        return bool(self.names.get(Part.MOVER)) or len(self.names) == 2
 
     def first(self, *parts: Part) -> Token | None:
         return next((token for token in self.tokens if token.part in parts), None)
@@ -178,7 +188,7 @@ class _Head:
 
 def _motion(rows: Sequence[_Row], head: _Head, free: int, attending: Sequence[PersonText]) -> MotionBlock | None:
     """The motion of a head; None if it is only a caption, or is better read as a sentence."""
-    motion = MotionBlock(rows[head.start].index, rows[head.end - 1].index + 1, is_moved=Part.MOVER in head.names)
+    motion = MotionBlock(rows[head.start].index, rows[head.end - 1].index + 1, is_moved=head.is_moved)
     motion.head = list({row.index: row.block for row in rows[head.start : head.end]}.values())
     end, closed = _wording_below(rows, head.end)
     above = _wording_above(rows, free, head.start) if motion.is_moved and not head.first(*_CAPTIONS) else head.start
@@ -216,7 +226,7 @@ def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_Row
 def _is_set_out(motion: MotionBlock, head: Sequence[_Row], attending: Sequence[PersonText]) -> bool:
     """Whether the parts make a motion that the readers of sentences and of decisions would not read as well."""
     if motion.proposer is None:
-        return motion.is_closed and (motion.is_moved or motion.cue is not None)
+        return motion.is_closed and motion.outcome is not None and (motion.is_moved or motion.cue is not None)
     if motion.is_closed or (motion.cue is not None and motion.wording):
         return True
     with_movers = [row for row in head if row.parts - _CAPTIONS - {Part.OUTCOME, Part.SERIAL}]
@@ -273,7 +283,7 @@ def _ends_wording(row: _Row) -> bool:
         return True
     if block.table is not None or _starts_with_that(block) or _PREAMBLE.match(block.text):
         return False
-    if has_move(block.text) or block.has_role(RoleName.CLOSING):
+    if has_move(block.text) or block.has_role(RoleName.CLOSING) or is_footnote(block):
         return True
     is_note = is_afterword(block.text) and not block.text.lower().startswith("note")
     return block.label is None and (is_narrative(block.text) or is_note or _has_decision_cue(block))

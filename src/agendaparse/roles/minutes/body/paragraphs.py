@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from statistics import median_high
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import announces_decision
 from agendaparse.grammar.numbers.labels import Label, follows
+from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.roles.minutes.blocks import is_standalone_cue, opening_cue_of, text_of_blocks
 
 FIRST_NUMBER_WINDOW = 4  # blocks at the start of a minute in which numbered paragraphs must begin
@@ -56,6 +58,12 @@ def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemPara
             paragraphs[-1].blocks.append(block)
         above = block
     return paragraphs
+
+
+def footnotes_last(body: Sequence[Block]) -> list[Block]:
+    """Return the blocks of a minute with its footnotes at the end, so that they interrupt no list."""
+    size = median_high([block.size for block in body] or [0])
+    return sorted(body, key=lambda block: is_footnote(block, size))
 
 
 def paragraph_starts(paragraphs: Sequence[ItemParagraph]) -> set[int]:

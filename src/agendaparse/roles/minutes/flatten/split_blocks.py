@@ -11,9 +11,9 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.narrative import is_narrative
+from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
-from agendaparse.grammar.sentences import continues_sentence
 from agendaparse.roles.minutes.blocks import is_standalone_cue, unlabel_title
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 
@@ -30,7 +30,6 @@ _MOVED = regex.compile(rf"(?:it\s+was\s+|amendment\s+)?{_MOVED_BY}\s*[:–-]?\s*
 _SECONDED = regex.compile(r"(?:and\s+)?(?:(?:seconded|seconder|sec)\b|2nd:)", regex.IGNORECASE)
 _IS_TEXT = regex.compile(r"[.:][\s–-]{0,2}$|\b(?:resolved|agreed|decisions?|recommend\w+)(?: that)?$", regex.IGNORECASE)
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
-_YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
 
@@ -115,11 +114,11 @@ def _was_split(before: Block, block: Block) -> bool:
     """Whether a sentence was split before a year, or after a person's title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
     if block.table is not None or before.table is not None or before.emphasised:
         return False
-    if block.label is None and _YEAR.match(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
+    if block.label is None and starts_with_year(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
         return before.text[-1:].isalpha()
     counted = before.number is not None and before.number.count is not None
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
-        return continues_sentence(before.text, block.text) and not is_standalone_cue(before)
+        return judge_break(before.text, block.text) is not Break.END and not is_standalone_cue(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
     ends_in_title = _ENDS_IN_TITLE.search(before.text, max(0, len(before.text) - TITLE_WINDOW)) is not None
     return initial and ends_in_title and block.full_text[:1].isupper()

@@ -1,0 +1,93 @@
+"""Rejoin a paragraph that a page break cuts in two, also if footnotes come between its halves."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.document import Block, Item
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.layout.block_builder import make_block
+
+MAX_FOOTNOTES = 12  # on one page
+FOOTNOTE_SIZE_RATIO = 0.9  # of a footnote's type to that of the text, at most
+MARK_SIZE_RATIO = 0.75  # of a footnote's number to its text, at most
+FULL_LINE = 0.92  # share of its paragraph's width
+EDGE_TOLERANCE = 4.0  # points between the indents of the two halves
+SIZE_TOLERANCE = 0.6  # points between their font sizes
+
+_SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
+_FOOTNOTE_MARK = regex.compile(r"[*†‡⁰¹²³⁴-⁹]|\d{1,2}(?:\s|(?=\p{Lu}\p{Ll}))")
+
+
+def add_block(items: list[Item], block: Block) -> None:
+    """Join a block to the paragraph that it continues from the page before, or else append it."""
+    at = len(items) - 1
+    while at > max(0, len(items) - MAX_FOOTNOTES) and _is_footnote_above(items[at], block):
+        at -= 1
+    if at >= 0 and isinstance(above := items[at], Block) and continues_paragraph(above, block):
+        items[at] = join_blocks(above, block)
+    else:
+        items.append(block)
+
+
+def _is_footnote_above(item: Item, block: Block) -> bool:
+    return isinstance(item, Block) and on_later_page(item.pages, block.pages) and is_footnote(item, block.size)
+
+
+def is_footnote(block: Block, text_size: int = 0) -> bool:
+    """Whether a block starts with a superscript number, or with any mark in type smaller than `text_size`."""
+    printed = f"{block.label} {block.text[:4]}" if block.label else block.text
+    if 0 < block.size <= FOOTNOTE_SIZE_RATIO * text_size and _FOOTNOTE_MARK.match(printed):
+        return True
+    if not block.lines:
+        return _SUPERSCRIPT_NUMBER.match(block.text) is not None
+    if not block.lines[0].text[:1].isdigit():
+        return False
+    runs = [run for run in block.lines[0].runs if run.text.strip()][:2]
+    return len(runs) > 1 and (runs[0].superscript or runs[0].style.size <= MARK_SIZE_RATIO * runs[1].style.size)
+
+
+def continues_paragraph(above: Block, below: Block) -> bool:
+    """Whether `below` is on a later page and continues the sentence that `above` leaves unfinished."""
+    if not on_later_page(above.pages, below.pages) or not _could_be_one_paragraph(above, below):
+        return False
+    verdict = judge_break(above.text, below.text)
+    if verdict is not Break.UNKNOWN or above.text.endswith(" which"):
+        return verdict is not Break.END
+    return above.bold == below.bold and abs(above.indent - below.indent) <= EDGE_TOLERANCE and _last_line_is_full(above)
+
+
+def _could_be_one_paragraph(above: Block, below: Block) -> bool:
+    if not above.text or not below.text or below.label is not None or above.style is None or below.style is None:
+        return False
+    is_cut_bold_text = below.text[0].islower() and above.bold and below.bold  # its halves may look like headings
+    if "heading" in (above.kind, below.kind) and not is_cut_bold_text:
+        return False
+    return abs(above.style.size - below.style.size) <= SIZE_TOLERANCE
+
+
+def _last_line_is_full(block: Block) -> bool:
+    if len(block.lines) < 2:
+        return False
+    boxes = [line.box for line in block.lines]
+    left, right = min(box.x0 for box in boxes), max(box.x1 for box in boxes)
+    return boxes[-1].x1 - left >= FULL_LINE * (right - left)
+
+
+def join_blocks(above: Block, below: Block) -> Block:
+    """One paragraph from two halves."""
+    if not above.lines or not below.lines:
+        return replace(above, text=f"{above.text} {below.text}".strip(), pages=(*above.pages, *below.pages))
+    kind, level = above.kind, above.level
+    if kind == "heading" != below.kind:
+        kind, level = "paragraph" if above.label is None else "list_item", 0
+    joined = make_block([*above.lines, *below.lines], label=above.label, kind=kind, level=level, tag=above.tag)
+    return replace(joined, links=tuple(dict.fromkeys((*above.links, *below.links))))
+
+
+def on_later_page(above: Sequence[int | None], below: Sequence[int | None]) -> bool:
+    """Whether the second item starts on a later page than the first ends on."""
+    last, first = above[-1], below[0]
+    return last is not None and first is not None and first > last
