@@ -76,6 +76,11 @@ def test_layout_knows_nothing_about_meetings() -> None:
     assert found == []
 
 
+def test_the_model_reader_is_independent_of_the_rules() -> None:
+    found = {name for tree in trees("model_reader").values() for name in imported(tree)}
+    assert found == {"document", "errors", "extras", "grammar", "model_reader", "models"}
+
+
 def test_extractors_do_not_read_styles() -> None:
     found = [
         f"{name}:{node.lineno} .{node.attr}"

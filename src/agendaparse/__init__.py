@@ -8,7 +8,15 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError, SourceError, UsageError
+from agendaparse.errors import (
+    AgendaParseError,
+    DamagedError,
+    EncryptedError,
+    ModelError,
+    NotAPdfError,
+    SourceError,
+    UsageError,
+)
 from agendaparse.version import VERSION
 
 if TYPE_CHECKING:
@@ -95,6 +103,7 @@ __all__ = [
     "MinuteItem",
     "MinuteParagraph",
     "Minutes",
+    "ModelError",
     "ModelUse",
     "Motion",
     "NotAPdfError",

@@ -6,25 +6,21 @@ import gc
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import TYPE_CHECKING, Literal, cast
 
 from agendaparse.arguments import checks_types
 from agendaparse.corrections import Corrections, with_corrections
-from agendaparse.document import Document, DocumentLayout, Notice
+from agendaparse.document import Document, DocumentLayout
 from agendaparse.errors import UsageError
-from agendaparse.extractors.context import Context
 from agendaparse.layout import TableReader, reread
 from agendaparse.merge import merge_packs
 from agendaparse.merge.mail import parse_mail
-from agendaparse.models import AgendaPack, Diagnostic, PartName
-from agendaparse.pipeline.agenda import index_agenda
-from agendaparse.pipeline.check import checked
-from agendaparse.pipeline.extract import extract_pack
-from agendaparse.pipeline.kinds import resolve_kinds
-from agendaparse.pipeline.label import LabelledPack, label_pack
+from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.layout import lay_out_pack
-from agendaparse.pipeline.parts import ALL_PARTS, checked_parts, only_parts, parse_front
-from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
+from agendaparse.pipeline.model_options import ModelOptions, reader_of
+from agendaparse.pipeline.parts import checked_parts, only_parts, parse_front
+from agendaparse.pipeline.profile import using_profile
+from agendaparse.pipeline.stages import Stages, run_stages
 from agendaparse.readers import (
     Engine,
     Form,
@@ -38,15 +34,16 @@ from agendaparse.readers import (
     open_source,
     read,
 )
-from agendaparse.split import assign_minutes, break_pages_at_papers, infer_printed_pages, split
 
 if TYPE_CHECKING:
+    from agendaparse.model_reader.reader import ModelReader
+    from agendaparse.model_reader.settings import ModelFunction
     from agendaparse.profiles import ProfileLike
 
 Progress = Callable[[int, int], None]
 
 
-@checks_types("source")
+@checks_types("source", "model")
 def parse(
     source: SourceLike | Sequence[SourceLike],
     *,
@@ -60,6 +57,13 @@ def parse(
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
     parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
+    model: str | ModelFunction | ModelReader | None = None,
+    model_url: str | None = None,
+    answers: str | os.PathLike[str] | None = None,
+    model_for: Literal["all", "flagged"] = "all",
+    send_exempt: bool = False,
+    max_requests: int | None = None,
+    concurrent_requests: int | None = None,
 ) -> AgendaPack:
     """Parse an agenda pack, or any paper from one.
 
@@ -81,6 +85,16 @@ def parse(
             and the others stay empty. For "meeting", "membership" and "agenda", only the first pages of a PDF are read;
             `quality` is then None if there are more.
         profile: The council's own names and wording: a `Profile`, the path of a TOML file or a mapping.
+        model: A language model as a second reader, which may only point at printed text: its name on the server,
+            "manual" for request files, or a function from a request to its answer. Without it nothing is sent.
+        model_url: A server with OpenAI's chat protocol; by default `AGENDAPARSE_MODEL_URL`. The key is read from
+            `AGENDAPARSE_MODEL_KEY`.
+        answers: The folder of stored answers; by default one in the user's cache. Without `model`, its answers are used
+            and no model is called.
+        model_for: Which papers the model is asked about: "all", or those that the rules have "flagged" for review.
+        send_exempt: Whether to send papers that are marked confidential or not for publication.
+        max_requests: The most requests to send. The default is no limit.
+        concurrent_requests: The most requests to send at once. The default is 4.
 
     Returns:
         The pack. Each record cites its page and box, and `diagnostics` lists anything uncertain.
@@ -91,6 +105,7 @@ def parse(
         EncryptedError: The file is encrypted and the password is missing or wrong.
         DamagedError: No page of the file can be read.
         UsageError: An argument is invalid, none of the pages exists, or OCR is required and not installed.
+        ModelError: The model's server refuses the key or does not have the model.
     """
     wanted = checked_parts(parts)
     if tables not in ("auto", "camelot"):
@@ -109,12 +124,16 @@ def parse(
             return _layout_of(document, table_reader)
 
         with _collector_paused():
-            front_only = pages is None and corrections is None and is_pdf(opened, form)
+            front_only = pages is None and corrections is None and reader is None and is_pdf(opened, form)
             pack = parse_front(lay_out_pages, gather, wanted, merged=file is not source) if front_only else None
-            pack = pack or gather(lay_out_pages(pages))
+            pack = pack or read_layout(lay_out_pages(pages), reader, wanted).pack
         return pack if corrections is None else with_corrections(pack, corrections)
 
-    with using_profile(profile):
+    options = ModelOptions(
+        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
+        max_requests=max_requests, concurrent_requests=concurrent_requests,
+    )  # fmt: skip
+    with using_profile(profile), reader_of(options) as reader:
         if not isinstance(source, list | tuple):
             return only_parts(parse_file(cast("SourceLike", source)), wanted)
         if not source:
@@ -132,29 +151,13 @@ def gather(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) ->
     return run_stages(layout, parts).pack
 
 
-class Stages(NamedTuple):
-    """The result of a parse, with the pages and the structure that it was read from."""
+def read_layout(layout: DocumentLayout, reader: ModelReader | None, parts: Sequence[PartName] | None = None) -> Stages:
+    """Parse all of a document after layout. A model, if there is one, is asked about the papers that `parts` needs."""
+    if reader is None:
+        return run_stages(layout)
+    from agendaparse.pipeline.model import run_with_model
 
-    layout: DocumentLayout
-    labelled: LabelledPack
-    pack: AgendaPack
-
-
-def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> Stages:
-    """Run the stages after layout. Each returns a value and leaves its input unchanged."""
-    layout = infer_printed_pages(break_pages_at_papers(layout))
-    document, ctx = layout.source, _context(layout)
-
-    index = index_agenda(layout, ctx)
-    cut = split(layout, index.ranges, index.titles, index.last_page)
-    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
-    papers = assign_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
-    labelled = label_pack(papers, index.agenda, parts or ALL_PARTS, ctx)
-    pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
-    pack = with_profile_names(pack, ctx)
-
-    notes = (*document.notes, *layout.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
-    return Stages(layout, labelled, checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx))
+    return run_with_model(layout, reader, parts)
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:
@@ -162,16 +165,6 @@ def _layout_of(document: Document, table_reader: TableReader | None) -> Document
     if table_reader is not None:
         reread(layout, table_reader)
     return layout
-
-
-def _context(layout: DocumentLayout) -> Context:
-    printed = {page.number: page.printed_number for page in layout.pages if page.printed_number is not None}
-    return Context(printed, layout.source.properties, paged=layout.paged, measured=layout.source.measured)
-
-
-def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:
-    where = () if note.page is None else (ctx.cite_box(note.page, note.box),)
-    return Diagnostic(code=note.code, message=note.message, where=where)
 
 
 @contextmanager

@@ -114,6 +114,10 @@ class UsageError(AgendaParseError):
     exit_code = 2
 
 
+class ModelError(UsageError):
+    """The model's server refuses every request: the key is wrong, the model is unknown or the credit is spent."""
+
+
 class SourceError(AgendaParseError):
     """The file could not be found or read."""
 

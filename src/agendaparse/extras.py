@@ -21,6 +21,7 @@ EXTRAS: dict[str, tuple[str, ...]] = {
     "inspect": ("pillow>=10",),
     "camelot": ("camelot-py>=2.0",),
     "plots": ("matplotlib>=3.9",),
+    "model": ("openai>=2", "platformdirs>=4"),
     "ocr": ("numpy>=2", "opencv-python-headless>=4.11"),
 }
 """The requirements of each extra, as in pyproject.toml."""

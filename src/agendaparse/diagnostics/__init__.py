@@ -10,7 +10,7 @@ from difflib import get_close_matches
 from types import MappingProxyType
 
 from agendaparse.arguments import checks_types
-from agendaparse.diagnostics import corrections, files, meetings, quality, tables
+from agendaparse.diagnostics import corrections, files, meetings, model, quality, tables
 from agendaparse.diagnostics.entry import CatalogueEntry, Severity
 from agendaparse.errors import UsageError
 
@@ -21,6 +21,7 @@ SUBJECTS: Mapping[str, tuple[CatalogueEntry, ...]] = {
     "Signs of a bad parse": quality.ENTRIES,
     "Meetings, agendas and minutes": meetings.ENTRIES,
     "RAG tables and work plans": tables.ENTRIES,
+    "The language model": model.ENTRIES,
     "Saved corrections": corrections.ENTRIES,
 }
 """The entries grouped by subject."""

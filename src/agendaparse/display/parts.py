@@ -100,6 +100,14 @@ def describe_quality(quality: Quality | None) -> str:
     return joined((verdict, quality.coverage is not None and f"coverage {quality.coverage:.0%}"))
 
 
+def describe_model(pack: AgendaPack) -> str:
+    """Which parts a language model chose, in one line; empty if none read the pack."""
+    uses = [section.model for section in pack.sections if section.model]
+    names = ", ".join(dict.fromkeys(use.name for use in uses))
+    parts = ", ".join(dict.fromkeys(part for use in uses for part in use.parts)) or "nothing"
+    return f"Chosen by a language model ({names}): {parts}" if uses else ""
+
+
 def _agenda_title(item: AgendaItem) -> str:
     return item.title + " (exempt)" * item.exempt + " (withdrawn)" * item.withdrawn
 

@@ -8,7 +8,6 @@ from itertools import cycle
 from textwrap import fill, shorten
 from typing import NamedTuple
 
-from agendaparse.api import run_stages
 from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
@@ -24,6 +23,7 @@ from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
+from agendaparse.pipeline.stages import run_stages
 from agendaparse.roles.papers.kinds import feature_contributions, kinds_of
 from agendaparse.roles.rag import cell_roles
 

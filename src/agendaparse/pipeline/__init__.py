@@ -1,1 +1,1 @@
-"""The stages that work on a whole pack. `agendaparse.api.gather` calls them in order."""
+"""The stages that work on a whole pack. `stages.run_stages` calls them in order."""

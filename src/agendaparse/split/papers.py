@@ -79,6 +79,7 @@ def split(
     ranges: Mapping[str, tuple[int, int]],
     titles: Mapping[str, str] | None = None,
     agenda_end: int = 0,
+    given: Mapping[int, SectionKind] | None = None,
 ) -> Split:
     """Cut a document into its papers.
 
@@ -87,17 +88,23 @@ def split(
         ranges: The printed page range of each agenda item.
         titles: The title of each agenda item, by which papers without stamps are assigned.
         agenda_end: The last PDF page on which an agenda item is printed.
+        given: The first PDF page and the kind of each paper, if a second reader has decided them.
     """
     paging = read_paging(layout.pages) if layout.paged else Paging(None, len(layout.pages))
     list_end = _list_end(layout)
     starts = find_starts(layout, paging, ranges, titles or {}, agenda_end)
     starts = [start for start in starts if start.page == 1 or start.page > list_end]
+    if given is not None:
+        starts = [*(start for start in starts if start.page in given), *(Start(page, "title") for page in given)]
     runs = cut_pages(layout.pages, starts)
     first_printed = next((index for index, run in enumerate(runs) if any(page.items for page in run)), 0)
     papers = [
         _paper(run, starts, first=index <= first_printed, paged=layout.paged, has_agenda=run[0].number <= list_end)
         for index, run in enumerate(runs)
     ]
+    for paper in papers:
+        if kind := (given or {}).get(paper.first_page):
+            paper.kind, paper.kind_probabilities = kind, {kind: 1.0}
     assign_items(papers, paging, ranges, titles or {})
     _link_appendices(papers, paged=layout.paged)
     for paper in papers:

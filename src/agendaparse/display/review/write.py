@@ -11,19 +11,20 @@ from hashlib import sha256
 from html import escape
 from importlib.resources import files
 from string import Template
-from typing import Any, cast
+from typing import Any, Unpack, cast
 
 from agendaparse import __version__
-from agendaparse.api import run_stages
+from agendaparse.api import read_layout
 from agendaparse.arguments import checks_types
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
-from agendaparse.display.parts import describe_quality
+from agendaparse.display.parts import describe_model, describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
@@ -46,6 +47,7 @@ def review(
     corrections: str | os.PathLike[str] | None = None,
     progress: Callable[[int, int], None] | None = None,
     profile: ProfileLike | None = None,
+    **model_options: Unpack[ModelOptions],
 ) -> str:
     """Make a page that shows a document next to its parsed data, for checking and correcting.
 
@@ -60,6 +62,7 @@ def review(
         corrections: Corrections saved from an earlier review, to continue from: a file, or a folder of them.
         profile: The council's own names and wording, as in `parse`.
         progress: Called after each page is rendered, with the number of pages done and the total.
+        **model_options: `model` and the other options of the model reader, as in `parse`.
 
     Returns:
         A self-contained HTML page. Write it to a file and open it in a browser; it needs no network.
@@ -70,7 +73,7 @@ def review(
     if isinstance(source, AgendaPack):
         return _render_html(source, [], iter(()), corrections, page)
     parts: list[ReviewData] = []
-    with using_profile(profile):
+    with using_profile(profile), reader_of(model_options) as reader:
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
         for file in (paper for one in given for paper in papers_in(open_source(one))):
             document = read(file, password=password, ocr=ocr, form=form)
@@ -80,7 +83,7 @@ def review(
             layout = lay_out_pack(document)
             read_pack = pack
             if read_pack is None:
-                layout, _, read_pack = run_stages(layout)
+                layout, _, read_pack = read_layout(layout, reader)
             parts.append(ReviewData(read_pack, page_blocks(layout, read_pack), images))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
     return _render_html(*combined, corrections, page)
@@ -125,7 +128,7 @@ def _render_html(
         "pack": pack.model_dump(mode="json", exclude={"sections": {"__all__": {"blocks"}}}),  # the pages show the text
         "pages": pages,
         "first": first,
-        "quality": describe_quality(pack.quality),
+        "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
         "schema": _cached_schema(),
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
         **_saved_changes(pack, corrections),

@@ -1,0 +1,44 @@
+"""Diagnostics of the model reader."""
+
+from agendaparse.diagnostics.entry import CatalogueEntry
+
+ENTRIES = (
+    CatalogueEntry(
+        "model-failed",
+        "warning",
+        "The model gave no answer, or one that is not JSON of the requested form. The paper has the rules' result.",
+        "Follow the advice in the message. A model that fails often is too small: name a larger one with --model.",
+    ),
+    CatalogueEntry(
+        "model-unanswered",
+        "info",
+        "A request waits for its answer file, or for a run with a budget left. The paper has the rules' result.",
+        "Save the answer as the message says, or raise --max-requests. Then run the same command again.",
+    ),
+    CatalogueEntry(
+        "model-rejected",
+        "info",
+        "A part of the model's answer quotes text that is not printed, omits most of the paper, or fails more checks "
+        "than the rules' reading. That part has the rules' result.",
+        "Nothing, if the result is right. Otherwise name a larger model with --model, or correct it in a review page.",
+    ),
+    CatalogueEntry(
+        "model-withheld",
+        "info",
+        "A paper is marked confidential, exempt or not for publication, so it was not sent to the model.",
+        "If the server may see it, add --send-exempt.",
+    ),
+    CatalogueEntry(
+        "model-disagrees",
+        "warning",
+        "The model and the rules disagree on a decision, a vote or an attendance status, and the message gives both. "
+        "It is `info` if one of them only found more.",
+        "Compare both with the page given in `where`. `Section.model.parts` says whose value the result has.",
+    ),
+    CatalogueEntry(
+        "model-contradicted",
+        "warning",
+        "The model gave a status, role or outcome that the words it pointed at do not mean. Their meaning is kept.",
+        "Check the value on the page given in `where`.",
+    ),
+)

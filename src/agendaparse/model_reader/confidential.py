@@ -1,0 +1,60 @@
+"""Find the pages that are marked confidential, so that they are not sent to a model."""
+
+from __future__ import annotations
+
+from agendaparse.document import PageLayout
+from agendaparse.document.texts import opening_texts
+from agendaparse.grammar import lazy_regex as regex
+
+TOP_BLOCKS = 3  # of any page, which can be a protective marking
+TITLE_BLOCKS = 25  # of the first page of a paper
+MAX_MARK_CHARS = 400  # a marking may give its ground
+
+_MARK = r"""
+    (?: (?:strictly|highly|commercial(?:ly)?\ in|private\ (?:and|&)|official[\s:–-]+) \s* )?
+    (?: confidential | confidence | exempt | restricted | sensitive | private | in[\ -]camera
+      | closed\ (?:session|meeting) (?=\ minutes)
+      | public[\ -]excluded | part\ (?:2|ii|two) \W+ (?:exempt|confidential|private|closed)
+      | cyfrinachol | eithriedig )
+"""
+_NOT_FOR_PUBLICATION = r"not\ for\ (?:publication|public\ (?:release|circulation|disclosure)) | ddim\ i.w\ [gc]yhoeddi"
+_MARKING = regex.compile(
+    rf"""
+    \W* (?:
+        (?: (?:this\ (?:report|paper|document|appendix)\ is | part\ \w+ | {_MARK}) \W+ )?
+        (?:{_NOT_FOR_PUBLICATION}) \b .*                                        # Not for publication by virtue of ...
+      | (?: (?:classification|status|access(?:\ level)?|open\W+(?:or\ )?exempt | this\ \w+\ is) \W+ (?:fully\ )? )?
+        {_MARK}                                                                 # Classification: Exempt
+        (?: \W+ (?:minutes|report|appendix|annex|paper|document|information|draft) (?:\ \w{{1,2}})? )?  # Exempt minutes
+        (?: \W* | \s*[:(–—-] .* | \ (?:by\ virtue|under|minutes\ of) \b .* )    # Exempt under paragraph 3
+    )
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_PRIVATE_PACK = regex.compile(r"\((?:private|restricted)\b", regex.IGNORECASE)
+_ANSWERED_NO = regex.compile(r"[:?–—-]\s*(?:no|none|n/a|not applicable)\b\W*$", regex.IGNORECASE)
+_MARK_IN_MARGIN = regex.compile(
+    rf"(?<!non[\ -]|not\ )\b(?:{_NOT_FOR_PUBLICATION}|confidential|exempt)\b", regex.I | regex.VERBOSE
+)
+
+
+def is_marked(page: PageLayout, *, first: bool) -> bool:
+    """Whether a page is marked confidential, exempt or not for publication.
+
+    Args:
+        page: The page.
+        first: Whether it has a title block, anywhere in which the marking may be.
+    """
+    if any(_MARK_IN_MARGIN.search(one.text) or is_marking(one.text) for one in page.furniture):
+        return True
+    return any(map(is_marking, opening_texts(page)[: TITLE_BLOCKS if first else TOP_BLOCKS]))
+
+
+def is_marked_title(title: str) -> bool:
+    """Whether the title in a file's properties marks all of it: "(Private Pack)Agenda Document for Cabinet"."""
+    return _PRIVATE_PACK.match(title) is not None or _MARK_IN_MARGIN.search(title) is not None
+
+
+def is_marking(text: str) -> bool:
+    """Whether a text is a protective marking, as opposed to a sentence that mentions one."""
+    return _MARKING.fullmatch(text[:MAX_MARK_CHARS]) is not None and _ANSWERED_NO.search(text[-30:]) is None

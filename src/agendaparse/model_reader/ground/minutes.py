@@ -1,0 +1,253 @@
+"""Ground the attendance and the items of minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import pairwise
+from typing import Any, Literal, NamedTuple, cast, get_args
+
+from agendaparse import models
+from agendaparse.grammar.applications.outcomes import read_outcome
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.capitals import name_case
+from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
+from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.debates.votes import outcome_of
+from agendaparse.grammar.names.parse import parse_role
+from agendaparse.model_reader import answer
+from agendaparse.model_reader.ground import values
+from agendaparse.model_reader.ground.values import Grounder
+from agendaparse.model_reader.text import Position, Span
+
+ItemField = Literal["declarations", "motions", "resolutions", "actions", "applications"]
+ABSENT = ("apologies", "absent")
+
+
+class Placed(NamedTuple):
+    """A record, with the first and last position of the text that it was cut from."""
+
+    record: models.Record
+    start: Position
+    end: Position
+
+
+@dataclass(frozen=True, slots=True)
+class ItemDraft:
+    """A minute as the model read it.
+
+    Attributes:
+        heading: The minute with only its number, title and level; None for the rest of an earlier minute.
+        start: The start of its heading.
+        end: The end of its heading.
+        records: Its records, for each field that the answer speaks of.
+    """
+
+    heading: models.MinuteItem | None
+    start: Position
+    end: Position
+    records: dict[ItemField, list[Placed]] = field(default_factory=dict)
+
+
+def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) -> Iterator[models.Attendance]:
+    """Yield each attendee whose name and status are printed."""
+    for group in lists:
+        status, label = ground.choice(group.status, group.status_words, _status_reader(group.status))
+        for one in group.people or ():
+            person, name = ground.person(one.name)
+            if person is None or status is None:
+                ground.missing += person is not None
+                continue
+            role, role_words = ground.choice(one.role, one.role_words, read_chair_role)
+            position, position_words = ground.value(one.position, values.title)
+            absent, absent_name = ground.person(one.substitute_for)
+            where = ground.where(name, label, role_words, position_words, absent_name)
+            yield models.Attendance(
+                person=person, status=status, role=role, position=position, substituting_for=absent, where=where
+            )
+
+
+def _status_reader(chosen: models.AttendanceStatus | None) -> Callable[[str], models.AttendanceStatus | None]:
+    """A label only decides whether people were there: members, officers and guests are often listed together."""
+
+    def read(words: str) -> models.AttendanceStatus | None:
+        kind = (attendance_label(f"{words.rstrip(':')}:") or (None,))[0]
+        is_status = kind in get_args(models.AttendanceStatus)
+        return cast("models.AttendanceStatus", kind) if is_status and (kind in ABSENT) != (chosen in ABSENT) else None
+
+    return read
+
+
+def read_chair_role(words: str) -> models.ChairRole | None:
+    """The role of chair or vice-chair that some words name."""
+    role = parse_role(words)
+    return "chair" if role == "chair" else "vice_chair" if role == "vice_chair" else None
+
+
+def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterator[ItemDraft]:
+    """Yield the minutes of one window."""
+    for item in items:
+        number, number_words = ground.value(item.number, values.number)
+        title, title_words = ground.value(item.title, values.title)
+        records = _records(item, ground)
+        if spans := [span for span in (number_words, title_words) if span]:
+            where = ground.where(*spans)
+            heading = models.MinuteItem(number=number, title=title, level=int(bool(item.sub_item)), where=where)
+            yield ItemDraft(heading, min(span.start for span in spans), max(span.end for span in spans), records)
+        elif starts := [placed.start for found in records.values() for placed in found]:
+            # If the heading was not found, its records must not go to the minute before.
+            heading_lost = models.MinuteItem() if item.number or item.title else None
+            yield ItemDraft(heading_lost, min(starts), min(starts), records)
+
+
+def join_windows(windows: Sequence[tuple[Sequence[ItemDraft], int | None]]) -> list[ItemDraft]:
+    """Join the minutes of overlapping windows, each given with the number of the first entry of the next.
+
+    What starts in an overlap is taken from the later window, which shows how it ends.
+    """
+    joined: list[ItemDraft] = []
+    for drafts, until in windows:
+        covered = max((one.end for draft in joined for found in draft.records.values() for one in found), default=None)
+        for draft in drafts:
+            if until is not None and draft.start.entry >= until:
+                continue
+            records = {
+                name: [one for one in found if _is_between(one, None if draft.heading else covered, until)]
+                for name, found in draft.records.items()
+            }
+            if draft.heading is None and joined:
+                earlier = joined[-1].records
+                records = {name: [*earlier.get(name, ()), *records.get(name, ())] for name in earlier | records}
+                joined[-1] = replace(joined[-1], records=records)
+            else:
+                joined.append(replace(draft, records=records))
+    return sorted(joined, key=lambda draft: draft.start)
+
+
+def _is_between(placed: Placed, covered: Position | None, until: int | None) -> bool:
+    return (covered is None or placed.start >= covered) and (until is None or placed.start.entry < until)
+
+
+def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[Placed]]:
+    readers: dict[ItemField, Callable[[Any, Grounder], Placed | None]] = {
+        "declarations": _declaration,
+        "motions": _motion,
+        "resolutions": _resolution,
+        "actions": _action,
+        "applications": ground_application,
+    }
+    return {
+        name: [placed for one in given if (placed := read(one, ground))]
+        for name, read in readers.items()
+        if (given := getattr(item, name)) is not None
+    }
+
+
+def _placed(record: models.Record, ground: Grounder, *spans: Span | None) -> Placed | None:
+    """Cite a record. One for which no pointer was found is dropped."""
+    found = [span for span in spans if span is not None]
+    if not found:
+        return None
+    cited = record.model_copy(update={"where": ground.where(*found)})
+    return Placed(cited, min(span.start for span in found), max(span.end for span in found))
+
+
+def _declaration(one: answer.Declaration, ground: Grounder) -> Placed | None:
+    person, name = ground.person(one.name)
+    interest = ground.span(one.interest)
+    if person is None:
+        return None
+    record = models.Declaration(person=person, who=person.raw, interest=interest.text if interest else None)
+    return _placed(record, ground, name, interest)
+
+
+def _action(one: answer.Action, ground: Grounder) -> Placed | None:
+    text = ground.span(one.text)
+    owner, owner_words = ground.value(one.owner, values.title)
+    return _placed(models.Action(text=text.text, owner=owner), ground, text, owner_words) if text else None
+
+
+def ground_application(one: answer.Application, ground: Grounder) -> Placed | None:
+    """An application, if its reference or its site is printed."""
+    reference, reference_words = ground.value(one.reference, values.title)
+    site, site_words = ground.value(one.site, values.title)
+    proposal = ground.span(one.proposal)
+    outcome, decision = ground.choice(one.outcome, one.outcome_words, read_outcome)
+    if reference is None and site is None:
+        return None
+    record = models.Application(
+        reference=reference,
+        site=site,
+        proposal=proposal.text if proposal else None,
+        outcome=outcome,
+        outcome_raw=decision.text if decision else None,
+    )
+    return _placed(record, ground, reference_words, site_words, proposal, decision)
+
+
+def _motion(one: answer.Motion, ground: Grounder) -> Placed | None:
+    text = ground.span(one.text)
+    proposer, proposer_name = ground.person(one.mover)
+    seconder, seconder_name = ground.person(one.seconder)
+    outcome, declared = ground.choice(one.outcome, one.outcome_words, outcome_of)
+    vote, counted = _vote(one, ground)
+    record = models.Motion(
+        kind=one.kind or "original",
+        text=text.text if text else None,
+        proposer=proposer,
+        seconder=seconder,
+        outcome=outcome,
+        vote=vote,
+    )
+    return _placed(record, ground, text, proposer_name, seconder_name, declared, *counted)
+
+
+def _vote(one: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, list[Span]]:
+    unanimous = ground.span(one.unanimous_words)
+    sides, spans = {}, [unanimous] if unanimous else []
+    for name, side in (("ayes", one.ayes), ("noes", one.noes), ("abstentions", one.abstentions)):
+        if side is not None:
+            count, figure = ground.value(side.count, values.count)
+            voters = [ground.person(pointer) for pointer in side.names or ()]
+            found = [span for span in (figure, *(span for _, span in voters)) if span is not None]
+            people = tuple(person for person, _ in voters if person is not None)
+            sides[name] = models.VoteSide(count=count, people=people, where=ground.where(*found))
+            spans += found
+    return models.Vote(**sides, unanimous=unanimous is not None, where=ground.where(*spans)) if spans else None, spans
+
+
+def _resolution(one: answer.Resolution, ground: Grounder) -> Placed | None:
+    cue, span = ground.span(one.cue), ground.span(one.text)
+    if cue is None or span is None:
+        return None
+    opening = opening_cue(f"{cue.text.rstrip(':')}:", emphasised=True)
+
+    def classify(text: str) -> tuple[models.ResolutionKind, str | None]:
+        kind = decision_kind(text, opening.verb if opening else "resolved")
+        return kind, name_case(recommended_to(f"{cue.text} {text}") or "") or None if kind == "recommended" else None
+
+    clauses = []
+    for clause in clauses_in(span, ground):
+        kind, to = classify(clause.text)
+        clauses.append(models.ResolutionClause(**dict(clause), kind=kind, to=to))
+    kind, to = classify(span.text)
+    return _placed(models.Resolution(kind=kind, to=to, text=span.text, clauses=tuple(clauses)), ground, span, cue)
+
+
+def clauses_in(span: Span, ground: Grounder) -> list[models.Clause]:
+    """The lettered or numbered clauses of a text: its outermost list items or, failing those, labels inside it."""
+    blocks = [one.entry.block if one.start == 0 else None for one in span.fragments]
+    labelled = [(index, block) for index, block in enumerate(blocks) if block and block.numeral and not block.bullet]
+    outermost = min((block.level for _, block in labelled), default=0)
+    starts = [(index, block) for index, block in labelled if block.level == outermost]
+    if len(starts) < 2:
+        return [
+            models.Clause(label=one.label, text=one.text, where=ground.where(span)) for one in split_clauses(span.text)
+        ]
+    clauses = []
+    for (first, block), (end, _) in pairwise([*starts, (len(blocks), starts[0][1])]):
+        part = Span(span.fragments[first:end])
+        text = part.text.removeprefix(block.label or "").strip()
+        clauses.append(models.Clause(label=block.numeral or "", text=text, where=ground.where(part)))
+    return clauses

@@ -1,0 +1,216 @@
+"""Ground a whole paper, from the answers for its windows, and the starts of the papers in a pack."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Generic, TypeVar
+
+from agendaparse import models
+from agendaparse.grammar.capitals import name_case
+from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell
+from agendaparse.grammar.reports.answers import parse_yes_no
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.recommendations import split_lead_in
+from agendaparse.model_reader import answer
+from agendaparse.model_reader.ground import values
+from agendaparse.model_reader.ground.minutes import (
+    ABSENT,
+    ItemDraft,
+    clauses_in,
+    ground_application,
+    ground_attendance,
+    ground_items,
+    join_windows,
+    read_chair_role,
+)
+from agendaparse.model_reader.ground.values import Grounder
+from agendaparse.model_reader.text import Span, words_of
+
+MAX_MISSING_SHARE = 0.1  # of the pointers of a part that can still be used
+MAX_BODY_WORDS = 20  # in the name of a council or committee
+
+T = TypeVar("T")
+A = TypeVar("A")
+Answered = Sequence[tuple[answer.PaperAnswer, Grounder]]
+
+
+@dataclass(frozen=True, slots=True)
+class Part(Generic[T]):
+    """The records of one part of a paper, with the number of its pointers and of those that were not found."""
+
+    records: Sequence[T]
+    pointers: int
+    missing: int
+
+    @property
+    def is_grounded(self) -> bool:
+        """Whether nearly all its pointers were found."""
+        return self.missing <= MAX_MISSING_SHARE * self.pointers
+
+
+@dataclass(frozen=True, slots=True)
+class Field:
+    """A field of the heading. Its value is None if the answer states that the paper has none."""
+
+    name: str
+    value: object
+    where: tuple[models.Where, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """A paper as the model read it. A part is None if the answer does not speak of it."""
+
+    kind: answer.PaperKind | None
+    heading: Part[Field]
+    membership: Part[models.Member] | None
+    agenda: Part[models.AgendaItem] | None
+    attendance: Part[models.Attendance] | None
+    items: Part[ItemDraft] | None
+    recommendations: Part[models.Recommendation] | None
+    contacts: Part[models.Contact] | None
+    applications: Part[models.Record] | None
+    conflicts: Sequence[models.Diagnostic]
+
+    @property
+    def parts(self) -> list[Part[Any]]:
+        """The parts that the answer speaks of, after the heading."""
+        parts = (self.membership, self.agenda, self.attendance, self.items, self.recommendations, self.contacts)
+        return [part for part in (*parts, self.applications) if part is not None]
+
+
+def ground_paper(answered: Answered) -> Reading:
+    """Ground the answers for the windows of one paper. The heading and the kind are those of the first."""
+    first, ground = answered[0]
+    heading = Part(list(_heading(first, ground)), ground.pointers, ground.missing)
+    attendance = _part(answered, lambda one: one.attendance, ground_attendance)
+    items = _part(answered, lambda one: one.items, lambda items, g: [(list(ground_items(items, g)), g.window.until)])
+    return Reading(
+        kind=first.kind,
+        heading=heading,
+        membership=_part(answered[:1], lambda one: one.membership, _members),
+        agenda=_part(answered, lambda one: one.agenda, _agenda),
+        attendance=attendance and replace(attendance, records=_once_each(attendance.records)),
+        items=Part(join_windows(items.records), items.pointers, items.missing) if items else None,
+        recommendations=_part(answered, lambda one: one.recommendations, _recommendations),
+        contacts=_part(answered, lambda one: one.contacts, _contacts),
+        applications=_part(answered, lambda one: one.applications, _applications),
+        conflicts=[conflict for _, grounder in answered for conflict in grounder.conflicts],
+    )
+
+
+def ground_starts(answered: Sequence[tuple[answer.StartsAnswer, Grounder]]) -> Part[tuple[int, models.SectionKind]]:
+    """The first page and kind of each paper. A start needs its first words on its page, or an empty page."""
+    starts: list[tuple[int, models.SectionKind]] = []
+    listed = [(paper, ground) for found, ground in answered for paper in found.papers or ()]
+    for paper, ground in listed:
+        shown = [entry for entry in ground.window.entries if entry.page == paper.page]
+        words = ground.span(paper.first_words)
+        is_empty = bool(shown) and not any(entry.block for entry in shown)
+        is_found = is_empty or (paper.kind != "blank" and words is not None and words.fragments[0].entry in shown)
+        if is_found and paper.page is not None and paper.kind is not None:
+            starts.append((paper.page, paper.kind))
+    return Part(starts, len(listed), len(listed) - len(starts))
+
+
+def _part(
+    answered: Answered,
+    select: Callable[[answer.PaperAnswer], Sequence[A] | None],
+    ground_all: Callable[[Sequence[A], Grounder], Iterable[T]],
+) -> Part[T] | None:
+    """Ground one part over all windows, and count its pointers."""
+    given = [(found, ground) for one, ground in answered if (found := select(one)) is not None]
+    records: list[T] = []
+    pointers = missing = 0
+    for found, ground in given:
+        before = ground.pointers, ground.missing
+        records += ground_all(found, ground)
+        pointers, missing = pointers + ground.pointers - before[0], missing + ground.missing - before[1]
+    return Part(records, pointers, missing) if given else None
+
+
+def _heading(found: answer.PaperAnswer, ground: Grounder) -> Iterator[Field]:
+    readers: dict[str, Callable[[Span], object]] = {
+        "council": _body,
+        "committee": _body,
+        "date": values.date,
+        "time": values.time,
+        "venue": _body,
+        "title": values.title,
+        "author": values.title,
+    }
+    for name, read in readers.items():
+        pointer = getattr(found, name)
+        value, span = ground.value(pointer, read)
+        if span is not None or pointer == "":
+            yield Field(name, value, ground.where(span))
+    is_key, span = ground.choice(found.key_decision, found.key_decision_words, parse_yes_no)
+    if span is not None:
+        yield Field("key_decision", is_key, ground.where(span))
+
+
+def _body(span: Span) -> str | None:
+    text = values.title(span)
+    return name_case(text) if text and len(text.split()) <= MAX_BODY_WORDS else None
+
+
+def _once_each(attendance: Sequence[models.Attendance]) -> list[models.Attendance]:
+    """Make one entry of compatible statements on a person. Contradictory ones stay two."""
+    entries: dict[tuple[object, ...], models.Attendance] = {}
+    for one in attendance:
+        key = (one.status in ABSENT, *words_of(one.person.name))
+        first = entries.setdefault(key, one)
+        if first.role is None and one.role is not None:
+            entries[key] = first.model_copy(update={"role": one.role, "where": (*first.where, *one.where)})
+    return list(entries.values())
+
+
+def _members(members: Sequence[answer.Member], ground: Grounder) -> Iterator[models.Member]:
+    for one in members:
+        person, name = ground.person(one.name)
+        chosen = None if one.role == "member" else one.role
+        role, words = ground.choice(chosen, one.role_words, read_chair_role)
+        if person is not None:
+            yield models.Member(person=person, role=role or "member", where=ground.where(name, words))
+
+
+def _agenda(items: Sequence[answer.AgendaItem], ground: Grounder) -> Iterator[models.AgendaItem]:
+    for one in items:
+        number, number_words = ground.value(one.number, values.number)
+        title, words = ground.value(one.title, values.title)
+        pages, range_words = ground.value(one.pages, _page_range)
+        until = ground.window.until
+        if title and words is not None and (until is None or words.start.entry < until):
+            where = ground.where(number_words, words, range_words)
+            yield models.AgendaItem(number=number, title=title, pages=pages, level=int(bool(one.sub_item)), where=where)
+
+
+def _page_range(span: Span) -> models.PageRange | None:
+    found = find_page_range(span.text) or parse_pages_cell(span.text)
+    if found is None or found.first is None or found.last is None or found.first > found.last:
+        return None
+    return models.PageRange(first=found.first, last=found.last)
+
+
+def _recommendations(pointers: Sequence[str], ground: Grounder) -> Iterator[models.Recommendation]:
+    for span in filter(None, map(ground.span, pointers)):
+        text = split_lead_in(span.text)[1] or span.text
+        yield models.Recommendation(text=text, clauses=tuple(clauses_in(span, ground)), where=ground.where(span))
+
+
+def _contacts(contacts: Sequence[answer.Contact], ground: Grounder) -> Iterator[models.Contact]:
+    for one in contacts:
+        person, name = ground.person(one.name)
+        role, role_words = ground.value(one.role, values.title)
+        telephone, digits = ground.span(one.telephone), None
+        email, address = ground.value(one.email, lambda span: next((one.value for one in find_emails(span.text)), None))
+        if telephone is not None and any(map(str.isdecimal, telephone.text)):
+            digits = next((one.value for one in find_telephones(telephone.text)), telephone.text)
+        if person is not None:
+            where = ground.where(name, role_words, telephone, address)
+            yield models.Contact(name=person.name, role=role, telephone=digits, email=email, where=where)
+
+
+def _applications(applications: Sequence[answer.Application], ground: Grounder) -> Iterator[models.Record]:
+    return (placed.record for one in applications if (placed := ground_application(one, ground)))

@@ -1,0 +1,138 @@
+"""Ground single values: texts, numbers, names, dates, counts and words from closed lists."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Callable, Iterable
+from typing import TypeVar
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import parse_date
+from agendaparse.grammar.debates.votes import parse_number
+from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.names.parse import find_people, parse_person
+from agendaparse.grammar.values import has_digits
+from agendaparse.model_reader.pointers import locate
+from agendaparse.model_reader.requests import Window
+from agendaparse.model_reader.store import StoredAnswer
+from agendaparse.model_reader.text import Location, NumberedText, Span, locations_of, words_of
+from agendaparse.models import Diagnostic, Person, Where
+
+T = TypeVar("T")
+Cite = Callable[[Iterable[Location]], tuple[Where, ...]]
+
+MAX_NAME_WORDS = 7
+MAX_NUMBER_CHARS = 24
+MAX_TITLE_WORDS = 120
+
+_BRACKETS = regex.compile(r"[()\[\]]")
+_NEGATIONS = ("not", "no", "non", "nid", "heb")
+
+
+class Grounder:
+    """Cuts the values of one answer from the text of its window, and counts the pointers that fail.
+
+    Attributes:
+        window: The request and its text.
+        pointers: The number of pointers read so far.
+        missing: How many of them were not found, or did not select a value of the right type.
+        conflicts: A diagnostic for each word from a closed list that the printed words contradict.
+    """
+
+    def __init__(self, window: Window, answer: StoredAnswer, cite: Cite) -> None:
+        """Take an answer and the function that makes citations."""
+        self.window = window
+        self.pointers = self.missing = 0
+        self.conflicts: list[Diagnostic] = []
+        self._text, self._selectors, self._cite = NumberedText(window.entries), answer.selectors, cite
+
+    def where(self, *spans: Span | None) -> tuple[Where, ...]:
+        """The evidence for some spans."""
+        return self._cite(locations_of(filter(None, spans)))
+
+    def value(self, pointer: str | None, read: Callable[[Span], T | None]) -> tuple[T, Span] | tuple[None, None]:
+        """Find a pointer and read its words. Both results are None if there is no pointer or either step fails."""
+        if not pointer:
+            return None, None
+        self.pointers += 1
+        selector = self._selectors.get(pointer)
+        span = None if selector is None else locate(selector, self._text)
+        value = None if span is None else read(span)
+        if span is None or value is None:
+            self.missing += 1
+            return None, None
+        return value, span
+
+    def span(self, pointer: str | None) -> Span | None:
+        """The text that a pointer selects."""
+        return self.value(pointer, lambda span: span)[1]
+
+    def person(self, pointer: str | None) -> tuple[Person, Span] | tuple[None, None]:
+        """The person that a pointer names."""
+        return self.value(pointer, self._person)
+
+    def choice(
+        self, chosen: T | None, pointer: str | None, read: Callable[[str], T | None]
+    ) -> tuple[T, Span] | tuple[None, None]:
+        """A word from a closed list, which needs printed words that state it.
+
+        Args:
+            chosen: The model's word.
+            pointer: The pointer at the words that state it.
+            read: The grammar's reading of such words. If it gives another value, that is kept, with a diagnostic.
+        """
+        span = None if chosen is None else self.span(pointer)
+        if chosen is None or span is None:
+            return None, None
+        words = f"{span.word_before} {span.text}" if span.word_before.lower() in _NEGATIONS else span.text
+        printed = read(words)
+        if printed is None or printed == chosen:
+            return chosen, span
+        message = f"The model read “{words[:80]}” as {chosen!r}, but the words mean {printed!r}, which is kept."
+        self.conflicts.append(Diagnostic(code="model-contradicted", message=message, where=self.where(span)))
+        return printed, span
+
+    def _person(self, span: Span) -> Person | None:
+        text = span.text.strip(" ,;:")
+        if has_digits(text) or len(text.split()) > MAX_NAME_WORDS or not any(map(str.isupper, text)):
+            return None
+        read = parse_person(text)
+        if read is not None and not (read.name in text and text.endswith(read.raw)):
+            read = None  # the grammar would drop a part of the name
+        name = read.name if read else text
+        titled = next((one for one in find_people(f"{span.word_before} {text}") if one.name == name), None) or read
+        return Person(
+            name=name,
+            office=titled.office if titled else None,
+            post_nominals=titled.post_nominals if titled else (),
+            raw=titled.raw if titled else text,
+            where=self.where(span),
+        )
+
+
+def title(span: Span) -> str | None:
+    """A heading or a field, without the punctuation that separates it from what follows."""
+    return None if len(span.text.split()) > MAX_TITLE_WORDS else span.text.rstrip(" :;,–-")
+
+
+def number(span: Span) -> str | None:
+    """The number of an item, without brackets and a closing full stop: "5(a)." is "5a"."""
+    return None if len(span.text) > MAX_NUMBER_CHARS else _BRACKETS.sub("", span.text).rstrip(" .:")
+
+
+def date(span: Span) -> dt.date | None:
+    """The date that the words give."""
+    return parse_date(span.text)
+
+
+def time(span: Span) -> dt.time | None:
+    """The first time of day that the words give."""
+    return next((one.time for one in find_meeting_times(f"at {span.text}")), None)
+
+
+def count(span: Span) -> int | None:
+    """The one number that the words give, in digits or in words."""
+    if (whole := parse_number(span.text.strip(" ()[].,;:"))) is not None:
+        return whole
+    numbers = [value for word in words_of(span.text) if (value := parse_number(word)) is not None]
+    return numbers[0] if len(numbers) == 1 else None

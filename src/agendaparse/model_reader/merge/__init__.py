@@ -1,0 +1,5 @@
+"""Merging: for each part of a paper, choose between the rules' records and the model's."""
+
+from agendaparse.model_reader.merge.parts import FRONT_KINDS, Check, Merged, is_other_kind, merge_paper
+
+__all__ = ["FRONT_KINDS", "Check", "Merged", "is_other_kind", "merge_paper"]

@@ -1,0 +1,223 @@
+"""Choose, part by part, between the two readings of one paper.
+
+The model's part is taken if nearly all its pointers were found, it does not omit most of what the rules found, and it
+passes the checks at least as well. Otherwise the rules' part stays.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from agendaparse import models
+from agendaparse.model_reader.ground import Cite, Part, Reading
+from agendaparse.model_reader.merge import disagreements
+from agendaparse.model_reader.merge.records import (
+    completed,
+    completed_agenda,
+    completed_items,
+    name_key,
+    text_key,
+    with_evidence,
+)
+from agendaparse.model_reader.text import Entry, words_of
+
+MIN_SHARE_OF_RULES = 0.5  # of the rules' records, below which a part omits most of the paper
+
+Check = Callable[[models.AgendaPack], int]
+"""Counts the warnings that the checks raise on a pack."""
+
+SECTION_KINDS: dict[str, models.SectionKind] = {
+    "minutes": "minutes",
+    "agenda_and_minutes": "minutes",
+    "agenda": "front_sheet",
+    "report": "report",
+}
+FRONT_KINDS = ("front_sheet", "supplement_letter")
+
+
+@dataclass(slots=True)
+class Merged:
+    """One paper after the merge.
+
+    Attributes:
+        pack: A pack with only this paper's section and records.
+        parts: The names of the parts that were taken from the model.
+        rejected: The reason for each part of the answer that was not taken.
+        diagnostics: The disagreements.
+    """
+
+    pack: models.AgendaPack
+    parts: list[str] = field(default_factory=list)
+    rejected: dict[str, str] = field(default_factory=dict)
+    diagnostics: list[models.Diagnostic] = field(default_factory=list)
+
+
+def is_other_kind(reading: Reading, rules: models.AgendaPack) -> models.SectionKind | None:
+    """The model's kind of paper, if it differs from the rules' and its records support it at least half as well."""
+    kind, section = SECTION_KINDS.get(reading.kind or ""), rules.sections[0]
+    if kind is None or kind == section.kind or (kind in FRONT_KINDS and section.kind in FRONT_KINDS):
+        return None
+    if reading.kind == "agenda_and_minutes" and section.kind in FRONT_KINDS and rules.meeting is None:
+        return None
+    own: dict[str, Iterable[Part[Any] | None]] = {
+        "minutes": (reading.attendance, reading.items),
+        "front_sheet": (reading.agenda, reading.membership),
+        "report": (reading.recommendations, reading.contacts),
+    }
+    found = sum(len(part.records) for part in own[kind] if part and part.is_grounded)
+    before = len(rules.agenda) + sum(len(one.items) + len(one.attendance) for one in rules.minutes)
+    before += sum(len(one.recommendations) + len(one.contact_officers) for one in rules.reports)
+    return kind if found > 1 and found >= MIN_SHARE_OF_RULES * before else None
+
+
+def merge_paper(
+    rules: models.AgendaPack, reading: Reading, entries: Sequence[Entry], cite: Cite, check: Check
+) -> Merged:
+    """Merge the two readings of a paper.
+
+    Args:
+        rules: A pack with only the paper's section and the rules' records from it.
+        reading: The model's reading.
+        entries: The paper's text.
+        cite: Makes citations.
+        check: Counts the warnings of a pack.
+    """
+    merge, kind = _Merge(Merged(rules), check), rules.sections[0].kind
+    claimed = SECTION_KINDS.get(reading.kind or "")
+    if kind in FRONT_KINDS and (claimed == "front_sheet" or reading.kind == "agenda_and_minutes"):
+        merge.front_sheet(reading)
+    elif kind != claimed:
+        if kind in (*FRONT_KINDS, "minutes", "report"):
+            merge.result.rejected["kind"] = f"it takes the paper for {reading.kind or 'no kind'} without showing why"
+    elif kind == "minutes":
+        merge.minutes(reading, entries, cite)
+        if reading.kind == "agenda_and_minutes" and rules.parts is None:
+            merge.front_sheet(reading)
+    else:
+        merge.report(reading)
+    if merge.result.parts:
+        merge.result.diagnostics += reading.conflicts
+    return merge.result
+
+
+@dataclass(slots=True)
+class _Merge:
+    result: Merged
+    check: Check
+
+    def front_sheet(self, reading: Reading) -> None:
+        pack = self.result.pack
+        if reading.agenda is not None:
+            self._offer(
+                "agenda", reading.agenda, "pack", "agenda", completed_agenda(reading.agenda.records, pack.agenda)
+            )
+        if reading.membership is not None:
+            members = completed(reading.membership.records, pack.membership, lambda one: name_key(one.person), "party")
+            self._offer("membership", reading.membership, "pack", "membership", members)
+        self._heading(reading, "meeting", main="agenda")
+
+    def minutes(self, reading: Reading, entries: Sequence[Entry], cite: Cite) -> None:
+        rules = self._record("minutes")
+        if reading.attendance is not None:
+            attendance = completed(
+                reading.attendance.records,
+                rules.attendance,
+                lambda one: name_key(one.person),
+                "position",
+                "substituting_for",
+            )
+            self._offer("attendance", reading.attendance, "minutes", "attendance", attendance)
+            self.result.diagnostics += disagreements.on_attendance(attendance, rules.attendance)
+        if reading.items is not None:
+            items = completed_items(reading.items.records, rules.items, entries, cite)
+            self._offer("items", reading.items, "minutes", "items", items)
+            self.result.diagnostics += disagreements.on_items(items, rules.items)
+        self._heading(reading, "minutes", main="items")
+
+    def report(self, reading: Reading) -> None:
+        rules = self._record("reports")
+        if reading.recommendations is not None:
+            found = completed(
+                reading.recommendations.records, rules.recommendations, lambda one: text_key(one.text), "to"
+            )
+            self._offer("recommendations", reading.recommendations, "reports", "recommendations", found)
+        if reading.contacts is not None:
+            fields = ("role", "telephone", "email")
+            contacts = completed(
+                reading.contacts.records, rules.contact_officers, lambda one: text_key(one.name), *fields
+            )
+            self._offer("contacts", reading.contacts, "reports", "contact_officers", contacts)
+        if reading.applications is not None:
+            self._offer(
+                "applications", reading.applications, "reports", "applications", tuple(reading.applications.records)
+            )
+        self._heading(reading, "reports", main="recommendations")
+
+    def _offer(self, name: str, part: Part[Any], owner: str, field: str, records: tuple[Any, ...]) -> None:
+        """Put the model's records in place of a field of the rules' record, unless there is a reason not to."""
+        record = self._record(owner)
+        before = getattr(record, field)
+        if not records and not before and part.is_grounded:
+            return
+        candidate = self._with(owner, record.model_copy(update={field: records}))
+        if not part.is_grounded:
+            self.result.rejected[name] = f"{part.missing} of its {part.pointers} quotes are not in the text"
+            return
+        gain = self.check(self._with(owner, record)) - self.check(candidate)
+        if gain <= 0 and _size(records) < MIN_SHARE_OF_RULES * _size(before):
+            self.result.rejected[name] = "it omits most of what the rules found"
+        elif gain < 0:
+            self.result.rejected[name] = "it passes fewer checks than the rules' reading"
+        else:
+            self.result.pack = candidate
+            self.result.parts.append(name)
+
+    def _heading(self, reading: Reading, owner: str, *, main: str) -> None:
+        """Take the heading's fields. They are few, so they are trusted only as far as the rest of the answer is."""
+        record, heading = self._record(owner), reading.heading
+        pointers = sum(part.pointers for part in (heading, *reading.parts))
+        missing = sum(part.missing for part in (heading, *reading.parts))
+        is_trusted = Part((), pointers, max(0, missing - 1)).is_grounded and (
+            main in self.result.parts or not getattr(self.result.pack if main == "agenda" else record, main)
+        )
+        changes: dict[str, object] = {}
+        for one in heading.records:
+            name = "commenced" if one.name == "time" and owner == "minutes" else one.name
+            if name not in type(record).model_fields:
+                continue
+            before = getattr(record, name)
+            if (is_trusted or (before is None and self.result.parts)) and not _is_same(one.value, before):
+                changes[name] = one.value
+                record = with_evidence(record, one.where)
+        if changes:
+            self.result.pack = self._with(owner, record.model_copy(update=changes))
+            self.result.parts += ["heading"] * ("heading" not in self.result.parts)
+        elif not self.result.parts and not is_trusted:
+            self.result.rejected.setdefault(main, "it omits most of the paper")
+
+    def _record(self, owner: str) -> Any:
+        """The record that owns a part: the pack, its meeting, or its one set of minutes or report."""
+        pack = self.result.pack
+        if owner == "pack":
+            return pack
+        if owner == "meeting":
+            return pack.meeting or models.Meeting()
+        section = pack.sections[0]
+        empty = models.Minutes if owner == "minutes" else models.Report
+        return next(iter(getattr(pack, owner)), None) or empty(agenda_item=section.agenda_item, where=section.where)
+
+    def _with(self, owner: str, record: Any) -> models.AgendaPack:
+        changes = dict(record) if owner == "pack" else {owner: record if owner == "meeting" else (record,)}
+        return self.result.pack.model_copy(update=changes)
+
+
+def _size(records: Sequence[models.Record]) -> int:
+    """The number of records, with the decisions under minutes."""
+    items = (one for one in records if isinstance(one, models.MinuteItem))
+    return len(records) + sum(max(len(item.resolutions), len(item.motions)) for item in items)
+
+
+def _is_same(value: object, other: object) -> bool:
+    return words_of(value) == words_of(other) if isinstance(value, str) and isinstance(other, str) else value == other

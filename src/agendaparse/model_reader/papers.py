@@ -1,0 +1,63 @@
+"""Take a pack apart into one pack for each paper, and put it together again."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TypeVar
+
+from agendaparse.model_reader.merge import FRONT_KINDS
+from agendaparse.models import AgendaPack, Minutes, Report
+
+R = TypeVar("R", Minutes, Report)
+
+
+def by_paper(pack: AgendaPack) -> list[AgendaPack]:
+    """A pack for each section, with its minutes or reports. That of the front sheet has the meeting and the agenda."""
+    minutes, reports = _by_section(pack, pack.minutes), _by_section(pack, pack.reports)
+    front = front_index(pack)
+    return [
+        AgendaPack(
+            source=pack.source,
+            sections=(section,),
+            minutes=tuple(minutes.get(index, ())),
+            reports=tuple(reports.get(index, ())),
+            **(
+                {"meeting": pack.meeting, "membership": pack.membership, "agenda": pack.agenda}
+                if index == front
+                else {}
+            ),
+        )
+        for index, section in enumerate(pack.sections)
+    ]
+
+
+def joined(pack: AgendaPack, papers: Sequence[AgendaPack]) -> AgendaPack:
+    """Return the pack with the sections and records of its papers."""
+    front = papers[front_index(pack)]
+    return pack.model_copy(
+        update={
+            "meeting": front.meeting,
+            "membership": front.membership,
+            "agenda": front.agenda,
+            "minutes": tuple(one for paper in papers for one in paper.minutes),
+            "reports": tuple(one for paper in papers for one in paper.reports),
+            "sections": tuple(paper.sections[0] for paper in papers),
+        }
+    )
+
+
+def front_index(pack: AgendaPack) -> int:
+    """The index of the section that announces the meeting: the front sheet, else a letter, else the first."""
+    kinds = [section.kind for section in pack.sections]
+    return next((kinds.index(kind) for kind in FRONT_KINDS if kind in kinds), 0)
+
+
+def _by_section(pack: AgendaPack, records: Sequence[R]) -> Mapping[int, Sequence[R]]:
+    """Group records by the index of their section. One whose section is unknown stays with the record before it."""
+    indexes = {id(section): index for index, section in enumerate(pack.sections)}
+    grouped: dict[int, list[R]] = {}
+    index = 0
+    for record in records:
+        index = indexes.get(id(pack.section_of(record)), index)
+        grouped.setdefault(index, []).append(record)
+    return grouped

@@ -1,0 +1,136 @@
+"""Pointers, as a model writes them, and selectors, as they are stored.
+
+A pointer names a block of the request and quotes it: "[7] Allotment rents", or "[9] that the rent ... [10] 1 October."
+Block numbers change when layout does, so `anchor` turns a pointer into a selector, which has the quote with its page
+and context like a W3C text quote selector. `locate` finds a selector in the text that this version lays out.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import takewhile
+
+from pydantic import BaseModel
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import fold
+from agendaparse.model_reader.text import NumberedText, Span, words_of
+
+CONTEXT_WORDS = 8  # stored on each side of a quote
+NEIGHBOURS = 3  # blocks by which a pointer's number may be wrong
+
+_BLOCK_NUMBER = regex.compile(r"\[(\d{1,9})(?: [a-z ]{1,12})?\]")
+_ELLIPSIS = regex.compile(r"\.{3}|…")
+_LEADING_PUNCTUATION = regex.compile(r"[^\p{L}\p{N}\s]{0,4}")
+_TRAILING_PUNCTUATION = regex.compile(r"(?r)[^\p{L}\p{M}\p{N}\s]{0,4}")
+
+
+class Quote(BaseModel):
+    """Words of a request, with what identifies them among their other occurrences.
+
+    Attributes:
+        exact: The words, as the model quoted them.
+        page: The PDF page of their block.
+        prefix: The words before them.
+        suffix: The words after them.
+        position: The number of words before them in the request.
+    """
+
+    exact: str
+    page: int | None
+    prefix: str
+    suffix: str
+    position: int
+
+
+class Selector(BaseModel):
+    """A span of text: the words that it starts with and, if it is longer, those that it ends with."""
+
+    start: Quote
+    end: Quote | None = None
+
+
+def anchor(pointer: str, text: NumberedText) -> Selector | None:
+    """Find a pointer in the text of its request. Return None if it is malformed or its words are not there."""
+    quotes = _quotes(pointer)
+    if not quotes:
+        return None
+    first = _nearest(*quotes[0], text, ending=False, earliest=0)
+    if first is None or len(quotes) == 1:
+        return None if first is None else Selector(start=first)
+    last = _nearest(*quotes[-1], text, ending=True, earliest=first.position)
+    return None if last is None else Selector(start=first, end=last)
+
+
+def locate(selector: Selector, text: NumberedText) -> Span | None:
+    """Return the printed text that a selector selects, or None if this text does not have it."""
+    closing = selector.end or selector.start
+    first = _best_occurrence(selector.start, text, earliest=0)
+    last = first if selector.end is None or first is None else _best_occurrence(closing, text, earliest=first)
+    if first is None or last is None:
+        return None
+    start, end = text.bounds[first][0], text.bounds[last + len(words_of(closing.exact)) - 1][1]
+    leading = _LEADING_PUNCTUATION.match(selector.start.exact)
+    trailing = _TRAILING_PUNCTUATION.match(closing.exact)
+    start -= _agreeing(leading[0][::-1] if leading else "", text.text[max(0, start - 4) : start][::-1])
+    end += _agreeing(trailing[0] if trailing else "", text.text[end : end + 4])
+    return text.span(start, end)
+
+
+def _quotes(pointer: str) -> list[tuple[int, str]]:
+    """The block numbers of a pointer, each with the words after it. "[3] The rent ... October" gives two."""
+    before, *parts = _BLOCK_NUMBER.split(pointer)
+    if before.strip():
+        return []
+    return [
+        (int(number), words.strip(" |\n"))
+        for number, quoted in zip(parts[::2], parts[1::2], strict=True)
+        for words in _ELLIPSIS.split(quoted)
+        if words_of(words)
+    ]
+
+
+def _nearest(number: int, quoted: str, text: NumberedText, *, ending: bool, earliest: int) -> Quote | None:
+    """The occurrence of some words in a block or, failing that, in the nearest neighbour."""
+    words = words_of(quoted)
+
+    def rank(start: int) -> tuple[int, bool, bool]:
+        last = start + len(words) - 1
+        blocks = text.entry_of(start).number, text.entry_of(last).number
+        ends_block = last + 1 == len(text.words) or text.entry_of(last + 1).number != blocks[1]
+        printed = text.text[text.bounds[start][0] : text.bounds[last][1]]
+        return max(blocks[0] - number, number - blocks[1], 0), ending and not ends_block, printed not in quoted
+
+    start = min((one for one in text.occurrences(words) if one >= earliest), key=rank, default=None)
+    if start is None or rank(start)[0] > NEIGHBOURS:
+        return None
+    prefix, suffix = _context(text, start, len(words))
+    page = text.entry_of(start).page
+    return Quote(exact=quoted, page=page, prefix=" ".join(prefix), suffix=" ".join(suffix), position=start)
+
+
+def _best_occurrence(quote: Quote, text: NumberedText, *, earliest: int) -> int | None:
+    """The occurrence with the most of the quote's context; then the one on its page; then the nearest."""
+    words, prefix, suffix = words_of(quote.exact), quote.prefix.split()[::-1], quote.suffix.split()
+
+    def rank(start: int) -> tuple[int, bool, int]:
+        before, after = _context(text, start, len(words))
+        shared = _shared(before[::-1], prefix) + _shared(after, suffix)
+        return -shared, text.entry_of(start).page != quote.page, abs(start - quote.position)
+
+    return min((one for one in text.occurrences(words) if one >= earliest), key=rank, default=None)
+
+
+def _context(text: NumberedText, start: int, length: int) -> tuple[Sequence[str], Sequence[str]]:
+    end = start + length
+    return text.words[max(0, start - CONTEXT_WORDS) : start], text.words[end : end + CONTEXT_WORDS]
+
+
+def _agreeing(quoted: str, printed: str) -> int:
+    """The number of punctuation marks that a quote and the printed text both have next to the words."""
+    return _shared(map(fold, quoted), map(fold, printed))
+
+
+def _shared(one: Iterable[str], other: Iterable[str]) -> int:
+    """The length of the common start of two sequences."""
+    return sum(takewhile(bool, map(str.__eq__, one, other)))

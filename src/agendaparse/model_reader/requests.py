@@ -1,0 +1,160 @@
+"""What is asked: a whole paper, windows of long minutes, an excerpt of a long report, or the tops of a pack's pages.
+
+A request's key names the file and the pages, not the text, so a stored answer outlives a change in layout.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+from typing import Any
+
+from agendaparse.document import PageLayout
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.model_reader import prompts
+from agendaparse.model_reader.answer import Answer, PaperAnswer, StartsAnswer, strict_schema
+from agendaparse.model_reader.text import Entry, entries_of, render
+
+HASH_CHARS = 20  # of the file's SHA-256 in a key
+WINDOW_PAGES = 8  # the last is also the first of the next window
+PAGE_CHARS = 3_000  # that count as a page in a source without pages
+OPENING_PAGES = 3  # of a long report
+STARTS_PAGES = 60  # in one request for the starts of papers
+TOP_BLOCKS = 12  # shown of each page there
+TOP_BLOCK_CHARS = 100
+
+_STARTS = "-starts"
+_TEXT_HEADING = "\n# The text\n\n"
+_REPORT_CUE = regex.compile(r"recommendation|argymhell|\bcontact|report author|is asked to", regex.IGNORECASE)
+_MAX_CUE_OFFSET = 40  # characters into a block, within which a cue is a heading or label
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """One question to a model. A callable given as `model` receives it, and returns the answer's JSON.
+
+    Attributes:
+        key: The name under which the answer is stored: the start of the file's hash, and the pages.
+        prompt: The instructions and the text. Nothing else is sent.
+    """
+
+    key: str
+    prompt: str
+
+    @property
+    def form(self) -> type[Answer]:
+        """The pydantic model of the answer."""
+        return StartsAnswer if self.key.endswith(_STARTS) else PaperAnswer
+
+    @property
+    def schema(self) -> dict[str, Any]:
+        """The JSON Schema of the answer, for structured output."""
+        return strict_schema(self.form)
+
+    @property
+    def text(self) -> str:
+        """The numbered text, without the instructions."""
+        return self.prompt.partition(_TEXT_HEADING)[2]
+
+
+@dataclass(frozen=True, slots=True)
+class Window:
+    """A request with the entries that it shows.
+
+    Attributes:
+        request: The request.
+        entries: The entries.
+        until: The number of the first entry that the next window shows too; None for the last window.
+    """
+
+    request: Request
+    entries: Sequence[Entry]
+    until: int | None = None
+
+
+def paper_windows(sha256: str, pages: range, entries: Sequence[Entry], *, excerpt: bool) -> list[Window]:
+    """The requests for one paper.
+
+    Args:
+        sha256: The hash of the file.
+        pages: The paper's PDF pages. In a source without pages, the parts that the split made.
+        entries: Its text.
+        excerpt: Whether, if it is long, the parts that a report's fields are in are enough.
+    """
+    by_page = _by_page(entries, pages)
+    name = f"{sha256[:HASH_CHARS]}-p{pages[0]}-{pages[-1]}"
+    if len(by_page) <= WINDOW_PAGES:
+        return [_window(name, prompts.PAPER, entries)]
+    if excerpt:
+        return [_window(f"{name}-excerpt", prompts.PAPER, _excerpt(by_page))]
+    windows = []
+    for count, first in enumerate(range(0, len(by_page) - 1, WINDOW_PAGES - 1), 1):
+        shown = [entry for page in by_page[first : first + WINDOW_PAGES] for entry in page]
+        if shown:
+            windows.append(_window(f"{name}-part{count}", prompts.PAPER, shown))
+    following = [*(window.entries[0].number for window in windows[1:]), None]
+    return [replace(window, until=until) for window, until in zip(windows, following, strict=True)]
+
+
+def starts_windows(sha256: str, pages: Sequence[PageLayout], withheld: Collection[int]) -> list[Window]:
+    """The requests for the starts of the papers among some pages. They do not show the pages that are withheld."""
+    windows = []
+    for _, grouped in groupby(pages, key=lambda page: (page.number - 1) // STARTS_PAGES):
+        group = list(grouped)
+        entries: list[Entry] = []
+        for page in group:
+            entries += _top_of(page, len(entries) + 1)
+        key = f"{sha256[:HASH_CHARS]}-p{group[0].number}-{group[-1].number}{_STARTS}"
+        shown = [entry for entry in entries if entry.page not in withheld]
+        windows.append(replace(_window(key, prompts.STARTS, shown), entries=entries))
+    return windows
+
+
+def _window(key: str, instructions: str, entries: Sequence[Entry]) -> Window:
+    return Window(Request(key, f"{instructions}{_TEXT_HEADING}{render(entries)}\n"), entries)
+
+
+def _by_page(entries: Sequence[Entry], pages: range) -> list[list[Entry]]:
+    """The entries of each page. Text without pages is cut into runs of about a page."""
+    if all(entry.page is None for entry in entries):
+        return list(_runs(entries))
+    grouped: list[list[Entry]] = [[] for _ in pages]
+    index = 0
+    for entry in entries:  # a cell that runs over a page is followed by cells of the page before
+        index = max(index, min((entry.page or pages[0]) - pages[0], len(pages) - 1))
+        grouped[index].append(entry)
+    return grouped
+
+
+def _runs(entries: Iterable[Entry]) -> Iterator[list[Entry]]:
+    run: list[Entry] = []
+    size = 0
+    for entry in entries:
+        if size >= PAGE_CHARS:
+            yield run
+            run, size = [], 0
+        run.append(entry)
+        size += len(entry.text)
+    yield run
+
+
+def _excerpt(by_page: Sequence[Sequence[Entry]]) -> list[Entry]:
+    """The opening pages, the last page, and each page with a cue and the one after it, up to a limit."""
+    cued = [index for index, page in enumerate(by_page) if any(map(_has_report_cue, page))]
+    wanted = [*range(OPENING_PAGES), len(by_page) - 1, *(near for index in cued for near in (index, index + 1))]
+    chosen = [index for index in dict.fromkeys(wanted) if index < len(by_page)][: WINDOW_PAGES + OPENING_PAGES]
+    return [entry for index in sorted(chosen) for entry in by_page[index]]
+
+
+def _has_report_cue(entry: Entry) -> bool:
+    return _REPORT_CUE.search(entry.text[:_MAX_CUE_OFFSET]) is not None
+
+
+def _top_of(page: PageLayout, first: int) -> list[Entry]:
+    """The running heads and the first blocks of a page, shortened."""
+    entries = entries_of(page.items, page, {}, paged=True, first=first)[:TOP_BLOCKS]
+    if not any(entry.block for entry in entries):
+        note = "picture" if page.images and not page.blank else "empty"
+        entries.append(Entry(first + len(entries), "", page.number, note))
+    return [replace(entry, text=entry.text[:TOP_BLOCK_CHARS], page=page.number) for entry in entries]

@@ -1,0 +1,238 @@
+"""The text of a paper as numbered blocks: what a model is shown, and what its pointers select from."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import accumulate, pairwise
+from typing import NamedTuple
+
+from agendaparse.document import Block, Box, Item, PageLayout, Table
+from agendaparse.document.blocks import boxes_by_page, lines_with
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import fold
+
+Location = tuple[int | None, Box | None]
+"""A page and a box on it."""
+
+_WORD = regex.compile(r"\p{L}[\p{L}\p{M}]*|\p{N}+")
+_BRACKETED_NUMBER = regex.compile(r"\[(?=\s*\d)")
+_MARKER = regex.compile(r"(?m)^=== page (?P<page>\d+) ===$|\[(?P<number>\d+)(?: [a-z ]+)?\] ")
+_GAP = "..."
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """One numbered text.
+
+    Attributes:
+        number: Its number, which is unique in the paper and counts up in reading order.
+        text: Its words, with the number or letter of a list item.
+        page: The PDF page that it starts on; None if there is none to show.
+        hint: How it is printed ("bold"), or what it is if it is not in the body ("logo").
+        block: Its block; None for a running head, a logo's alternative text or the file's title.
+        box: The box of a running head or logo.
+        same_row: Whether it follows another entry in a table row.
+    """
+
+    number: int
+    text: str
+    page: int | None = None
+    hint: str = ""
+    block: Block | None = None
+    box: Box | None = None
+    same_row: bool = False
+
+
+class Position(NamedTuple):
+    """A character of a paper: the number of its entry, and its offset there."""
+
+    entry: int
+    offset: int
+
+
+class Fragment(NamedTuple):
+    """The characters of one entry that a span covers."""
+
+    entry: Entry
+    start: int
+    end: int
+
+    @property
+    def text(self) -> str:
+        """The printed text."""
+        return self.entry.text[self.start : self.end]
+
+    def locations(self) -> list[Location]:
+        """The printed lines that hold the text."""
+        block = self.entry.block
+        if block is None:
+            return [(self.entry.page, self.entry.box)]
+        return [(line.page, line.box) for line in lines_with(block.lines, self.text)] or block.where
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    """Consecutive printed text, in one entry or several."""
+
+    fragments: tuple[Fragment, ...]
+
+    @classmethod
+    def of(cls, entries: Iterable[Entry]) -> Span:
+        """The whole of some entries."""
+        return cls(tuple(Fragment(entry, 0, len(entry.text)) for entry in entries))
+
+    @property
+    def text(self) -> str:
+        """The printed text, with a space between entries."""
+        return " ".join(fragment.text for fragment in self.fragments)
+
+    @property
+    def start(self) -> Position:
+        """Its first character."""
+        return Position(self.fragments[0].entry.number, self.fragments[0].start)
+
+    @property
+    def end(self) -> Position:
+        """The character after its last."""
+        return Position(self.fragments[-1].entry.number, self.fragments[-1].end)
+
+    @property
+    def word_before(self) -> str:
+        """The word that precedes it in its first entry; empty at the start of the entry."""
+        first = self.fragments[0]
+        return first.entry.text[: first.start].rstrip().rpartition(" ")[2]
+
+
+def locations_of(spans: Iterable[Span]) -> list[Location]:
+    """One box for each page that the spans are on, in page order."""
+    found = [one for span in spans for fragment in span.fragments for one in fragment.locations()]
+    boxed = sorted(((page, box) for page, box in found if page is not None and box is not None), key=lambda one: one[0])
+    return boxes_by_page(boxed) if boxed else list(dict.fromkeys(found))
+
+
+def words_of(text: str) -> list[str]:
+    """The words and numbers of a text, in the form in which quotes are compared."""
+    return [fold(word) for word in _WORD.findall(text)]
+
+
+class NumberedText:
+    """Entries with an index of their words. Quotes match whole words, whatever their case and punctuation.
+
+    Attributes:
+        entries: The entries in order.
+        text: Their texts, joined by spaces.
+        words: Every word, as `words_of` gives it.
+        bounds: The start and end of each word in `text`.
+    """
+
+    def __init__(self, entries: Sequence[Entry]) -> None:
+        """Index the entries."""
+        self.entries = entries
+        self.text = " ".join(entry.text for entry in entries)
+        self.bounds = [match.span() for match in _WORD.finditer(self.text)]
+        self.words = [fold(self.text[start:end]) for start, end in self.bounds]
+        self._offsets = [0, *accumulate(len(entry.text) + 1 for entry in entries)]
+        self._indexes: dict[str, list[int]] = defaultdict(list)
+        for index, word in enumerate(self.words):
+            self._indexes[word].append(index)
+
+    @classmethod
+    def from_request(cls, rendered: str) -> NumberedText:
+        """Read the entries back from what `render` wrote, without their blocks."""
+        entries, page = [], None
+        for marker, following in pairwise([*_MARKER.finditer(rendered), None]):
+            if marker is not None and marker["page"]:
+                page = int(marker["page"])
+            elif marker is not None:
+                text = rendered[marker.end() : following.start() if following else None].partition("\n")[0]
+                entries.append(Entry(int(marker["number"]), text.removesuffix(" | "), page))
+        return cls(entries)
+
+    def occurrences(self, words: Sequence[str]) -> list[int]:
+        """The index of the first word of each occurrence of some words."""
+        wanted = list(words)
+        starts = self._indexes.get(wanted[0], ()) if wanted else ()
+        return [start for start in starts if self.words[start : start + len(wanted)] == wanted]
+
+    def entry_of(self, word: int) -> Entry:
+        """The entry that holds the word with this index."""
+        return self.entries[bisect_right(self._offsets, self.bounds[word][0]) - 1]
+
+    def span(self, start: int, end: int) -> Span | None:
+        """The span between two offsets in `text`; None if that would join texts that are not printed together."""
+        first, last = (bisect_right(self._offsets, offset) - 1 for offset in (start, end - 1))
+        entries = self.entries[first : last + 1]
+        if any(b.number != a.number + 1 or a.block is None or b.block is None for a, b in pairwise(entries)):
+            return None
+        return Span(
+            tuple(
+                Fragment(entry, max(0, start - offset), min(len(entry.text), end - offset))
+                for entry, offset in zip(entries, self._offsets[first : last + 1], strict=True)
+            )
+        )
+
+
+def render(entries: Sequence[Entry]) -> str:
+    """Write entries for a request: one to a line, the cells of a table row on one line, and a marker for each page."""
+    parts: list[str] = []
+    page, previous = None, None
+    for entry in entries:
+        if previous is not None and entry.number != previous + 1:
+            parts.append(f"\n{_GAP}")
+        new_page = entry.page is not None and entry.page != page
+        if new_page:
+            page = entry.page
+            parts.append(f"\n=== page {page} ===")
+        parts.append(" | " if entry.same_row and not new_page and previous == entry.number - 1 else "\n")
+        text = _BRACKETED_NUMBER.sub("(", entry.text)  # so that the paper cannot imitate the numbering
+        parts.append(f"[{entry.number}{' ' * bool(entry.hint)}{entry.hint}] {text}")
+        previous = entry.number
+    return "".join(parts).lstrip("\n")
+
+
+def entries_of(
+    items: Sequence[Item], page: PageLayout, properties: Mapping[str, str], *, paged: bool, first: int = 1
+) -> list[Entry]:
+    """Number the text of a paper, after the texts around it that may name its council, committee or date.
+
+    Args:
+        items: Its blocks and tables.
+        page: Its first page.
+        properties: The file's properties, if they describe this paper.
+        paged: Whether the source has pages.
+        first: The number of the first entry.
+    """
+    shown = page.number if paged else None
+    around = [
+        (properties.get("Title"), None, "file title", None),
+        *((image.alt, shown, "logo", image.box) for image in page.images),
+        *((one.text, shown, "margin", one.box) for one in page.furniture),
+    ]
+    entries: list[Entry] = []
+    for text, number, hint, box in around:
+        if text and _WORD.search(text):
+            entries.append(Entry(first + len(entries), " ".join(text.split()), number, hint, box=box))
+    for block, same_row in _blocks(items):
+        if text := " ".join(block.full_text.split()):
+            number = block.first_page if paged else None
+            entries.append(Entry(first + len(entries), text, number, _hint(block), block, same_row=same_row))
+    return entries
+
+
+def _blocks(items: Sequence[Item]) -> Iterator[tuple[Block, bool]]:
+    """Yield each block, and whether it starts a later cell of a table row."""
+    for item in items:
+        if not isinstance(item, Table):
+            yield item, False
+            continue
+        for row in item.rows:
+            for column, cell in enumerate(cell for cell in row if cell.text):
+                yield from ((block, column > 0 and index == 0) for index, block in enumerate(cell.blocks))
+
+
+def _hint(block: Block) -> str:
+    styles = {"heading": block.kind == "heading", "bold": block.bold, "underlined": block.underlined}
+    return "bullet" if block.bullet else next((name for name, applies in styles.items() if applies), "")

@@ -1,0 +1,57 @@
+"""A server with OpenAI's chat protocol on loopback."""
+
+from __future__ import annotations
+
+import json
+import threading
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from tests.model_reader.samples import UNFAMILIAR_ANSWER, pointed
+
+
+def completion(text, finish_reason="stop"):
+    message = {"role": "assistant", "content": text}
+    usage = {"prompt_tokens": 1000, "completion_tokens": 100, "total_tokens": 1100}
+    return 200, {}, {"choices": [{"index": 0, "message": message, "finish_reason": finish_reason}], "usage": usage}
+
+
+def error(status, message, code=None, **headers):
+    return status, {"retry-after-ms": "1", **headers}, {"error": {"message": message, "code": code}}
+
+
+def answering(body):
+    return completion(json.dumps(pointed(UNFAMILIAR_ANSWER, body["messages"][0]["content"])))
+
+
+class _Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        self.server.seen.append((dict(self.headers), body))
+        status, headers, reply = self.server.respond(body)
+        data = reply if isinstance(reply, bytes) else json.dumps(reply).encode()
+        self.send_response(status)
+        for name, value in {"Content-Type": "application/json", "Content-Length": len(data), **headers}.items():
+            self.send_header(name, str(value))
+        self.end_headers()
+        self.wfile.write(data)
+
+    def log_message(self, *_):
+        pass
+
+
+class _Server(ThreadingHTTPServer):
+    def handle_error(self, *_):
+        """A client that timed out has gone."""
+
+
+@contextmanager
+def chat_server(respond=answering):
+    """Yield a server. `url` is its address, and `seen` has the headers and body of each request."""
+    with _Server(("127.0.0.1", 0), _Handler) as server:
+        server.respond, server.seen, server.url = respond, [], f"http://127.0.0.1:{server.server_port}/v1"
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()

@@ -1,0 +1,63 @@
+"""Pointers select whole printed words, and selectors find them again after the blocks change."""
+
+import pytest
+
+from agendaparse.document import Block
+from agendaparse.model_reader.pointers import anchor, locate
+from agendaparse.model_reader.text import Entry, NumberedText, render
+
+TEXTS = [
+    "Present: Ann Ashby, Bo Elm",
+    "RESOLVED that the “Old Pier” be let",
+    "for £12 a year (plus VAT).",
+    "CARRIED",
+    "That the hall be sold [4] at once.",
+    "CARRIED",
+    *(f"Filler {letter}" for letter in "abcd"),
+]
+
+
+def numbered(texts, numbers=None):
+    numbers = numbers or range(1, len(texts) + 1)
+    return NumberedText([Entry(n, text, 1, block=Block(text=text)) for n, text in zip(numbers, texts, strict=True)])
+
+
+def select(pointer, asked, now=None):
+    selector = anchor(pointer, NumberedText.from_request(render(asked.entries)))
+    return selector and locate(selector, now or asked)
+
+
+@pytest.mark.parametrize(
+    ("pointer", "expected"),
+    [
+        ("[1] Bo Elm", "Bo Elm"),
+        ("[1 bold] BO  ELM", "Bo Elm"),
+        ("[2] Bo Elm", "Bo Elm"),
+        ('[2] "Old Pier"', "“Old Pier”"),
+        ("[3] £12", "£12"),
+        ("[3] $12", "12"),
+        ("[2] be let for £12", "be let for £12"),
+        ("[2] that the ... [3] (plus VAT).", "that the “Old Pier” be let for £12 a year (plus VAT)."),
+        ("[5] That the … at once.", "That the hall be sold [4] at once."),
+        ("[1] Ann Ash", None),
+        ("[3] 2", None),
+        ("[10] Bo Elm", None),
+        ("[3] a year ... [2] RESOLVED", None),
+        ("[2] that the ... [3] each year", None),
+        ("Bo Elm", None),
+        ("[1]", None),
+    ],
+)
+def test_a_pointer_selects(pointer, expected):
+    span = select(pointer, numbered(TEXTS))
+    assert (span and span.text) == expected
+
+
+def test_a_selector_outlives_other_block_numbers():
+    joined = numbered(["Title", " ".join(TEXTS[:3]), *TEXTS[3:]], range(20, 29))
+    assert select("[4] CARRIED", numbered(TEXTS), joined).start == (22, 0)
+    assert select("[6] CARRIED", numbered(TEXTS), joined).start == (24, 0)
+
+
+def test_a_span_does_not_cross_text_that_was_left_out():
+    assert select("[1] Present ... [7] be let", numbered(TEXTS[:2], [1, 7])) is None

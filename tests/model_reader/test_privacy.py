@@ -1,0 +1,76 @@
+"""Hidden text and confidential papers are not sent."""
+
+import pytest
+
+import agendaparse
+from agendaparse.model_reader.confidential import is_marking
+from tests.conftest import FIXTURES
+from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse
+from tests.readers.pdf.build import pdf_of, text
+
+
+@pytest.mark.parametrize(
+    "mark",
+    [
+        "CONFIDENTIAL",
+        "Private and Confidential",
+        "OFFICIAL-SENSITIVE",
+        "Exempt minutes",
+        "Classification: Exempt",
+        "Part 2 - Not for publication",
+        "NOT FOR PUBLICATION by virtue of paragraph 3",
+        "This report is not for publication because it names tenants.",
+        "Public Excluded Minutes",
+    ],
+)
+def test_markings(mark):
+    assert is_marking(mark)
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Classification: Unrestricted",
+        "Exempt: No",
+        "Exempt items",
+        "Private hire fees",
+        "Closed Session",
+        "Appendix 2 is not for publication.",
+        "Confidential waste is collected on Fridays.",
+    ],
+)
+def test_other_uses_of_the_words(words):
+    assert not is_marking(words)
+
+
+def test_a_confidential_paper_is_sent_only_on_request(tmp_path):
+    model, paper = Scripted(UNFAMILIAR_ANSWER), f"NOT FOR PUBLICATION\n\n{UNFAMILIAR}"
+    assert (codes(parse(paper, model, tmp_path)), model.requests) == (["model-withheld"], [])
+    assert parse(paper, model, tmp_path, send_exempt=True).minutes[0].decisions()
+
+
+def test_the_request_for_starts_does_not_show_a_confidential_page(tmp_path):
+    model, path = Scripted("{}"), FIXTURES / "packs" / "marlbeck-committee" / "pack.pdf"
+    agendaparse.parse(path, model=model, answers=tmp_path / "public")
+    assert model.requests[0].key.endswith("starts")
+    assert not any("This report is not for publication" in request.prompt for request in model.requests)
+    agendaparse.parse(path, model=model, answers=tmp_path / "all", send_exempt=True)
+    assert any("This report is not for publication" in request.prompt for request in model.requests)
+
+
+@pytest.mark.parametrize(
+    "hidden",
+    [
+        text("Quigley", y=600, more="3 Tr"),
+        f"1 g {text('Quigley', y=600)}",
+        f"{text('Quigley', y=600)} 90 595 200 20 re f",
+        f"90 595 200 20 re f {text('Quigley', y=600)}",
+    ],
+    ids=["invisible", "white", "covered", "highlighted"],
+)
+def test_hidden_text_is_not_sent(tmp_path, hidden):
+    model = Scripted("{}")
+    agendaparse.parse(pdf_of(f"{text('The tenant has paid no rent.')} {hidden}"), model=model, answers=tmp_path)
+    (request,) = model.requests
+    assert "The tenant" in request.text
+    assert "Quigley" not in request.prompt

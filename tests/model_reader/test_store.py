@@ -1,0 +1,83 @@
+"""Stored answers, request files, and the options."""
+
+import json
+
+import pytest
+
+import agendaparse
+from agendaparse import UsageError
+from agendaparse.model_reader import text
+from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse, pointed, records
+
+PAPER = UNFAMILIAR.encode()
+
+
+def renumber(monkeypatch):
+    """Number the blocks as another version might."""
+    monkeypatch.setitem(text.entries_of.__kwdefaults__, "first", 40)
+
+
+def test_a_second_run_is_free_and_identical(tmp_path):
+    model = Scripted(UNFAMILIAR_ANSWER)
+    first = parse(UNFAMILIAR, model, tmp_path)
+    assert parse(UNFAMILIAR, model, tmp_path) == first
+    assert agendaparse.parse(PAPER, form="markdown", answers=tmp_path) == first
+    assert len(model.requests) == 1
+
+
+def test_an_upgrade_reuses_answers(tmp_path, monkeypatch):
+    first = parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path)
+    renumber(monkeypatch)
+    assert agendaparse.parse(PAPER, form="markdown", answers=tmp_path) == first
+
+
+def test_another_model_is_asked_again_and_a_damaged_answer_too(tmp_path):
+    assert codes(parse(UNFAMILIAR, lambda request: "Sorry.", tmp_path)) == ["model-failed"]
+    model = Scripted(UNFAMILIAR_ANSWER)
+    first = parse(UNFAMILIAR, model, tmp_path)
+    next(tmp_path.glob("*.stored.json")).write_text("{")
+    assert parse(UNFAMILIAR, model, tmp_path) == first
+    assert len(model.requests) == 2
+
+
+def test_answers_are_in_the_users_cache_by_default(tmp_path, monkeypatch):
+    monkeypatch.setattr("platformdirs.user_cache_path", lambda name: tmp_path / name)
+    parse(UNFAMILIAR, UNFAMILIAR_ANSWER, None)
+    assert len(list(tmp_path.glob("agendaparse/answers/*.stored.json"))) == 1
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_manual_answers(tmp_path, monkeypatch, encoding):
+    def run():
+        return agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path / "manual")
+
+    model = Scripted(UNFAMILIAR_ANSWER)
+    expected = parse(UNFAMILIAR, model, tmp_path)
+    assert codes(run()) == ["model-unanswered"]
+    (request,) = (tmp_path / "manual").iterdir()
+    assert request.read_text("utf8") == model.requests[0].prompt
+    answer = request.with_name(request.name.replace("request.md", "answer.json"))
+    answer.write_text("I cannot.", encoding)
+    assert codes(run()) == ["model-failed"]
+    answer.write_text(json.dumps(pointed(UNFAMILIAR_ANSWER, request.read_text("utf8"))), encoding)
+    renumber(monkeypatch)
+    assert records(run()) == records(expected)
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"model": "large"},
+        {"model": "large", "model_url": "localhost:11434"},
+        {"model": 5},
+        {"model": "manual", "model_for": "some"},
+        {"model": "manual", "max_requests": -1},
+        {"model": "manual", "concurrent_requests": 0},
+        {"model_url": "http://127.0.0.1:1/v1"},
+        {"answers": "no-such-folder"},
+    ],
+)
+def test_options_that_do_not_fit(options, monkeypatch):
+    monkeypatch.delenv("AGENDAPARSE_MODEL_URL", raising=False)
+    with pytest.raises(UsageError):
+        agendaparse.parse(PAPER, **options)
