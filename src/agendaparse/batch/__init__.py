@@ -4,19 +4,26 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, Unpack
 
 from agendaparse.archive.open import archive_needed
 from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.errors import UsageError
+from agendaparse.pipeline.model_options import ModelOptions, settings_of
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
     from agendaparse.archive.inputs.sources import FoundFile
+    from agendaparse.archive.storage.folder import Store
     from agendaparse.batch.engines import Engine
+    from agendaparse.batch.model import ModelSetup, WaitingFiles
     from agendaparse.batch.progress import Progress
     from agendaparse.batch.run import Summary
     from agendaparse.corrections import Corrections
+    from agendaparse.model_reader.asking import Usage
+    from agendaparse.model_reader.settings import ModelSettings
     from agendaparse.profiles import Profile, ProfileLike
 
 __all__ = ["run_batch"]
@@ -47,6 +54,7 @@ def run_batch(
     reset_corrections: bool = False,
     council: str | None = None,
     profile: ProfileLike | None = None,
+    **model_options: Unpack[ModelOptions],
 ) -> Summary:
     """Parse many files into an archive.
 
@@ -73,6 +81,8 @@ def run_batch(
         council: The council of papers that do not print theirs, such as separately published reports.
         profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
             with none, are parsed again. Its `council` is the default for the argument `council`.
+        **model_options: `model` and the other options of the model reader, as in `parse`. The archive keeps the
+            answers, and later runs use them whether they name a model or not.
 
     Returns:
         A summary of the run.
@@ -80,6 +90,7 @@ def run_batch(
     Raises:
         UsageError: An option is invalid, an extra is missing, or another run is writing to the archive.
         SourceError: The archive cannot be read or written.
+        ModelError: The model's server refuses the key or does not have the model.
     """
     # Every worker imports this package, so it imports nothing heavy until a run starts.
     with archive_needed():
@@ -91,7 +102,7 @@ def run_batch(
         from agendaparse.readers.scan.availability import INSTALL, ocr_missing
     _check_helpers(engine, progress)
     names = [os.fspath(source) for source in sources]
-    loaded = _load_profile(profile)
+    loaded, settings = _load_profile(profile), settings_of(model_options)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)
     listed = list(lines)
@@ -106,16 +117,20 @@ def run_batch(
     running_engine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
     reporter = progress or suitable()
     try:
-        with reporter:
+        with reporter, _model(settings, store, parser) as (model, waiting, usage):
             _count_files(reporter, names, listed)
             empty: list[str] = []
-            summary = BatchRun(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
+            run = BatchRun(
+                replace(setup, model=model), running_engine, reporter, chunk=chunk or FILES_PER_CHUNK, waiting=waiting
+            )
+            summary = run.execute(
                 reporter.passing(_find_tracking_empty(names, listed, timeout, empty)), redo=redo, retry=retry,
                 reset_corrections=reset_corrections,
             )  # fmt: skip
             rejected = summary.failed or summary.left
             accepted = summary.parsed or summary.duplicates or summary.skipped or summary.corrections_missing
             summary.empty = tuple(names if rejected and not accepted else empty)
+            summary.model = usage
             return summary
     finally:
         if running_engine is not engine:
@@ -128,6 +143,19 @@ def _check_helpers(engine: object, progress: object) -> None:
         raise wrong_type(run_batch, "engine", engine)
     if progress is not None and not hasattr(progress, "passing"):
         raise wrong_type(run_batch, "progress", progress)
+
+
+def _model(
+    settings: ModelSettings | None, store: Store, parser: str
+) -> AbstractContextManager[tuple[ModelSetup | None, WaitingFiles[Any] | None, Usage | None]]:
+    """Open the model reader, if the run names a model or the archive has answers that the default parser can use."""
+    from agendaparse.batch.jobs import ANSWERS_FOLDER
+
+    if settings is None and not (parser == PARSER and store.exists(ANSWERS_FOLDER)):
+        return nullcontext((None, None, None))
+    from agendaparse.batch.model import model_of_run
+
+    return model_of_run(settings, store)
 
 
 def _load_profile(profile: ProfileLike | None) -> Profile | None:

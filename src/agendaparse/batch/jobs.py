@@ -5,22 +5,32 @@ from __future__ import annotations
 import datetime as dt
 import hashlib
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, fields
 from typing import TYPE_CHECKING, Any, Final
 
 if TYPE_CHECKING:
     from agendaparse.archive.storage.folder import Store
+    from agendaparse.batch.model import ModelSetup
     from agendaparse.corrections import Corrections
+    from agendaparse.model_reader.requests import Request
     from agendaparse.profiles import Profile
     from agendaparse.readers import Ocr
 
 _NOT_COLUMNS: Final = frozenset({"job", "pictured", "left"})
+ANSWERS_FOLDER: Final = "answers"
+"""The folder of an archive that holds a language model's answers."""
+MODELLED: Final = "+model-"
+"""Precedes the digest of the model's options in `files.version`, once every request for the file has been answered."""
 CORRECTED: Final = "+corrected-"
 PROFILED: Final = "+profile-"
 """Precedes the digest of the profile in `files.version`."""
 KILLED: Final = frozenset({"timeout", "memory", "crashed"})
 """The reasons for failure after which a file is retried on its own."""
+
+
+class AnswersNeeded(Exception):
+    """Ends a worker's parse when the model has to be asked. Its argument is the requests."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +61,7 @@ class Setup:
         corrections: Saved corrections, by the hash of their paper.
         council: The council of papers that do not print theirs.
         profile: The council's own names and wording. It travels with each job, so workers need no file.
+        model: The model reader, if the run names a model or the archive has answers.
     """
 
     store: Store
@@ -63,11 +74,14 @@ class Setup:
     corrections: Mapping[str, Corrections] = field(default_factory=dict)
     council: str | None = None
     profile: Profile | None = None
+    model: ModelSetup | None = None
 
     def version_for(self, pack: str | None) -> str:
-        """The value of `files.version` for a paper: the parser version, and a mark of its corrections."""
+        """The value of `files.version` for a paper: the parser version, and marks of the model and its corrections."""
         saved = self.corrections.get(pack or "")
-        return f"{self.version}{CORRECTED}{saved.mark}" if saved and saved.changes else self.version
+        is_answered = self.model is not None and self.model.digest and self.model.is_complete
+        version = f"{self.version}{MODELLED}{self.model.digest}" if self.model and is_answered else self.version
+        return f"{version}{CORRECTED}{saved.mark}" if saved and saved.changes else version
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +103,16 @@ class Job:
     pack: str | None
     size: int | None = None
     modified: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Waiting:
+    """A job that needs answers from the model, with the setup and the attempt that it was run with."""
+
+    job: Job
+    requests: Sequence[Request]
+    model: ModelSetup
+    attempt: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +171,11 @@ class Outcome:
 def profile_digest(version: str | None) -> str:
     """The digest of the profile in a value of `files.version`; empty if no profile was used."""
     return (version or "").partition(PROFILED)[2].partition("+")[0]
+
+
+def model_digest(version: str | None) -> str:
+    """The digest of the model's options in a value of `files.version`; empty if it has none."""
+    return (version or "").partition(MODELLED)[2].partition("+")[0]
 
 
 def corrections_mark(version: str | None) -> str:

@@ -15,7 +15,7 @@ from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
-from agendaparse.batch.jobs import FileLimits, Job, Outcome, corrections_mark, file_id, profile_digest
+from agendaparse.batch.jobs import FileLimits, Job, Outcome, corrections_mark, file_id, model_digest, profile_digest
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
@@ -86,7 +86,7 @@ class Planner:
         else:
             self.known.add(job.id, sha)
             done = self.staged.get(job.id)
-            yield done if done is not None and self.known.has_current_profile(done) else job
+            yield done if done is not None and self.known.has_current_options(done.version) else job
 
     def _supersede_failure(self, file: FoundFile) -> None:
         """Note the earlier failures of a file that has been read, and of the zip file and folders that it is in."""
@@ -148,7 +148,7 @@ class KnownFiles:
 
     def __init__(
         self, version: str, *, redo: bool = False, retry: bool = False, marks: Mapping[str, str] | None = None,
-        council: str | None = None,
+        council: str | None = None, model: str = "",
     ) -> None:  # fmt: skip
         """Start with an empty index.
 
@@ -158,7 +158,9 @@ class KnownFiles:
             retry: Treat failed files as outdated.
             marks: Pack → mark of its corrections, empty if they were removed. A paper with another mark is outdated.
             council: The council that the user names for papers that do not print theirs.
+            model: The digest of the model's options, if the run names a model. A paper with another is outdated.
         """
+        self._model = model
         self._version, self._redo, self._retry = version, redo, retry
         self._marks, self._council = marks or {}, canonical_name(council)
         self._unchanged: set[bytes] = set()
@@ -202,7 +204,7 @@ class KnownFiles:
             return True
         if row["status"] == "failed":
             return self._retry or (row["pack"] is not None and row["reason"] == "unreadable")  # a failed download
-        if profile_digest(row["version"]) != profile_digest(self._version):
+        if not self.has_current_options(row["version"]):
             return True
         return row["pack"] in self._marks and self._marks[row["pack"]] != corrections_mark(row["version"])
 
@@ -233,9 +235,10 @@ class KnownFiles:
         """Whether a paper that prints no council should get the one that the user now names."""
         return self._council is not None and council_from != "front" and council != self._council
 
-    def has_current_profile(self, outcome: Outcome) -> bool:
-        """Return whether a file that an interrupted run finished was parsed with this run's profile."""
-        return profile_digest(outcome.version) == profile_digest(self._version)
+    def has_current_options(self, version: str | None) -> bool:
+        """Return whether a result was parsed with this run's profile and, if it names one, its model."""
+        has_model = self._model in ("", model_digest(version))
+        return has_model and profile_digest(version) == profile_digest(self._version)
 
     def is_unchanged(self, found: FoundFile) -> bool:
         """Return whether a file is up to date, judging only by its size and modification time."""

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.storage.corrections import papers_with_corrections, update_corrections
@@ -16,12 +16,16 @@ from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import Catalogue, begin_run, end_run, load_catalogue, new_chunk, sweep
 from agendaparse.batch.engines import Engine
-from agendaparse.batch.jobs import Job, Outcome, Setup
+from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, remove_failures
 from agendaparse.errors import SourceError
+
+if TYPE_CHECKING:
+    from agendaparse.batch.model import WaitingFiles
+    from agendaparse.model_reader.asking import Usage
 
 FILES_PER_CHUNK = 64
 """Default number of files that are committed together."""
@@ -51,6 +55,7 @@ class Summary:
         corrections_missing: Files that keep the result of an earlier release, which applied corrections to them but
             did not store these. They are parsed again when a run is given the corrections.
         dropped: "a profile" or "OCR" → number of files that were stored with it, and parsed again without.
+        model: The requests and tokens, if the run named a model.
     """
 
     parsed: int = 0
@@ -68,6 +73,7 @@ class Summary:
     needs_review: int = 0
     corrections_missing: int = 0
     dropped: dict[str, int] = field(default_factory=dict)
+    model: Usage | None = None
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -105,14 +111,23 @@ class _Chunk:
 class BatchRun:
     """One batch run. Call `execute` once."""
 
-    def __init__(self, setup: Setup, engine: Engine, progress: Progress, *, chunk: int = FILES_PER_CHUNK) -> None:
-        """Prepare a run that commits `chunk` files at a time."""
+    def __init__(
+        self,
+        setup: Setup,
+        engine: Engine,
+        progress: Progress,
+        *,
+        chunk: int = FILES_PER_CHUNK,
+        waiting: WaitingFiles[Any] | None = None,
+    ) -> None:
+        """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need."""
+        self._waiting = waiting
         self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
         self._summary = Summary()
         self._known = KnownFiles(setup.version)
         self._warned: set[str] = set()
         self._stop = threading.Event()
-        self._jobs: dict[Future[Outcome], tuple[Job, _Chunk]] = {}
+        self._jobs: dict[Future[Outcome | Waiting], tuple[Job, _Chunk]] = {}
         self._commits: dict[Future[list[str]], list[Outcome]] = {}
         self._current = _Chunk()
         self._full: list[_Chunk] = []
@@ -147,13 +162,16 @@ class BatchRun:
                 sweep(store, catalogue)
             marks = self._store_corrections(catalogue, reset=reset_corrections)
             known = self._known = KnownFiles(
-                self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council
-            ).load(catalogue)
+                self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council,
+                model=self._setup.model.digest if self._setup.model else "",
+            ).load(catalogue)  # fmt: skip
             staged = {} if redo or retry else read_staged(store)
             plan = Planner(known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds)
             try:
                 self._run_jobs(plan(found))
-                self._retry_killed()
+                while self._retries and not self._stop.is_set():
+                    self._retry_killed()
+                    self._run_jobs(iter(()))  # those that now wait for answers
             finally:
                 self._finish()
             self._summary.skipped, self._summary.corrections_missing = plan.skipped, plan.corrections_missing
@@ -179,14 +197,21 @@ class BatchRun:
     def _run_jobs(self, planned: Iterator[Job | Outcome]) -> None:
         """Keep the engine busy until all planned jobs are finished."""
         more = True
-        while (more or self._jobs) and not self._stop.is_set():
-            while more and len(self._jobs) < _JOBS_PER_WORKER * self._engine.width and not self._stop.is_set():
+        while (more or self._jobs or self._waiting) and not self._stop.is_set():
+            while more and self._has_room() and not self._stop.is_set():
                 item = next(planned, None)
                 if item is None:
                     more = False
                 else:
                     self._start(item)
             self._collect()
+            for waiting, chunk in self._waiting.take_ready() if self._waiting else ():
+                setup = replace(self._setup, model=waiting.model)
+                self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
+
+    def _has_room(self) -> bool:
+        is_model_busy = self._waiting is not None and self._waiting.is_full
+        return len(self._jobs) < _JOBS_PER_WORKER * self._engine.width and not is_model_busy
 
     def _start(self, item: Job | Outcome) -> None:
         job = item if isinstance(item, Job) else item.job
@@ -224,18 +249,18 @@ class BatchRun:
 
     def _collect(self) -> None:
         """Wait briefly, then handle the jobs and commits that have finished."""
-        running: list[Future[Any]] = [*self._jobs, *self._commits]
+        running: list[Future[Any]] = [*self._jobs, *self._commits, *(self._waiting.futures() if self._waiting else ())]
         done, _ = wait(running, timeout=_POLL_SECONDS, return_when=FIRST_COMPLETED)
         for future in done:
             if future in self._commits:
                 self._committed(future)
-            else:
+            elif future in self._jobs:
                 job, chunk = self._jobs.pop(future)
                 outcome = self._outcome(future, job)
                 if outcome is not None:
                     self._record(outcome, chunk)
 
-    def _outcome(self, future: Future[Outcome], job: Job, attempt: int = 1) -> Outcome | None:
+    def _outcome(self, future: Future[Outcome | Waiting], job: Job, attempt: int = 1) -> Outcome | Waiting | None:
         try:
             return future.result()
         except (Killed, CancelledError):
@@ -247,7 +272,11 @@ class BatchRun:
             text = f"{type(error).__name__}: {error}"
             return Outcome(job, "failed", self._setup.version, "crashed", text, attempts=attempt)
 
-    def _record(self, outcome: Outcome, chunk: _Chunk) -> None:
+    def _record(self, outcome: Outcome | Waiting, chunk: _Chunk) -> None:
+        if isinstance(outcome, Waiting):
+            if self._waiting is not None:
+                self._waiting.add(outcome, chunk)
+            return
         chunk.pending -= 1
         if outcome.retry:
             self._progress.retrying(outcome)
@@ -313,6 +342,7 @@ class BatchRun:
 
     def _finish(self) -> None:
         """Abandon any running jobs, and commit all finished files."""
+        self._waiting = None
         while self._jobs:
             for future in list(self._jobs):
                 if future.cancel():  # with some engines, `wait` never reports a cancelled future

@@ -15,7 +15,7 @@ from agendaparse.archive.build.writer import remove_files, set_council, write_ch
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
-from agendaparse.batch.jobs import FileLimits, Job, Outcome, Setup, file_id
+from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
 from agendaparse.models import AgendaPack
@@ -45,7 +45,7 @@ _CREDENTIALS = re.compile(r"^(\w+://)[^/?#:@]*:[^/?#@]*@")
 _UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)
 
 
-def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
+def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
     """Parse a file in the supervised child process. The outcome is in the staging folder before this returns.
 
     Args:
@@ -70,15 +70,21 @@ def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
         return outcome
 
 
-def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
+def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
     """Parse a file in the current process, and write its JSON and outcome to the archive."""
     started = time.monotonic()
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
+        modelled = {"model": setup.model.reader} if setup.model else {}
         file = fetch(job.source, job.name, setup.budget.seconds)
-        pack = _with_url(_import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled), job.source)
+        pack = _with_url(
+            _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled), job.source
+        )
         data = compress(pack.to_json())
+    except AnswersNeeded as needed:
+        assert setup.model is not None
+        return Waiting(job, needed.args[0], setup.model, attempt)
     except Exception as error:
         outcome = _failed(job, setup, error)
     else:

@@ -43,8 +43,9 @@ def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> d
     for index, section in enumerate(pack.sections):
         under = _under_item_of(paper, pack, section)
         entry = under.add(
-            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks)
-        )
+            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks),
+            model=section.model and section.model.name, model_parts=section.model and list(section.model.parts),
+        )  # fmt: skip
         entry.add_text("section", None, number=section.agenda_item)
     add_full_text(paper, pack)
     for index, diagnostic in enumerate(pack.diagnostics):

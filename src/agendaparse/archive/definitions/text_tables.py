@@ -5,6 +5,7 @@ from typing import Final
 from agendaparse.archive.definitions.columns import (
     INTEGER,
     TEXT,
+    TEXTS,
     define_record_table,
 )
 
@@ -27,6 +28,8 @@ TEXT_TABLES: Final = (
             ("first_page", INTEGER, "First PDF page."),
             ("last_page", INTEGER, "Last PDF page."),
             ("block_count", INTEGER, "Number of its blocks of text; null if a version before 0.2 stored it."),
+            ("model", TEXT, "The language model that read it; null if only the rules did."),
+            ("model_parts", TEXTS, "The parts that were taken from the model's answer."),
         ],
     ),
     define_record_table(

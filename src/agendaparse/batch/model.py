@@ -1,0 +1,152 @@
+"""The model reader in a batch. Only a run that names a model, or whose archive has answers, imports this.
+
+Workers never call the model. One that lacks an answer gives up and returns its requests. The main process asks, stores
+the answers and submits the file again. So waiting costs no worker and no parse time, and the key stays in one process.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import Future
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any, Generic, TypeVar
+
+from agendaparse.archive.storage.folder import Store
+from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
+from agendaparse.model_reader.asking import Asker, Unanswered, Usage
+from agendaparse.model_reader.reader import ModelReader
+from agendaparse.model_reader.requests import Request
+from agendaparse.model_reader.settings import ModelSettings, Selection
+from agendaparse.model_reader.store import AnswerStore, Files, LocalFiles
+
+WAITING_PER_REQUEST = 4  # files that may wait for answers, for each concurrent request
+
+T = TypeVar("T")
+Settled = Mapping[str, Unanswered | None]
+"""For each key that this run has asked, why it has no answer; None if it has one."""
+
+
+@dataclass(frozen=True, slots=True)
+class ArchiveFiles:
+    """The folder of answers in an archive."""
+
+    store: Store
+
+    def path(self, name: str) -> str:
+        """The path of a file."""
+        return self.store.path(f"{ANSWERS_FOLDER}/{name}")
+
+    def read(self, name: str) -> bytes:
+        """Return a file's content."""
+        return self.store.read(f"{ANSWERS_FOLDER}/{name}")
+
+    def write(self, name: str, data: bytes) -> None:
+        """Write a file atomically."""
+        self.store.write(f"{ANSWERS_FOLDER}/{name}", data, flush=True)
+
+
+@dataclass(frozen=True, slots=True)
+class ModelSetup:
+    """What a worker needs to use answers.
+
+    Attributes:
+        selection: Which papers are asked about.
+        answers: The stored answers.
+        digest: Identifies the options in `files.version`. It is empty if the run only reuses the archive's answers.
+        settled: What has been asked for the file of this job.
+    """
+
+    selection: Selection
+    answers: AnswerStore
+    digest: str
+    settled: Settled = field(default_factory=dict)
+
+    @classmethod
+    def of(cls, settings: ModelSettings, store: Store) -> ModelSetup:
+        """Keep answers in the archive, and also in the user's folder if there is one."""
+        folders: list[Files] = [ArchiveFiles(store)]
+        if settings.answers is not None:
+            folders.insert(0, LocalFiles(settings.folder))
+        identity = repr((settings.selection, _given_answers(Path(folders[0].path("")), settings)))
+        is_named = settings.model is not None or settings.answers is not None
+        digest = hashlib.sha256(identity.encode(errors="replace")).hexdigest()[:12] if is_named else ""
+        return cls(settings.selection, AnswerStore(folders), digest)
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether every request for the file was answered. If not, the next run with the model parses it again."""
+        return not any(self.settled.values())
+
+    @property
+    def reader(self) -> ModelReader:
+        """The reader for `parse`. It raises `AnswersNeeded` instead of asking."""
+        return ModelReader(self.selection, self.answers, self._ask if self.selection.name else None)
+
+    def _ask(self, requests: Sequence[Request]) -> dict[str, Unanswered]:
+        if new := [request for request in requests if request.key not in self.settled]:
+            raise AnswersNeeded(new)
+        return {request.key: reason for request in requests if (reason := self.settled[request.key])}
+
+
+class WaitingFiles(Generic[T]):
+    """The jobs that wait for answers, each with a value that the run keeps for it."""
+
+    def __init__(self, asker: Asker) -> None:
+        """Start with none."""
+        self._asker = asker
+        self._files: dict[str, tuple[Waiting, T, dict[str, Future[Unanswered | None]]]] = {}
+
+    @property
+    def is_full(self) -> bool:
+        """Whether enough files wait to keep the model busy."""
+        return len(self._files) >= WAITING_PER_REQUEST * self._asker.concurrency
+
+    def __len__(self) -> int:
+        """Count the files."""
+        return len(self._files)
+
+    def futures(self) -> list[Future[Unanswered | None]]:
+        """The requests that are not finished."""
+        return [future for *_, asked in self._files.values() for future in asked.values() if not future.done()]
+
+    def add(self, waiting: Waiting, value: T) -> None:
+        """Send the requests of a job."""
+        self._files[waiting.job.id] = waiting, value, {one.key: self._asker.submit(one) for one in waiting.requests}
+
+    def take_ready(self) -> Iterator[tuple[Waiting, T]]:
+        """Remove and yield each job whose requests are finished, with the setup for its next parse.
+
+        Raises:
+            ModelError: The server refuses every request.
+        """
+        for waiting, value, asked in list(self._files.values()):
+            finished = {key: future.result() for key, future in asked.items() if future.done()}
+            if len(finished) == len(asked):
+                del self._files[waiting.job.id]
+                yield (
+                    replace(waiting, model=replace(waiting.model, settled={**waiting.model.settled, **finished})),
+                    value,
+                )
+
+
+@contextmanager
+def model_of_run(
+    settings: ModelSettings | None, store: Store
+) -> Iterator[tuple[ModelSetup, WaitingFiles[Any] | None, Usage | None]]:
+    """Yield the workers' setup and, if a model is named, the queue of waiting files and the counts of its requests."""
+    setup = ModelSetup.of(settings or ModelSettings(), store)
+    if settings is None or settings.model is None:
+        yield setup, None, None
+        return
+    with Asker(settings, setup.answers) as asker:
+        yield setup, WaitingFiles(asker), asker.usage
+
+
+def _given_answers(folder: Path, settings: ModelSettings) -> list[tuple[str, int]]:
+    """The answers that the user has put in a folder, so that files are parsed again when these change."""
+    edited = {path.name.partition(".")[0]: path.stat().st_mtime_ns for path in folder.glob("*.answer.json")}
+    stored = folder.glob("*.stored.json") if settings.model is None and settings.answers is not None else ()
+    return sorted(({path.name.partition(".")[0]: 0 for path in stored} | edited).items())

@@ -1,0 +1,106 @@
+"""`batch` with a model on a loopback server."""
+
+import json
+import threading
+
+import pytest
+
+import agendaparse
+from agendaparse import ModelError
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.batch import run_batch
+from agendaparse.batch.jobs import Job, Setup
+from agendaparse.batch.model import ModelSetup
+from agendaparse.batch.work import parse_job
+from agendaparse.model_reader.settings import ModelSettings
+from tests.model_reader.chat_server import answering, chat_server, error
+from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, pointed
+
+PAPERS = 4
+
+
+@pytest.fixture
+def run(tmp_path, engine):
+    (tmp_path / "papers").mkdir()
+    for day in range(1, PAPERS + 1):
+        (tmp_path / "papers" / f"{day}.md").write_text(UNFAMILIAR.replace("4 March", f"{day} March"), "utf8")
+
+    def batch(server=None, **options):
+        served = {"model": "m", "model_url": server.url} if server else {}
+        return run_batch(
+            [str(tmp_path / "papers")], tmp_path / "archive", engine=engine, ocr=False, **served, **options
+        )
+
+    return batch
+
+
+def read_by_model(tmp_path):
+    archive = agendaparse.open_archive(tmp_path / "archive")
+    return archive.sql("select count(*) from sections where list_contains(model_parts, 'items')").fetchall()[0][0]
+
+
+def test_a_budget_stops_the_requests_and_the_next_run_resumes(run, tmp_path):
+    with chat_server() as server:
+        first = run(server, max_requests=3)
+        assert (first.parsed, first.model.requests, first.model.not_sent, read_by_model(tmp_path)) == (PAPERS, 3, 1, 3)
+        assert (first.model.input_tokens, first.model.output_tokens) == (3000, 300)
+        second = run(server)
+        assert (second.parsed, second.skipped, read_by_model(tmp_path)) == (1, 3, PAPERS)
+        assert run(server).skipped == PAPERS
+    assert len(server.seen) == PAPERS
+
+
+def test_the_archive_keeps_its_answers(run, tmp_path):
+    assert run().parsed == PAPERS
+    with chat_server() as server:
+        assert run(server, answers=tmp_path / "own").parsed == PAPERS
+    assert len(list((tmp_path / "own").iterdir())) == PAPERS
+    assert run().skipped == PAPERS
+    assert (run(version="99").upgraded, read_by_model(tmp_path)) == (PAPERS, PAPERS)
+
+
+def test_requests_are_concurrent_within_the_limit(run, tmp_path):
+    pair, active, counts = threading.Barrier(2, timeout=60), [], []
+
+    def slowly(body):
+        active.append(body)
+        counts.append(len(active))
+        pair.wait()
+        active.pop()
+        return answering(body)
+
+    with chat_server(slowly) as server:
+        assert run(server, concurrent_requests=2).model.failed == 0
+    assert (max(counts), read_by_model(tmp_path)) == (2, PAPERS)
+
+
+def test_a_wrong_key_stops_the_run_at_once(run):
+    with chat_server(lambda body: error(401, "No")) as server, pytest.raises(ModelError, match="refused the key"):
+        run(server, concurrent_requests=1)
+    assert len(server.seen) == 1
+
+
+def test_a_failing_server_stops_no_file_and_is_asked_again(run, tmp_path):
+    with chat_server(lambda body: error(500, "Oops")) as server:
+        summary = run(server)
+        assert (summary.parsed, summary.model.failed) == (PAPERS, PAPERS)
+        server.respond = answering
+        assert (run(server).parsed, read_by_model(tmp_path)) == (PAPERS, PAPERS)
+
+
+def test_manual_answers_in_the_archive(run, tmp_path):
+    assert run(model="manual").model.written == PAPERS
+    for request in (tmp_path / "archive" / "answers").glob("*.request.md"):
+        answer = json.dumps(pointed(UNFAMILIAR_ANSWER, request.read_text("utf8")))
+        request.with_name(request.name.replace("request.md", "answer.json")).write_text(answer, "utf8")
+    assert (run(model="manual").model.written, read_by_model(tmp_path)) == (0, PAPERS)
+    assert run(model="manual").skipped == PAPERS
+
+
+def test_a_worker_returns_its_requests_and_does_not_wait(tmp_path):
+    (paper := tmp_path / "minutes.md").write_text(UNFAMILIAR, "utf8")
+    store = open_store(tmp_path / "archive", create=True)
+    with chat_server() as server:
+        setup = Setup(store, "1", model=ModelSetup.of(ModelSettings("m", server.url), store))
+        waiting = parse_job(Job("id", str(paper), paper.name, None), setup)
+    assert (len(waiting.requests), server.seen) == (1, [])
