@@ -10,10 +10,21 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
+from agendaparse.cli.model import (
+    AnswersOption,
+    ConcurrentRequestsOption,
+    MaxRequestsOption,
+    ModelForOption,
+    ModelOption,
+    ModelUrlOption,
+    SendExemptOption,
+    usage_lines,
+)
 from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import NOTHING_READ
+from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 
 if TYPE_CHECKING:
@@ -54,6 +65,13 @@ def batch(
     cluster: Annotated[
         str | None, typer.Option("--cluster", metavar="ADDRESS", help="A running Dask or Ray cluster.")
     ] = None,
+    model: ModelOption = None,
+    model_url: ModelUrlOption = None,
+    answers: AnswersOption = None,
+    model_for: ModelForOption = "all",
+    send_exempt: SendExemptOption = False,
+    max_requests: MaxRequestsOption = None,
+    concurrent_requests: ConcurrentRequestsOption = None,
 ) -> None:
     """Parse many packs into an archive that you can query.
 
@@ -66,9 +84,14 @@ def batch(
       agendaparse batch packs/ --out archive
       agendaparse batch 'packs/**/*.pdf' old.zip --out archive --workers 8
       find /srv -name '*.pdf' | agendaparse batch - --out archive
+      agendaparse batch packs/ --out archive --model NAME --model-url http://localhost:11434/v1
       agendaparse batch s3://bucket/packs/ --out s3://bucket/archive
       agendaparse batch packs/ --out archive --engine dask --cluster tcp://10.0.0.1:8786
     """  # noqa: D301 (click needs the \b character itself)
+    model_options = ModelOptions(
+        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
+        max_requests=max_requests, concurrent_requests=concurrent_requests,
+    )  # fmt: skip
     with exit_codes():
         from agendaparse.batch import run_batch
 
@@ -76,7 +99,7 @@ def batch(
         summary = run_batch(
             sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
-            reset_corrections=reset_corrections,
+            reset_corrections=reset_corrections, **model_options,
         )  # fmt: skip
         for line in _closing_lines(summary, out, council):
             typer.echo(escape_controls(line))
@@ -94,6 +117,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         f"{sum(summary.failed.values())} failed{reasons}; {summary.pages} pages; {summary.links} links"
     )
     yield from _lines_on_stored_files(summary, council)
+    yield from usage_lines(summary.model) if summary.model else ()
     if summary.left:
         kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
         yield f"Skipped because they are not papers: {kinds}."

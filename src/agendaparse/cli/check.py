@@ -8,11 +8,22 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from agendaparse.cli.model import (
+    AnswersOption,
+    ConcurrentRequestsOption,
+    MaxRequestsOption,
+    ModelForOption,
+    ModelOption,
+    ModelUrlOption,
+    SendExemptOption,
+    reporting_reader,
+)
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
 from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import print_message
 from agendaparse.errors import AgendaParseError
+from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
     from agendaparse.triage import CheckReport
@@ -34,6 +45,13 @@ def check(
     ocr: OcrOption = None,
     profile: ProfileOption = None,
     corrections: CorrectionsOption = None,
+    model: ModelOption = None,
+    model_url: ModelUrlOption = None,
+    answers: AnswersOption = None,
+    model_for: ModelForOption = "all",
+    send_exempt: SendExemptOption = False,
+    max_requests: MaxRequestsOption = None,
+    concurrent_requests: ConcurrentRequestsOption = None,
 ) -> None:
     """List the papers whose results need review, worst first.
 
@@ -47,11 +65,17 @@ def check(
       agendaparse check archive -o to-check.csv         one row for each paper
       agendaparse check minutes/ pack.pdf parsed.jsonl
     """  # noqa: D301 (click needs the \b character itself)
-    with exit_codes():
+    model_options = ModelOptions(
+        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
+        max_requests=max_requests, concurrent_requests=concurrent_requests,
+    )  # fmt: skip
+    with exit_codes(), reporting_reader(model_options) as reader:
         from agendaparse.triage import check as check_sources
 
         target, output_format = Output(output, sources), choose_format(format, output, "text")
-        options = ParseOptions(password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile))
+        options = ParseOptions(
+            password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile), reader=reader
+        )
         report = check_sources(*sources, parser=options.parse, password=password)
         with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
             if output_format == "text":
@@ -70,6 +94,7 @@ def _next_steps(report: CheckReport, sources: list[str]) -> str:
     return (
         f"\nWhat a reason means:       agendaparse explain {group.reason}\n"
         f"Compare with the pages:    agendaparse check {shlex.join(sources)} --review to-check/\n"
+        "Use a language model too:  add --model NAME --model-url URL to parse, batch or check\n"
     )
 
 

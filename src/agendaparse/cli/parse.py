@@ -6,6 +6,16 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from agendaparse.cli.model import (
+    AnswersOption,
+    ConcurrentRequestsOption,
+    MaxRequestsOption,
+    ModelForOption,
+    ModelOption,
+    ModelUrlOption,
+    SendExemptOption,
+    reporting_reader,
+)
 from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
@@ -24,6 +34,7 @@ from agendaparse.cli.output import Output, OutputOption, TableFormatOption, choo
 from agendaparse.cli.reading import ParseOptions, write_each
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
+from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
     from agendaparse.models import AgendaPack, PartName
@@ -58,6 +69,13 @@ def parse(
     corrections: CorrectionsOption = None,
     parts: PartsOption = None,
     merge: Annotated[bool, typer.Option("--merge", help="Treat the files as the parts of one pack.")] = False,
+    model: ModelOption = None,
+    model_url: ModelUrlOption = None,
+    answers: AnswersOption = None,
+    model_for: ModelForOption = "all",
+    send_exempt: SendExemptOption = False,
+    max_requests: MaxRequestsOption = None,
+    concurrent_requests: ConcurrentRequestsOption = None,
 ) -> None:
     """Parse packs and print them as JSON, Markdown or chunks.
 
@@ -78,9 +96,14 @@ def parse(
       agendaparse parse pack.pdf --parts agenda         only the agenda, from the first pages
       agendaparse parse front.pdf report.pdf --merge    several files as one pack
       agendaparse parse pack.pdf --corrections c.json   with corrections from a review page
+      agendaparse parse pack.pdf --model manual         write requests for a language model
       curl -s URL | agendaparse parse -                 from standard input
     """  # noqa: D301 (click needs the \b character itself)
-    with exit_codes() as status:
+    model_options = ModelOptions(
+        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
+        max_requests=max_requests, concurrent_requests=concurrent_requests,
+    )  # fmt: skip
+    with exit_codes() as status, reporting_reader(model_options) as reader:
         format = _checked_format(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
         options = ParseOptions(
             page_range(pages),
@@ -92,6 +115,7 @@ def parse(
             corrections,
             _part_names(parts),
             profile=load_profile(profile),
+            reader=reader,
         )
         target = Output(output, files)
         if merge and len(files) > 1:

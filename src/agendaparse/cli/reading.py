@@ -11,9 +11,10 @@ from typing import TYPE_CHECKING
 
 from agendaparse.cli.options import EngineName, FormatName, TablesName
 from agendaparse.cli.output import ExitStatus, Output
-from agendaparse.errors import AgendaParseError, UsageError
+from agendaparse.errors import AgendaParseError, ModelError, UsageError
 
 if TYPE_CHECKING:
+    from agendaparse.model_reader.reader import ModelReader
     from agendaparse.models import AgendaPack, PartName
     from agendaparse.profiles import Profile
 
@@ -31,6 +32,7 @@ class ParseOptions:
     corrections: Path | None = None
     parts: tuple[PartName, ...] | None = None
     profile: Profile | None = None
+    reader: ModelReader | None = None
 
     def parse(self, file: str | list[str]) -> AgendaPack:
         """Parse a file, or several as one pack; "-" is standard input."""
@@ -52,6 +54,7 @@ class ParseOptions:
                 corrections=self.corrections,
                 parts=self.parts,
                 profile=self.profile,
+                model=self.reader,
             )
 
 
@@ -108,6 +111,8 @@ def _render_file(
     """Parse and format a file. If it cannot be parsed, print the error and return None."""
     try:
         return render(options.parse(file))
+    except ModelError:  # every file would fail
+        raise
     except AgendaParseError as error:
         status.failed(error)
     except Exception as error:  # a bug must not stop the other files

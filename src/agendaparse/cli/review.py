@@ -8,6 +8,16 @@ from typing import Annotated
 
 import typer
 
+from agendaparse.cli.model import (
+    AnswersOption,
+    ConcurrentRequestsOption,
+    MaxRequestsOption,
+    ModelForOption,
+    ModelOption,
+    ModelUrlOption,
+    SendExemptOption,
+    reporting_reader,
+)
 from agendaparse.cli.options import (
     CorrectionsOption,
     FileArgument,
@@ -21,6 +31,7 @@ from agendaparse.cli.output import Output, OutputOption, exit_codes, stem
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import PageBar, escape_controls
 from agendaparse.errors import UsageError
+from agendaparse.pipeline.model_options import ModelOptions
 
 
 def review(
@@ -36,6 +47,13 @@ def review(
     page: Annotated[
         int | None, typer.Option("--page", "-p", metavar="N", help="The PDF page to show first, from 1.")
     ] = None,
+    model: ModelOption = None,
+    model_url: ModelUrlOption = None,
+    answers: AnswersOption = None,
+    model_for: ModelForOption = "all",
+    send_exempt: SendExemptOption = False,
+    max_requests: MaxRequestsOption = None,
+    concurrent_requests: ConcurrentRequestsOption = None,
 ) -> None:
     """Write an HTML page for checking and correcting a paper's data.
 
@@ -49,7 +67,11 @@ def review(
       agendaparse review agenda.pdf report-5.pdf report-6.pdf
       agendaparse review pack.pdf --corrections saved.json     continue from saved corrections
     """  # noqa: D301 (click needs the \b character itself)
-    with exit_codes():
+    model_options = ModelOptions(
+        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
+        max_requests=max_requests, concurrent_requests=concurrent_requests,
+    )  # fmt: skip
+    with exit_codes(), reporting_reader(model_options) as reader:
         from agendaparse.display.review import review as write_review
 
         destination = output or f"{stem(file[0])}-review.html"
@@ -64,6 +86,7 @@ def review(
                 page=page,
                 profile=profile,
                 progress=bar.step,
+                model=reader,
             )
         path = target.paths_for(file[:1], "-review.html")[0] if target.folder else Path(destination)
         with target.stream(path if target.folder else None) as stream:

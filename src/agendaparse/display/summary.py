@@ -12,6 +12,7 @@ from agendaparse.display.parts import (
     DisplayPart,
     DisplayTable,
     StatusCell,
+    describe_model,
     describe_quality,
     meeting_lines,
     parts_of,
@@ -30,7 +31,8 @@ def print_summary(pack: AgendaPack, console: Console) -> None:
     file_details = f"{pages}text layer: {source.text_layer}, sha256 {source.sha256[:12]}…"
     committee, when_and_where = meeting_lines(pack)
     quality = Text(describe_quality(pack.quality), style="yellow" if pack.quality and pack.quality.needs_review else "")
-    lines = Group(Text(committee, style="bold"), Text(when_and_where), Text(file_details, style="dim"), quality)
+    model = [Text(line)] if (line := describe_model(pack)) else []
+    lines = Group(Text(committee, style="bold"), Text(when_and_where), Text(file_details, style="dim"), quality, *model)
     console.print(Panel(lines, title=Text(source.name or "document"), title_align="left"))
     for part in parts_of(pack):
         print_part(part, console)

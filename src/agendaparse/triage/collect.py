@@ -6,12 +6,12 @@ import codecs
 import os
 import shutil
 import stat
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, Unpack
 
 from pydantic import ValidationError
 
@@ -23,11 +23,13 @@ from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.checks.quality import warnings_in
 from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.models import AgendaPack
+from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.triage.report import CheckedPaper, CheckReport
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
+    from agendaparse.model_reader.reader import ModelReader
 
 T = TypeVar("T")
 Parser = Callable[[str], AgendaPack]
@@ -45,6 +47,7 @@ def check(
     parser: Parser | None = None,
     password: str | None = None,
     profile: ProfileLike | None = None,
+    **model_options: Unpack[ModelOptions],
 ) -> CheckReport:
     """Find out which results need review.
 
@@ -55,6 +58,7 @@ def check(
             it options.
         password: The password of encrypted papers, for the default parser and for their review pages.
         profile: The council's own names and wording, as in `parse`, for the default parser.
+        **model_options: `model` and the other options of the model reader, as in `parse`, for the default parser.
 
     Returns:
         The report. A file that cannot be parsed, or a stored result that is damaged, is in it as a paper that needs
@@ -64,10 +68,15 @@ def check(
         SourceError: A source does not exist.
         UsageError: A JSON file that was named is not the output of `parse`, or an argument is invalid.
     """
-    if parser is not None and profile is not None:
-        raise UsageError("A profile applies only to the default parser.", remedy="Give the profile to your parser.")
+    if parser is not None and (profile is not None or model_options):
+        raise UsageError("A profile or model applies only to the default parser.", remedy="Give it to your parser.")
     loaded = None if profile is None else as_profile(profile)
-    files = _FileChecker(parser or partial(_parse, password=password, profile=loaded), password)
+    with reader_of(model_options) as reader:
+        default = partial(_parse, password=password, profile=loaded, model=reader)
+        return _check(sources, _FileChecker(parser or default, password))
+
+
+def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], files: _FileChecker) -> CheckReport:
     papers: list[CheckedPaper] = []
     for source in sources:
         if isinstance(source, AgendaPack):
@@ -156,10 +165,10 @@ class _FileChecker:
             yield _from_pack(pack, file.source, load, review)
 
 
-def _parse(path: str, password: str | None, profile: Profile | None) -> AgendaPack:
+def _parse(path: str, password: str | None, profile: Profile | None, model: ModelReader | None) -> AgendaPack:
     from agendaparse.api import parse  # not needed for archives and stored results
 
-    return parse(path, password=password, profile=profile)
+    return parse(path, password=password, profile=profile, model=model)
 
 
 def _on_disk(function: Callable[[str], T], file: FoundFile) -> T:

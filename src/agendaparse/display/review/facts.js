@@ -61,7 +61,12 @@ const HEADLINES = {
   Meeting: (one) => [one.committee || one.council, one.date],
   MinuteItem: (one) => [one.number, one.title || "(no heading)"],
   Diagnostic: (one) => [one.code, one.message],
-  Section: (one) => [spaced(one.kind), one.title, one.quality?.needs_review && "needs review"],
+  Section: (one) => [
+    spaced(one.kind),
+    one.title,
+    one.quality?.needs_review && "needs review",
+    one.model?.parts.length && `model chose ${one.model.parts.join(", ")}`,
+  ],
   Quality: (one) => [one.needs_review ? "needs review" : "no review needed", one.reasons.join(", ")],
   RagRow: (one) => [one.ref, one.title, one.status && spaced(one.status)],
   RagPeriod: (one) => [one.period, one.actual, one.status && spaced(one.status)],
