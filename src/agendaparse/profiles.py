@@ -210,6 +210,9 @@ class Profile(_TomlTable):
     committees: Annotated[Mapping[Name, Aliases], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
         default_factory=FrozenMap, description="The name of each committee, and the other names it is printed under."
     )
+    people: Annotated[Mapping[Name, Aliases], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
+        default_factory=FrozenMap, description="A person's name, and the other spellings that are the same person."
+    )
     attendance: AttendanceLabels = Field(default=AttendanceLabels(), description="More attendance labels.")
     decisions: DecisionCues = Field(default=DecisionCues(), description="More decision cues.")
     votes: VoteWords = Field(default=VoteWords(), description="More words for outcomes and for the sides of a vote.")
@@ -232,18 +235,22 @@ class Profile(_TomlTable):
 
     @property
     def digest(self) -> str:
-        """A short hash of the content. Comments, layout and the order of tables in the file do not change it."""
-        return sha256(self.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:12]
+        """A short hash of the content. Comments, layout and the order of tables in the file do not change it.
+
+        `people` is left out, because it changes no parsed result.
+        """
+        return sha256(self.model_dump_json(exclude={"people"}, exclude_defaults=True).encode()).hexdigest()[:12]
 
     def committee_names(self) -> dict[str, str]:
         """Return every name and alias of a committee, with the name that it stands for."""
         return _meanings({name: (name, *aliases) for name, aliases in self.committees.items()})
 
     @model_validator(mode="after")
-    def _check_committees(self) -> Self:
-        if misplaced := [name for name in self.committees if name in Profile.model_fields]:
-            raise ValueError(f"committees: {self._describe_unknown(misplaced[0])}")
-        self.committee_names()
+    def _check_names(self) -> Self:
+        for key, table in (("committees", self.committees), ("people", self.people)):
+            if misplaced := [name for name in table if name in Profile.model_fields]:
+                raise ValueError(f"{key}: {self._describe_unknown(misplaced[0])}")
+            _meanings({name: (name, *aliases) for name, aliases in table.items()})
         return self
 
 

@@ -107,7 +107,8 @@ def test_a_later_format_is_refused_by_every_entry_point(tmp_path: Path) -> None:
 
 
 def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None:
-    store = small.write(tmp_path)
+    store = open_store(tmp_path, create=True)
+    small.add(store, "c1", small.packs()[:3], failed=True)
     part = tmp_path / "tables/rag_rows/c1.parquet"
     table = pq.read_table(part)
     pq.write_table(table.append_column("weather", pa.array(["rain"] * len(table))), part)

@@ -14,6 +14,7 @@ from agendaparse.archive.definitions.columns import (
     CELLS,
     CLAUSES,
     DATE,
+    DOCUMENTS,
     INTEGER,
     SECONDS,
     TEXT,
@@ -55,7 +56,7 @@ def _column_table(columns: Iterable[ArchiveColumn]) -> list[str]:
 _TYPE_NAMES = {
     TEXT: "text", INTEGER: "number", pa.int64(): "number", BOOLEAN: "boolean", DATE: "date",
     TIMESTAMP: "timestamp", SECONDS: "number", TEXTS: "list of text", BOX: "list of numbers",
-    CLAUSES: "label, text pairs", CELLS: "column, text pairs",
+    CLAUSES: "label, text pairs", CELLS: "column, text pairs", DOCUMENTS: "title, url pairs",
 }  # fmt: skip
 
 

@@ -7,6 +7,7 @@ import sys
 import time
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from importlib import import_module
 from typing import Any, TypeVar
 
@@ -14,6 +15,7 @@ from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.writer import remove_files, set_council, write_chunk
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
@@ -134,7 +136,8 @@ def remove_failures(setup: Setup, files: list[str]) -> None:
 
 def link(setup: Setup) -> int:
     """Update the links between documents, in the child process."""
-    return _write(setup, update_links)
+    aliases = aliases_of(setup.council, setup.profile.people) if setup.profile else None
+    return _write(setup, partial(update_links, aliases=aliases))
 
 
 def hash_files(found: list[FoundFile], seconds: float) -> list[str | SourceError]:

@@ -9,17 +9,12 @@ from typing import TypeVar
 
 from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.merge.agendas import lead_pack, merge_agendas, merge_diagnostic, merge_meetings
+from agendaparse.merge.items import assign_items
 from agendaparse.merge.provenance import file_names, from_file
-from agendaparse.merge.sections import assign_sections
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Minutes, RagTable, Report, Source, WorkPlan
-from agendaparse.models.common import same_number
 from agendaparse.models.texts import texts_in
-from agendaparse.text.titles import find_item
-
-_MINUTES_ITEM = regex.compile(r"\b(?:minutes|cofnodion)\b", regex.IGNORECASE)
 
 MIN_COPY_SIMILARITY = 0.85  # share of words that two copies of one document have in common
 
@@ -58,22 +53,20 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     lead = lead_pack(distinct)
     others = [pack for pack in distinct if pack is not lead]
     agenda = merge_agendas(lead.agenda, (pack.agenda for pack in others), diagnostics)
-    ordered = [lead, *others]
-    reports = _drop_copies([_assign_report(one, agenda) for pack in ordered for one in pack.reports], diagnostics)
+    meeting = merge_meetings(lead.meeting, (pack.meeting for pack in others), diagnostics)
+    ordered = assign_items([lead, *others], meeting)
+    reports = _drop_copies([one for pack in ordered for one in pack.reports], diagnostics)
+    minutes = _drop_copies([one for pack in ordered for one in pack.minutes], diagnostics)
     merged = AgendaPack(
         source=_merged_source(ordered),
-        meeting=merge_meetings(lead.meeting, (pack.meeting for pack in others), diagnostics),
+        meeting=meeting,
         membership=next((pack.membership for pack in ordered if pack.membership), ()),
         agenda=agenda,
-        minutes=_assign_minutes(
-            _drop_copies([one for pack in ordered for one in pack.minutes], diagnostics), agenda, lead
-        ),
+        minutes=resolve_minutes(minutes, lead.meeting),
         reports=tuple(sorted(reports, key=lambda report: _agenda_index(agenda, report.agenda_item))),
-        rag_tables=_drop_copies(
-            [_assign_table(table, reports) for pack in ordered for table in pack.rag_tables], diagnostics
-        ),
+        rag_tables=_drop_copies([table for pack in ordered for table in pack.rag_tables], diagnostics),
         work_plans=_drop_copies([plan for pack in ordered for plan in pack.work_plans], diagnostics),
-        sections=tuple(assign_sections(ordered, reports)),
+        sections=tuple(section for pack in ordered for section in pack.sections),
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
         parts=lead.parts,
     )
@@ -155,34 +148,6 @@ def _describe(record: Minutes | Report | RagTable | WorkPlan) -> str:
         return f"The set of minutes of {record.date or 'an unknown date'}"
     kind = {"Report": "report", "RagTable": "table", "WorkPlan": "work plan"}[type(record).__name__]
     return f"The {kind} {record.title!r}"
-
-
-def _assign_report(report: Report, agenda: Sequence[AgendaItem]) -> Report:
-    """Assign a report to the agenda item that it names or, if it names none, to the item with its title."""
-    if report.agenda_item is None:
-        item = find_item(agenda, report.title)
-    else:
-        item = next((one for one in agenda if same_number(one.number, report.agenda_item or "")), None)
-    if item is None:
-        return report
-    return report.model_copy(update={"agenda_item": item.number, "pages": report.pages or item.pages})
-
-
-def _assign_minutes(minutes: Sequence[Minutes], agenda: Sequence[AgendaItem], lead: AgendaPack) -> tuple[Minutes, ...]:
-    """Fill in the council, and assign a single unassigned set of minutes to the only item about minutes."""
-    items = [item.number for item in agenda if item.number and _MINUTES_ITEM.search(item.title)]
-    resolved = resolve_minutes(minutes, lead.meeting)
-    if len(resolved) == len(items) == 1 and resolved[0].agenda_item is None:
-        return (resolved[0].model_copy(update={"agenda_item": items[0]}),)
-    return resolved
-
-
-def _assign_table(table: RagTable, reports: Sequence[Report]) -> RagTable:
-    """Assign a RAG table to the agenda item of its report."""
-    if table.agenda_item is not None or table.report is None:
-        return table
-    item = next((one.agenda_item for one in reports if one.title == table.report), None)
-    return table.model_copy(update={"agenda_item": item})
 
 
 def _agenda_index(agenda: Sequence[AgendaItem], item: str | None) -> int:

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from agendaparse import models
 from agendaparse.archive.build.meeting_context import MeetingContext
-from agendaparse.archive.definitions.columns import CELLS, CLAUSES, ArchiveColumn
+from agendaparse.archive.definitions.columns import CELLS, CLAUSES, DOCUMENTS, ArchiveColumn
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import ID_HASH_CHARS, person_key
 from agendaparse.grammar.tables.money_columns import read_money
@@ -110,6 +110,7 @@ class RowNode:
         parents = {
             column: context.meeting if other == "meetings" else self.id
             for column, (other, _) in definition.foreign_keys.items()
+            if other in RECORD_TABLES  # items and persons are known only when the archive is linked
         }
         known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
         self.rows[table].append(
@@ -221,6 +222,8 @@ def _column_values(record: object, table: str) -> Row:
             value = [{"label": clause.label, "text": clause.text} for clause in value]
         elif column.type == CELLS and isinstance(value, Mapping):
             value = [{"column": name, "text": text} for name, text in value.items()]
+        elif column.type == DOCUMENTS:
+            value = [{"title": link.title, "url": link.url} for link in value]
         elif isinstance(value, dt.time):
             value = value.strftime("%H:%M")
         values[column.name] = value

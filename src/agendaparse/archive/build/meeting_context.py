@@ -100,20 +100,20 @@ def context_of(pack: AgendaPack, council: str | None = None, source: str | None 
     written_for = {(report.committee, report.date) for report in pack.reports}
     committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
     date = date or next((plan.as_at for plan in pack.work_plans if plan.as_at), None)
-    if date is None and (hinted := _date_from_path(source or "")):
+    if date is None and (hinted := date_from_path(source or "")):
         return replace(base.for_meeting(None, committee, hinted), meeting_from="folder")
     return replace(base.for_meeting(None, committee, date), meeting_from="text" if date else None)
 
 
 def context_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> MeetingContext:
     """Return the meeting that a paper names, completed from its row of `files` by what it was matched to."""
-    named = row.get("council") if row.get("council_from") in (None, "user") else None
+    named = row.get("council") if row.get("council_from") in (None, "user", "pack") else None
     own = context_of(pack, named, row.get("source"))
+    if row.get("council_from") == "pack" and own.council_from == "user":
+        own = replace(own, council_from="pack")
     if own.meeting_from == "front":
         return own
     own = replace(own, agenda_item=row.get("agenda_item"), item_title=row.get("item_title"))
-    if row.get("council_from") == "pack":
-        own = replace(own, council=row["council"], council_from="pack")
     if not row.get("committee"):
         return own
     return replace(own.for_meeting(None, row["committee"], row["meeting_date"]), meeting_from=row["meeting_from"])
@@ -185,8 +185,8 @@ def _council_from_folder(source: str) -> str | None:
     return None
 
 
-def _date_from_path(source: str) -> dt.date | None:
-    """The year-month-day date in the file's name, or else in the nearest folder name that has one."""
+def date_from_path(source: str) -> dt.date | None:
+    """Return the year-month-day date in the file's name, or else in the nearest folder name that has one."""
     for part in reversed(PurePosixPath(unquote(source)).parts):
         for found in _DATE.finditer(part):
             try:

@@ -15,8 +15,8 @@ from agendaparse.archive.build.meeting_context import MeetingContext, context_of
 from agendaparse.archive.build.rag_rows import add_rag_rows
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
-from agendaparse.text.appendices import appendix_heading
 
 
 def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> dict[str, list[Row]]:

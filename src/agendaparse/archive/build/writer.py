@@ -20,7 +20,7 @@ from agendaparse.archive.storage.migrations import read_pack, read_part, read_ra
 
 Parts = dict[str, list[pa.Table]]
 
-_LINKED_COLUMNS = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
+LINKED_COLUMNS = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
 """Columns of `files` that may come from other papers of the same council."""
 
 
@@ -77,8 +77,9 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
         run: Token of the run that commits, from `lock.locked`.
     """
     selected = select_files(load_catalogue(store), pc.field("id").isin(pa.array(sorted(files), pa.string())))
-    columns = dict.fromkeys(_LINKED_COLUMNS) | {"council": council, "council_from": "user"}
-    update_files(store, selected, lambda _: columns, run)
+    columns = dict.fromkeys(LINKED_COLUMNS) | {"council": council, "council_from": "user"}
+    for chunk, rows in selected.items():
+        write_chunk(store, new_chunk(), [row | columns for row in rows], [chunk], run)
 
 
 def remove_files(store: Store, files: Collection[str], run: str | None = None) -> None:
@@ -95,20 +96,17 @@ def select_files(catalogue: Catalogue, condition: pc.Expression) -> dict[str, li
     return {chunk: rows for chunk, part in parts if (rows := part.filter(condition).to_pylist())}
 
 
-def update_files(
-    store: Store, files: Mapping[str, Sequence[Row]], changes: Callable[[Row], Row], run: str | None = None
+def rewrite_chunk(
+    catalogue: Catalogue,
+    chunk: str,
+    change: Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]],
+    run: str | None = None,
 ) -> None:
-    """Change some rows of `files`, and rebuild the rows of their packs from the stored JSON.
-
-    Args:
-        store: The archive.
-        files: The rows, from `select_files`.
-        changes: Returns the columns to set in a row. Chunks in which nothing changes are not rewritten.
-        run: The run's token, from `lock.locked`.
-    """
-    for chunk, rows in files.items():
-        if changed := [new for row in rows if (new := row | changes(row)) != row]:
-            write_chunk(store, new_chunk(), changed, [chunk], run)
+    """Replace a chunk with what a function makes of its tables, unless that is the same."""
+    before = {name: _full_part(catalogue.store, name, chunk) for name in catalogue.chunks[chunk].tables}
+    after = change(before)
+    if any(not table.equals(before[name]) for name, table in after.items()):
+        commit_tables(catalogue.store, new_chunk(), {name: [table] for name, table in after.items()}, [chunk], run)
 
 
 def _previous_rows(store: Store, chunks: Iterable[str]) -> dict[str, Row]:
@@ -146,17 +144,20 @@ def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str
 
 
 def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:
-    """Add a replaced chunk's rows for the packs and files that are not being rewritten.
-
-    Tables and columns that a later version added are kept.
-    """
+    """Add a replaced chunk's rows for the packs and files that are not being rewritten."""
     manifest = load_catalogue(store).chunks.get(chunk)
     for name in manifest.tables if manifest else ():
-        written = read_raw_part(store, name, chunk)
-        table = upgrade(name, written) if name in TABLES else written
-        if version_of(written.schema) == SCHEMA_VERSION:
-            for column in set(written.column_names) - set(table.column_names):
-                table = table.append_column(written.schema.field(column), written[column])
+        table = _full_part(store, name, chunk)
         column, gone = ("id", files) if name == "files" else ("pack", packs)
         stays = pc.invert(pc.is_in(table[column], value_set=pa.array(sorted(gone), pa.string())))
         parts.setdefault(name, []).append(table.filter(stays))
+
+
+def _full_part(store: Store, name: str, chunk: str) -> pa.Table:
+    """Read a part in the current schema. Tables and columns that a later version added are kept."""
+    written = read_raw_part(store, name, chunk)
+    table = upgrade(name, written) if name in TABLES else written
+    if version_of(written.schema) == SCHEMA_VERSION:
+        for column in (one for one in written.column_names if one not in table.column_names):
+            table = table.append_column(written.schema.field(column), written[column])
+    return table

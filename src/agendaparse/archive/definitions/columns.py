@@ -24,6 +24,7 @@ TEXTS = pa.list_(pa.string())
 BOX = pa.list_(pa.float64())
 CLAUSES = pa.list_(pa.struct([("label", TEXT), ("text", TEXT)]))
 CELLS = pa.list_(pa.struct([("column", TEXT), ("text", TEXT)]))
+DOCUMENTS = pa.list_(pa.struct([("title", TEXT), ("url", TEXT)]))
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +113,11 @@ _EVIDENCE = (
     ("label", TEXT, "Printed page number of that page."),
     ("bbox", BOX, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
 )
+
+ITEM_ID: Final = ("item_id", TEXT, "The item of business that it belongs to; null if none is certain.", "items.id")
+ITEM_EVIDENCE: Final = ("item_evidence", TEXT, "The kinds of evidence for `item_id`, separated by commas.")
+MATTER_ID: Final = ("matter_id", TEXT, "Shared by the items that are one piece of business; null for a standing item.")
+PERSON_ID: Final = ("person_id", TEXT, "The person; null if the name may be that of several.", "persons.id")
 
 
 def define_record_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "title") -> ArchiveTable:

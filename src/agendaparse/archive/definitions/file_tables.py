@@ -9,6 +9,7 @@ from agendaparse.archive.definitions.columns import (
     DATE,
     DECIMAL,
     INTEGER,
+    ITEM_EVIDENCE,
     SECONDS,
     TEXT,
     TEXTS,
@@ -62,7 +63,7 @@ FILES = define_table(
             "council_from",
             TEXT,
             "Source of `council`: `front` (printed on a front sheet or in a heading), `user` (`batch --council`), "
-            "`text` (inferred from its text), `pack` (the report or meeting it is attached to) or `folder` (a hint: "
+            "`text` (inferred from its text), `pack` (the other papers of its meeting) or `folder` (a hint: "
             "its folder has that name).",
         ),
         ("committee", TEXT, "The committee."),
@@ -85,6 +86,9 @@ FILES = define_table(
         ("json", TEXT, "Path of the full JSON inside the archive, compressed with Zstandard."),
         ("recorded", TIMESTAMP, "When this row was made."),
         ("added", TIMESTAMP, "When it was added or, if it had failed before, first parsed successfully."),
+        ("item_id", TEXT, "The item that it was published under; null for a whole pack, or if uncertain.", "items.id"),
+        ITEM_EVIDENCE,
+        ("url", TEXT, "Where it is published: the URL it was fetched from, or the link on a saved meeting page."),
     ),
     label="name",
 )

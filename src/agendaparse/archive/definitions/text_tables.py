@@ -4,6 +4,8 @@ from typing import Final
 
 from agendaparse.archive.definitions.columns import (
     INTEGER,
+    ITEM_ID,
+    PERSON_ID,
     TEXT,
     TEXTS,
     define_record_table,
@@ -30,6 +32,7 @@ TEXT_TABLES: Final = (
             ("block_count", INTEGER, "Number of its blocks of text; null if a version before 0.2 stored it."),
             ("model", TEXT, "The language model that read it; null if only the rules did."),
             ("model_parts", TEXTS, "The parts that were taken from the model's answer."),
+            ITEM_ID,
         ],
     ),
     define_record_table(
@@ -60,6 +63,8 @@ TEXT_TABLES: Final = (
             ("position", TEXT, "Job title or office as printed."),
             ("record_table", TEXT, "Table of the record that names them."),
             ("record", TEXT, "`id` of that record."),
+            ITEM_ID,
+            PERSON_ID,
         ],
         label="name",
     ),
@@ -75,6 +80,7 @@ TEXT_TABLES: Final = (
             ("text", TEXT, "The text, or else the title again. An ellipsis replaces what another row holds."),
             ("record_table", TEXT, "Table of the record it belongs to."),
             ("record", TEXT, "`id` of that record."),
+            ITEM_ID,
         ],
         label="text",
     ),

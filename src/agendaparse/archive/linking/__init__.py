@@ -1,1 +1,1 @@
-"""Link the documents of one meeting after a batch run."""
+"""Link the papers of an archive after a batch run: their meetings, items, matters, people and copies."""

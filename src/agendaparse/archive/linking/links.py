@@ -1,94 +1,169 @@
-"""Links between documents of one meeting: editions of an agenda, supplements, minutes published later."""
+"""Link what has changed in an archive since it was last linked: meetings, items, matters, people and copies."""
 
 from __future__ import annotations
 
-import datetime as dt
-from collections.abc import Iterable, Iterator
-from itertools import groupby, pairwise
-from typing import Any, Final
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
+
+import pyarrow as pa
+import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.rows import to_arrow
-from agendaparse.archive.build.writer import commit_tables
-from agendaparse.archive.linking.appendices import attach_appendices
-from agendaparse.archive.linking.copies import find_copies, rows_of_shared_meetings
-from agendaparse.archive.linking.standalone import match_standalone_papers
+from agendaparse.archive.build.writer import commit_tables, rewrite_chunk, write_chunk
+from agendaparse.archive.linking.copies import find_copies
+from agendaparse.archive.linking.documents import find_links
+from agendaparse.archive.linking.files import Meeting, read_files, rows_in
+from agendaparse.archive.linking.ids import Ids
+from agendaparse.archive.linking.items import LinkedItems
+from agendaparse.archive.linking.matters import find_matters
+from agendaparse.archive.linking.persons import LinkedPersons, link_persons
+from agendaparse.archive.linking.placement import Member, digest, place_files
+from agendaparse.archive.linking.state import LinkState
+from agendaparse.archive.people import Aliases, namesakes_key
 from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, new_chunk
-from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.archive.storage.migrations import read_part, read_parts
 
-_COLUMNS = ("meeting_key", "pack", "source", "supplement", "published", "items")
-
-_FOLLOW_UPS: Final = {"minutes": "It holds minutes of this meeting.", "report": "It was written for this meeting."}
-"""Kinds of document without an agenda, and the evidence for linking them to one."""
+Groups = Mapping[Meeting, list[Member]]
 
 
-def update_links(store: Store, run: str | None = None) -> int:
-    """Match standalone papers and appendices, then update the tables `links` and `copies`.
+def update_links(store: Store, run: str | None = None, *, aliases: Aliases | None = None) -> int:
+    """Link the meetings whose files have changed, and rewrite the chunks in which a link changes.
 
     Args:
         store: The archive.
         run: The run's token, from `lock.locked`.
+        aliases: What the run's profile says about people. It replaces what earlier ones said for the same council.
 
     Returns:
-        The number of links in the archive.
+        The number of links between documents in the archive.
     """
-    match_standalone_papers(store, run)
-    attach_appendices(store, run)
+    catalogue, state = load_catalogue(store), LinkState.load(store)
+    chunks = set(catalogue.chunks_with("files"))
+    aliases = {council: names for council, names in {**state.aliases, **(aliases or {})}.items() if names}
+    if chunks == set(state.chunks) and aliases == state.aliases:
+        return catalogue.rows("links")
+    # If stored rows were replaced, it is not known which meetings and names they had.
+    only_added = bool(state.chunks) and chunks.issuperset(state.chunks) and aliases == state.aliases
+
+    groups = place_files(read_files(catalogue), catalogue)
+    digests = {meeting.id: digest(members) for meeting, members in groups.items()}
+    new_chunks = chunks.difference(state.chunks)
+    changed = {
+        meeting: members
+        for meeting, members in groups.items()
+        if state.meetings.get(meeting.id) != digests[meeting.id] or any(one.file.chunk in new_chunks for one in members)
+    }
+    items = LinkedItems()
+    for meeting, members in changed.items():
+        items.add_meeting(store, meeting, members)
+    _move_files(store, changed, items.moved, run)
+
     catalogue = load_catalogue(store)
-    links = list(find_links(catalogue))
-    _update_table(catalogue, "links", links, run)
-    _update_table(catalogue, "copies", find_copies(catalogue), run)
-    return len(links)
+    unchanged = digests.keys() - {meeting.id for meeting in changed}
+    stored_items = _stored(catalogue, "items")
+    item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
+    packs = _packs_of(changed.values())
+    added = packs if only_added and not _moves_linked_files(changed, items.moved, new_chunks) else None
+    persons = _update_persons(catalogue, added, aliases, run)
+    _update_documents(catalogue, added, run)
+
+    ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
+    rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
+    packs |= _packs_of(members for meeting, members in groups.items() if meeting.id in rejoined)
+    for chunk in sorted(persons.chunks.union(_holding(catalogue, packs).chunks)):
+        rewrite_chunk(catalogue, chunk, ids.fill, run)
+    _update_table(catalogue, "items", stored_items, item_rows, run)
+    check_token(store, run)
+    catalogue = load_catalogue(store)
+    LinkState(chunks=catalogue.chunks_with("files"), meetings=digests, aliases=aliases).save(store)
+    return catalogue.rows("links")
 
 
-def _update_table(catalogue: Catalogue, table: str, rows: Iterable[Row], run: str | None) -> None:
+def _packs_of(groups: Iterable[list[Member]]) -> set[str]:
+    return {member.file.row["pack"] for members in groups for member in members}
+
+
+def _moves_linked_files(groups: Groups, moved: Collection[str], new_chunks: Collection[str]) -> bool:
+    """Whether a file that an earlier run linked leaves its council or meeting, whose links then change too."""
+    files = (member.file for members in groups.values() for member in members)
+    return any(file.row["id"] in moved and file.chunk not in new_chunks for file in files)
+
+
+def _move_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: str | None) -> None:
+    """Build the rows of the files whose council, meeting or agenda item has changed again, from their JSON."""
+    by_chunk: dict[str, list[Row]] = defaultdict(list)
+    for member in (member for members in groups.values() for member in members if member.published):
+        if row := moved.get(member.file.row["id"]):
+            by_chunk[member.file.chunk].append(row)
+    for chunk, rows in sorted(by_chunk.items()):
+        write_chunk(store, new_chunk(), rows, [chunk], run)
+
+
+def _with_matters(new: list[Row], kept: list[Row], stored: list[Row]) -> list[Row]:
+    """All rows of `items`, with the matters found again in the councils that have gained or lost an item."""
+    kept_ids = {row["id"] for row in kept}
+    councils = {row["council"] for row in (*new, *stored) if row["id"] not in kept_ids}
+    by_council: dict[str, list[Row]] = defaultdict(list)
+    for row in (*new, *(row for row in kept if row["council"] in councils)):
+        by_council[row["council"] or _meeting_of(row)].append(row)
+    result = [row for row in kept if row["council"] not in councils]
+    for rows in by_council.values():
+        found = find_matters(rows)
+        for row in rows:
+            matter, evidence = found.get(row["id"], (None, None))
+            result.append(row | {"matter_id": matter, "matter_evidence": evidence})
+    return result
+
+
+def _meeting_of(item: Row) -> str:
+    return str(item["id"].rpartition("|")[0])
+
+
+def _update_persons(catalogue: Catalogue, packs: set[str] | None, aliases: Aliases, run: str | None) -> LinkedPersons:
+    """Update `persons` for the surnames in some packs, or for all."""
+    persons, stored = link_persons(catalogue, packs, aliases), _stored(catalogue, "persons")
+    kept = [row for row in stored if packs is not None and namesakes_key(row, aliases) not in persons.resolved]
+    _update_table(catalogue, "persons", stored, [*kept, *persons.rows], run)
+    return persons
+
+
+def _update_documents(catalogue: Catalogue, packs: set[str] | None, run: str | None) -> None:
+    """Update `links` and `copies` for the meetings of some packs, or for all."""
+    documents = list(rows_in(catalogue, "meetings", "pack", "meeting_key"))
+    keys = {row["meeting_key"] for row in documents if packs is None or row["pack"] in packs}
+    narrowed = _holding(catalogue, {row["pack"] for row in documents if row["meeting_key"] in keys})
+    for table, find in (("links", find_links), ("copies", find_copies)):
+        stored = _stored(catalogue, table)
+        kept = [row for row in stored if packs is not None and row["meeting_key"] not in keys]
+        found = [row for row in find(narrowed) if row["meeting_key"] in keys]
+        _update_table(catalogue, table, stored, [*kept, *found], run)
+
+
+def _holding(catalogue: Catalogue, packs: Collection[str]) -> Catalogue:
+    """The part of a catalogue that has the files of some packs."""
+    wanted = pa.array(sorted(packs), pa.string())
+    chunks = {
+        chunk: catalogue.chunks[chunk]
+        for chunk in catalogue.chunks_with("files")
+        if pc.any(pc.is_in(read_part(catalogue.store, "files", chunk, ["pack"])["pack"], value_set=wanted)).as_py()
+    }
+    return replace(catalogue, chunks=chunks)
+
+
+def _stored(catalogue: Catalogue, table: str) -> list[Row]:
+    return [row for part in read_parts(catalogue, table) for row in part.to_pylist()]
+
+
+def _update_table(catalogue: Catalogue, table: str, stored: list[Row], rows: list[Row], run: str | None) -> None:
     """Commit the rows that are new. If a stored row is out of date, replace the whole table."""
-    wanted = {row["id"]: row for row in rows}
-    stored = {row["id"]: row for part in read_parts(catalogue, table) for row in part.to_pylist()}
-    stale = any(wanted.get(key) != row for key, row in stored.items())
-    to_write = [row for key, row in wanted.items() if stale or key not in stored]
+    wanted = {row["id"]: row for row in sorted(rows, key=lambda row: row["id"])}
+    known = {row["id"] for row in stored}
+    stale = any(wanted.get(row["id"]) != row for row in stored)
+    to_write = [row for key, row in wanted.items() if stale or key not in known]
     if to_write or stale:
         replaces = catalogue.chunks_with(table) if stale else []
         commit_tables(catalogue.store, new_chunk(f"{table}-"), {table: [to_arrow(table, to_write)]}, replaces, run)
-
-
-def find_links(catalogue: Catalogue) -> Iterator[Row]:
-    """Yield the rows of the table `links`, in a deterministic order."""
-    documents = rows_of_shared_meetings(catalogue, "meetings", _COLUMNS).sort_by("meeting_key").to_pylist()
-    for key, group in groupby(documents, key=lambda row: row["meeting_key"]):
-        yield from _links(key, list(group))
-
-
-def _links(key: str, documents: list[dict[str, Any]]) -> Iterator[Row]:
-    def publication_order(row: dict[str, Any]) -> tuple[dt.date, str]:
-        return row["published"] or dt.date.min, row["pack"]
-
-    announced = sorted((row for row in documents if row["source"] == "agenda"), key=publication_order)
-    editions = [row for row in announced if row["items"] and not row["supplement"]]
-    for earlier, later in pairwise(editions):
-        dates = " and ".join(str(row["published"] or "without date") for row in (earlier, later))
-        yield _link("republished", key, later, earlier, f"Both are agendas of this meeting, published {dates}.")
-    if not editions:
-        return
-    first = editions[0]
-    for row in announced:
-        if row["supplement"]:
-            yield _link("supplement", key, row, first, "It says that it adds to the agenda of this meeting.")
-    linked = {row["pack"] for row in announced}
-    for kind, evidence in _FOLLOW_UPS.items():
-        for pack, row in sorted({row["pack"]: row for row in documents if row["source"] == kind}.items()):
-            if pack not in linked:
-                linked.add(pack)
-                yield _link(kind, key, row, first, evidence)
-
-
-def _link(kind: str, key: str, later: dict[str, Any], earlier: dict[str, Any], evidence: str) -> Row:
-    return {
-        "id": f"{later['pack'][:16]}-{kind}-{earlier['pack'][:16]}",
-        "pack": later["pack"],
-        "to_pack": earlier["pack"],
-        "kind": kind,
-        "meeting_key": key,
-        "evidence": evidence,
-    }

@@ -14,6 +14,7 @@ import pyarrow.dataset as ds
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
 from agendaparse.archive.definitions.schema import RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.names import name_patterns
+from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import STEPS, read_parts
 from agendaparse.arguments import checks_types
@@ -189,6 +190,7 @@ class Tables(Mapping[str, TableReader]):
         readers["meetings"] = TableReader(
             documents.name, self.catalogue, compute=cache(lambda: combine_meetings(documents.to_arrow()))
         )
+        readers["decisions"] = TableReader("decisions", self.catalogue, compute=cache(lambda: _decisions(readers)))
         return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
 
     def _narrowed(self, reader: TableReader) -> TableReader:
@@ -218,6 +220,10 @@ class Tables(Mapping[str, TableReader]):
     def __repr__(self) -> str:
         """Names and sizes."""
         return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
+
+
+def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
+    return combine_decisions({name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()})
 
 
 def combine_meetings(documents: pa.Table) -> pa.Table:

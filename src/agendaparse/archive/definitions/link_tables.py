@@ -1,0 +1,72 @@
+"""The tables that join papers: items of business, decisions and people."""
+
+from typing import Final
+
+from agendaparse.archive.definitions.columns import (
+    BOOLEAN,
+    DATE,
+    INTEGER,
+    ITEM_ID,
+    MATTER_ID,
+    TEXT,
+    TEXTS,
+    define_record_table,
+    define_table,
+)
+
+ITEMS: Final = define_record_table(
+    "items",
+    "One item of business at one meeting, combined from its agenda, minutes and reports. Its `id` is the `item_id`.",
+    [
+        ("meeting", TEXT, "Its meeting.", "meetings.id"),
+        ("position", INTEGER, "Index in the order of the agenda, from 0."),
+        ("number", TEXT, "Its number on the agenda, if that is known."),
+        ("title", TEXT, "Its title on the agenda, else in the minutes, else on its report."),
+        ("other_titles", TEXTS, "The titles that its minute and its reports give instead."),
+        ("reference", TEXT, "Its decision or application number, in upper case."),
+        ("minute", TEXT, "The minute that records it, alone or with other items; null if there is none."),
+        ("taken_with", TEXT, "If one minute records several items, the first of them, which has the decisions."),
+        ("reports", INTEGER, "Number of its reports, including appendices in the form of one."),
+        ("decided", BOOLEAN, "True if its minute has a resolution or a carried motion."),
+        ("deferred", BOOLEAN, "True if its minute says that it was deferred."),
+        ("other_bodies", TEXTS, "The bodies that it is referred to, or that its reports were also written for."),
+        MATTER_ID,
+        ("matter_evidence", TEXT, "The kinds of evidence that join it to another item; null if it is joined to none."),
+    ],
+)
+
+DECISIONS: Final = define_record_table(
+    "decisions",
+    "A decision, once, whether it was minuted as a resolution, a carried motion or both. This is a view.",
+    [
+        ("minute", TEXT, "The minute it is in.", "minutes.id"),
+        ("title", TEXT, "Title of that minute."),
+        ("kind", TEXT, "`resolved`, `recommended` or `noted`; without a resolution, `carried` or `procedural`."),
+        ("text", TEXT, "The resolution, else the motion, verbatim; null when printed only by reference."),
+        ("resolution", TEXT, "Its resolution, if it has one.", "resolutions.id"),
+        ("motion", TEXT, "The motion that was carried, if one was minuted.", "motions.id"),
+        ("ayes", INTEGER, "Printed number of votes for."),
+        ("noes", INTEGER, "Printed number of votes against."),
+        ("abstentions", INTEGER, "Printed number of abstentions."),
+        ITEM_ID,
+        MATTER_ID,
+    ],
+    label="text",
+)
+
+PERSONS: Final = define_table(
+    "persons",
+    "A person of one council, under all their spellings. `people` has each mention.",
+    (
+        ("id", TEXT, "Primary key: the `person_id`, a hash of the council and the fullest spelling."),
+        ("pack", TEXT, "SHA-256 of the document that first names them."),
+        ("council", TEXT, "The council."),
+        ("name", TEXT, "The fullest spelling."),
+        ("spellings", TEXTS, "All spellings, the fullest first."),
+        ("first_date", DATE, "Date of the first meeting that names them."),
+        ("last_date", DATE, "Date of the last."),
+        ("evidence", TEXTS, "A sentence for each spelling that says why it is this person."),
+        ("warnings", TEXTS, "A sentence for each other spelling that may be this person."),
+    ),
+    label="name",
+)

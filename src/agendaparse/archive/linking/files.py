@@ -1,0 +1,149 @@
+"""What each file of an archive says about its own meeting, read from a few columns and without loading its JSON."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cached_property
+
+from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.meeting_context import date_from_path
+from agendaparse.archive.names import ID_HASH_CHARS, canonical_name, committee_name, meeting_key
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.matching.papers import MeetingName
+from agendaparse.matching.titles import same_body
+
+
+@dataclass(frozen=True)
+class NamedMeeting:
+    """A meeting as one document names it.
+
+    Attributes:
+        row: The id of the document's row in `all_meetings`.
+        council: The council, if this part of the file names one.
+        committee: The committee.
+        date: The date.
+        items: Number of its agenda items or minutes.
+    """
+
+    row: str
+    council: str | None
+    committee: str | None
+    date: dt.date | None
+    items: int = 0
+
+    def in_council(self, council: str | None) -> Meeting:
+        """Return the meeting, given the council of its file."""
+        council = self.council or council
+        name = MeetingName(council, committee_name(self.committee, council), self.date)
+        return Meeting(meeting_key(*name) or self.row, name)
+
+    def agrees(self, other: MeetingName) -> bool:
+        """Whether nothing that it states contradicts a meeting."""
+        is_own_council = self.council is None or other.council in (None, self.council)
+        committee = committee_name(self.committee, other.council)
+        return is_own_council and self.date in (None, other.date) and same_body(committee, other.committee)
+
+
+@dataclass(frozen=True)
+class Meeting:
+    """A meeting to which files are assigned. Its id is its `meeting_key`, else a row of its main document."""
+
+    id: str
+    name: MeetingName = field(compare=False)
+
+
+@dataclass(eq=False)
+class StoredFile:
+    """A parsed file, or a duplicate of one.
+
+    Attributes:
+        row: Its row of `files`.
+        chunk: The chunk of that row.
+        json: The name of its stored JSON, or of that of the file it duplicates.
+        own_council: The council that it names or that the user gave.
+        council: That council, or else the one that the other papers of its meeting name.
+        agenda: The meeting that it announces.
+        minutes: The meeting of each of its sets of minutes, by index.
+        reports: Some columns of its rows of `reports`.
+    """
+
+    row: Row
+    chunk: str
+    json: str
+    own_council: str | None
+    council: str | None
+    agenda: NamedMeeting | None = None
+    minutes: dict[int, NamedMeeting] = field(default_factory=dict)
+    reports: list[Row] = field(default_factory=list)
+
+    @property
+    def is_duplicate(self) -> bool:
+        """Whether another file with the same content was parsed instead."""
+        return not self.row["json"]
+
+    @property
+    def is_appendix(self) -> bool:
+        """Whether its heading or its name says that it is an appendix."""
+        return bool(self.row["appendix"])
+
+    @cached_property
+    def folder(self) -> str:
+        """Its folder. That of a member of a zip file ("zip://folder/a.pdf::old.zip") starts with the zip file."""
+        path, _, container = (self.row["source"] or "").replace("\\", "/").partition("::")
+        return f"{container}::{path.rpartition('/')[0]}"
+
+    @cached_property
+    def written_for(self) -> NamedMeeting:
+        """The meeting that its reports name; nothing is known of it if they name several."""
+        named = {(row["written_for"], row["report_date"]) for row in self.reports}
+        committee, date = named.pop() if len(named) == 1 else (None, None)
+        return NamedMeeting(self.row["pack"][:ID_HASH_CHARS], self.own_council, committee, date)
+
+    @cached_property
+    def path_date(self) -> dt.date | None:
+        """The date in the name of the file or of a folder."""
+        return date_from_path(self.row["source"] or "")
+
+
+def read_files(catalogue: Catalogue) -> list[StoredFile]:
+    """Read the files of an archive that have a parsed result, in the order of their sources."""
+    rows = [
+        (chunk, row)
+        for chunk in catalogue.chunks_with("files")
+        for row in read_part(catalogue.store, "files", chunk).to_pylist()
+    ]
+    parsed = {row["pack"]: row for _, row in rows if row["json"]}
+    by_pack: dict[str, list[StoredFile]] = defaultdict(list)
+    for chunk, row in rows:
+        if row["status"] != "failed" and (twin := row if row["json"] else parsed.get(row["pack"])):
+            council = twin["council"] if twin["council_from"] != "pack" else None
+            known = row if twin is row else row | {"appendix": twin["appendix"]}
+            by_pack[row["pack"]].append(StoredFile(known, chunk, twin["json"], council, council))
+    for row in rows_in(catalogue, "meetings", "id", "pack", "source", "council", "committee", "meeting_date", "items"):
+        for file in by_pack[row["pack"]]:
+            _add_meeting(file, row, inherited=parsed[row["pack"]]["council"])
+    for row in rows_in(catalogue, "reports", "pack", "title", "written_for", "report_date", "appendices"):
+        for file in by_pack[row["pack"]]:
+            file.reports.append(row)
+    files = (file for same in by_pack.values() for file in same)
+    return sorted(files, key=lambda file: (file.row["source"] or "", file.row["pack"]))
+
+
+def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:
+    """Add a row of `all_meetings`, without the council that an earlier run took from other papers."""
+    council = canonical_name(row["council"]) if row["council"] != inherited else file.own_council
+    committee = "Full Council" if council is None and row["committee"] == inherited is not None else row["committee"]
+    named = NamedMeeting(row["id"], council, committee, row["meeting_date"], row["items"] or 0)
+    if row["source"] == "agenda":
+        file.agenda = named
+    elif row["source"] == "minutes":
+        file.minutes[int(row["id"].rpartition("/")[2])] = named
+
+
+def rows_in(catalogue: Catalogue, table: str, *columns: str) -> Iterator[Row]:
+    """Yield some columns of all the rows of a table."""
+    return (row for part in read_parts(catalogue, table, columns) for row in part.to_pylist())

@@ -1,0 +1,198 @@
+"""Match the files of a meeting to its items, and turn the result into rows and columns of the archive."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.meeting_context import context_of_file
+from agendaparse.archive.build.rows import file_columns
+from agendaparse.archive.build.writer import LINKED_COLUMNS
+from agendaparse.archive.linking.files import Meeting
+from agendaparse.archive.linking.placement import Member
+from agendaparse.archive.names import ID_HASH_CHARS, meeting_key
+from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.migrations import read_pack
+from agendaparse.matching.evidence import url_of
+from agendaparse.matching.items import Item, Match
+from agendaparse.matching.meeting import MeetingFile, match_meeting
+from agendaparse.matching.titles import references_in, same_body
+from agendaparse.models import AgendaPack, Report
+
+_NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
+_DEFERRED = re.compile(r"\b(?:deferred|defer|postponed|adjourned|gohirio)\b", re.IGNORECASE)
+
+
+class ItemLink(NamedTuple):
+    """The values of `item_id` and `item_evidence`."""
+
+    item_id: str
+    evidence: str
+
+
+@dataclass
+class LinkedItems:
+    """The result of matching some meetings.
+
+    Attributes:
+        items: The rows of `items`, without their matters.
+        records: Pack → path of a record in its JSON → its item.
+        published: The packs for which `records` has every link, apart from those of minutes of other meetings.
+        files: Id of a file → its columns `item_id`, `item_evidence` and `url`.
+        moved: Id of a file → its new row, if its meeting has changed and its records must be written again.
+    """
+
+    items: list[Row] = field(default_factory=list)
+    records: dict[str, dict[str, ItemLink]] = field(default_factory=lambda: defaultdict(dict))
+    published: set[str] = field(default_factory=set)
+    files: dict[str, Row] = field(default_factory=dict)
+    moved: dict[str, Row] = field(default_factory=dict)
+
+    def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member]) -> None:
+        """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
+        loaded = [(member, pack) for member in members if (pack := _load(store, member)) is not None]
+        files = [
+            MeetingFile(pack, one.file.row["name"] or "", one.subfolder, one.published, one.minutes)
+            for one, pack in loaded
+        ]
+        items, matches = match_meeting(files, meeting.name)
+        ids = _record_ids([pack for _, pack in loaded])
+        self.items += [_item_row(meeting, item, position, ids) for position, item in enumerate(items)]
+        appendices = {id(report) for one, pack in loaded if one.file.is_appendix for report in pack.reports}
+        for (member, pack), found in zip(loaded, matches, strict=True):
+            if not member.file.is_duplicate:
+                links = {path: _link(meeting, match) for path, match in found.records.items()}
+                self.records[pack.source.sha256] |= links
+            if member.published:
+                report = _report_of(found.whole, appendices) if member.file.is_appendix else None
+                attached = {"appendix_to": ids[id(report)][0], "item_title": report.title} if report else {}
+                self._add_file(meeting, member, pack, found.whole, attached)
+
+    def _add_file(self, meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None, attached: Row) -> None:
+        row = member.file.row
+        item_id, evidence = _link(meeting, match) if match else (None, None)
+        self.files[row["id"]] = {"item_id": item_id, "item_evidence": evidence, "url": _url(row, pack, match)}
+        if member.file.is_duplicate:
+            return
+        self.published.add(pack.source.sha256)
+        new = row | _meeting_columns(meeting, member, pack, match)
+        new |= attached if not (pack.meeting or pack.minutes) else {}
+        new |= file_columns(pack, context_of_file(pack, new))
+        if new != row:
+            self.moved[row["id"]] = new
+
+
+def _load(store: Store, member: Member) -> AgendaPack | None:
+    try:
+        pack = read_pack(store, member.file.json)
+    except (OSError, ValueError):
+        return None
+    source = member.file.row["source"] or ""
+    if pack.source.url is None and source.startswith(("http://", "https://")):
+        return pack.model_copy(update={"source": pack.source.model_copy(update={"url": source})})
+    return pack
+
+
+def _link(meeting: Meeting, match: Match) -> ItemLink:
+    return ItemLink(f"{meeting.id}|{match.item.key}", ", ".join(match.evidence))
+
+
+def _url(row: Row, pack: AgendaPack, match: Match | None) -> str | None:
+    """Where a file is published: where it was fetched, or where the page of its meeting links to it."""
+    links = [link for entry in match.item.entries for link in entry.documents] if match else []
+    return pack.source.url or url_of(row["name"] or "", links)
+
+
+def _meeting_columns(meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None) -> Row:
+    """The columns of `files` that come from the other papers of its meeting."""
+    file, name = member.file, meeting.name
+    belongs = match is not None or member.certain
+    columns: Row = dict.fromkeys(LINKED_COLUMNS)
+    if file.own_council is None:
+        council = file.council or (name.council if belongs else None)
+        columns |= {"council": council, "council_from": council and "pack"}
+    if pack.meeting or pack.minutes or not belongs:
+        return columns
+    if match and (match.item.entries or match.item.minutes or file.is_appendix):
+        columns |= {"agenda_item": match.item.number, "item_title": match.item.title}
+    if name.committee and name.date and file.written_for.in_council(name.council).name != name:
+        is_named = match is not None and match.evidence[0] in _NAMING_EVIDENCE
+        columns |= {"committee": name.committee, "meeting_date": name.date}
+        columns["meeting_from"] = "pack" if is_named else "folder"
+    return columns
+
+
+def _report_of(match: Match | None, appendices: set[int]) -> Report | None:
+    """The report that an appendix is attached to: the only one of its item, or the only one that lists appendices."""
+    reports = [report for report in match.item.reports if id(report) not in appendices] if match else []
+    listing = [report for report in reports if report.appendices]
+    recommending = [report for report in reports if report.recommendations]
+    return next((some[0] for some in (reports, listing, recommending) if len({one.title for one in some}) == 1), None)
+
+
+def _record_ids(packs: Sequence[AgendaPack]) -> dict[int, tuple[str, str]]:
+    """The `id` and `pack` of each agenda item, minute and report, by the identity of its model."""
+    ids = {}
+    for pack in packs:
+        sha256 = pack.source.sha256
+        lists = {"agenda": pack.agenda, "reports": pack.reports}
+        for path, records in (lists | {f"minutes/{i}/items": one.items for i, one in enumerate(pack.minutes)}).items():
+            ids |= {id(one): (f"{sha256[:ID_HASH_CHARS]}/{path}/{i}", sha256) for i, one in enumerate(records)}
+    return ids
+
+
+def _item_row(meeting: Meeting, item: Item, position: int, ids: dict[int, tuple[str, str]]) -> Row:
+    name, minute = meeting.name, next(iter(item.minutes), None)
+    first = (*item.entries, *item.minutes, *item.reports)[0]
+    where = first.where[0] if first.where else None
+    is_own = [same_body(report.committee, name.committee) for report in item.reports]
+    own = [report for report, same in zip(item.reports, is_own, strict=True) if same and report.recommendations]
+    return {
+        "id": f"{meeting.id}|{item.key}",
+        "pack": ids[id(first)][1],
+        "council": name.council, "committee": name.committee, "meeting_date": name.date,
+        "meeting_key": meeting_key(*name),
+        "meeting": meeting.id if meeting_key(*name) or "/" in meeting.id else None,
+        "position": position,
+        "number": item.number,
+        "title": item.title,
+        "other_titles": sorted({*item.titles, *(one.title for one in own if one.title)} - {item.title or ""}),
+        "reference": _reference(item, own),
+        "minute": minute and ids[id(minute)][0],
+        "taken_with": item.taken_with and f"{meeting.id}|{item.taken_with.key}",
+        "reports": len({report.title for report in item.reports}),
+        "decided": any(one.resolutions or any(m.outcome == "carried" for m in one.motions) for one in item.minutes),
+        "deferred": _is_deferred(item),
+        "other_bodies": _other_bodies(item, name.committee),
+        "page": where and where.page, "label": where and where.label, "bbox": where and where.bbox and list(where.bbox),
+    }  # fmt: skip
+
+
+def _reference(item: Item, reports: Sequence[Report]) -> str | None:
+    """The decision or application number in its title, or else the only one in its reports and its minute."""
+    applications = [one.reference for record in (*item.minutes, *reports) for one in record.applications]
+    found = references_in(item.titles) or references_in(
+        (*applications, *(text for report in reports for text in (report.reference, report.title)))
+    )
+    return next(iter(found)) if len(found) == 1 else None
+
+
+def _is_deferred(item: Item) -> bool:
+    return any(
+        any(one.outcome == "deferred" for one in (*minute.motions, *minute.applications))
+        or any(_DEFERRED.search(one.text) for one in minute.resolutions or minute.paragraphs[-1:])
+        for minute in item.minutes
+    )
+
+
+def _other_bodies(item: Item, committee: str | None) -> list[str]:
+    """The bodies that the item is referred to, or that its reports were also written for."""
+    named = [resolution.to for minute in item.minutes for resolution in minute.resolutions]
+    for report in item.reports:
+        named += [report.committee, *(one.to for one in report.recommendations)]
+        named += [one.body for one in report.also_considered_by]
+    return sorted({body for body in named if body and not same_body(body, committee)})

@@ -1,0 +1,117 @@
+"""Find the meeting that lists a paper, for files whose folder does not show it."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from functools import cached_property
+
+from agendaparse.archive.linking.files import Meeting, StoredFile, rows_in
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.matching.evidence import address_key, link_keys
+from agendaparse.matching.papers import Listed, label_in, listed_appendix
+from agendaparse.matching.titles import Terms, terms_of, words_only
+
+MIN_TITLE_WORDS = 2  # a title of one word ("Map") fits too many appendices
+MAX_CANDIDATES = 50  # a title that more meetings have is no evidence
+
+
+class Listings:
+    """Indexes of what the meetings of an archive list. Each is built when a file first needs it."""
+
+    def __init__(self, catalogue: Catalogue, meetings: Mapping[str, Meeting]) -> None:
+        """Index the meetings that have an agenda or minutes, given by their rows in `all_meetings`."""
+        self._catalogue, self._meetings = catalogue, meetings
+        self._on_date: dict[tuple[str | None, dt.date | None], dict[Meeting, None]] = defaultdict(dict)
+        for meeting in meetings.values():
+            self._on_date[meeting.name.council, meeting.name.date][meeting] = None
+        self._reports: list[tuple[StoredFile, Meeting]] = []
+
+    def add_reports(self, file: StoredFile, meeting: Meeting) -> None:
+        """Record the meeting of a file's reports. Do this for all reports before any appendix is looked up."""
+        self._reports.append((file, meeting))
+
+    def on_date(self, council: str | None, date: dt.date | None) -> list[Meeting]:
+        """Return the meetings of a council on a date."""
+        return list(self._on_date.get((council, date), ())) if council and date else []
+
+    def linking_to(self, file: StoredFile) -> Meeting | None:
+        """Return the only meeting whose saved page links to a file, by its URL or else by its name."""
+        if not self._links:
+            return None
+        found = self._links.get(file.row["source"]) or self._links.get(address_key(file.row["name"] or ""), ())
+        return _only_meeting(found, file, strict=not file.minutes and not file.is_appendix)
+
+    def listing(self, file: StoredFile, council: str | None) -> Meeting | None:
+        """Return the only meeting that has an item with a report's title, or a report that lists an appendix."""
+        if not file.is_appendix:
+            titles = {terms_of(row["title"]) for row in file.reports}
+            return _only_meeting(self._titles.get((council, titles.pop()), ()), file) if len(titles) == 1 else None
+        for scope in filter(None, (file.folder, council)):
+            found = list(self._reports_naming(scope, file.row["appendix"]))
+            listed, titled = ({meeting for kind, meeting in found if kind == wanted} for wanted in ("listed", "title"))
+            if meeting := _only_meeting(listed & titled or listed or titled, file):
+                return meeting
+        return None
+
+    def _reports_naming(self, scope: str, heading: str) -> Iterator[tuple[str, Meeting]]:
+        """The reports of a folder or council that list an appendix by its title, or whose title it repeats."""
+        terms, label = terms_of(heading), label_in(heading)
+        for term in terms:
+            for (kind, entry), meetings in self._appendices.get((scope, term), {}).items():
+                if entry.terms <= terms and (label is None or entry.label in (None, label)):
+                    yield from ((kind, meeting) for meeting in meetings[: MAX_CANDIDATES + 1])
+
+    @cached_property
+    def _links(self) -> dict[str, set[Meeting]]:
+        found: dict[str, set[Meeting]] = defaultdict(set)
+        for row in rows_in(self._catalogue, "agenda_items", "id", "documents"):
+            for link in row["documents"] or ():
+                if meeting := self._meetings.get(f"{row['id'].partition('/')[0]}/meeting"):
+                    for key in link_keys(link["title"], link["url"]):
+                        found[key].add(meeting)
+        return found
+
+    @cached_property
+    def _titles(self) -> dict[tuple[str | None, Terms], set[Meeting]]:
+        found: dict[tuple[str | None, Terms], set[Meeting]] = defaultdict(set)
+        for table in ("agenda_items", "minutes"):
+            for row in rows_in(self._catalogue, table, "id", "title"):
+                steps = row["id"].split("/")
+                meeting = self._meetings.get("/".join(steps[:3]) if table == "minutes" else f"{steps[0]}/meeting")
+                if meeting and meeting.name.council and (terms := terms_of(row["title"])):
+                    found[meeting.name.council, terms].add(meeting)
+        return found
+
+    @cached_property
+    def _appendices(self) -> dict[tuple[str, str], dict[tuple[str, Listed], list[Meeting]]]:
+        """The titles of reports and of their appendices, by folder or council and by their rarest word."""
+        entries = [
+            (file, meeting, kind, entry)
+            for file, meeting in self._reports
+            for row in file.reports
+            for kind, entry in _entries(row["title"], row["appendices"] or ())
+            if len(words_only(entry.terms)) >= MIN_TITLE_WORDS
+        ]
+        counts: dict[str, int] = defaultdict(int)
+        for term in (term for *_, entry in entries for term in entry.terms):
+            counts[term] += 1
+        found: dict[tuple[str, str], dict[tuple[str, Listed], list[Meeting]]] = defaultdict(dict)
+        for file, meeting, kind, entry in entries:
+            rarest = min(entry.terms, key=lambda term: (counts[term], term))
+            for scope in filter(None, (file.folder, meeting.name.council)):
+                found[scope, rarest].setdefault((kind, entry), []).append(meeting)
+        return found
+
+
+def _entries(title: str | None, appendices: Iterable[str]) -> Iterator[tuple[str, Listed]]:
+    yield "title", Listed(None, terms_of(title))
+    yield from (("listed", listed_appendix(entry)) for entry in appendices)
+
+
+def _only_meeting(meetings: Collection[Meeting], file: StoredFile, *, strict: bool = True) -> Meeting | None:
+    """The only one of some meetings. If `strict`, those that the file's own title block contradicts do not count."""
+    candidates = meetings if len(meetings) <= MAX_CANDIDATES else ()
+    agreeing = [meeting for meeting in candidates if not strict or file.written_for.agrees(meeting.name)]
+    return agreeing[0] if len(agreeing) == 1 else None

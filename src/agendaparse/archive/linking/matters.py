@@ -1,0 +1,197 @@
+"""Join the items of one council into matters: the same piece of business at several meetings.
+
+Items are joined by a decision or application number, or by titles that say the same within a few months. Titles that
+only share words are not enough, because a wrong timeline is worse than a short one.
+"""
+
+from __future__ import annotations
+
+import datetime as dt
+import hashlib
+from bisect import bisect_left
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import pairwise
+from typing import Final
+
+from agendaparse.archive.build.collect import Row
+from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.grammar.dates import MONTHS
+from agendaparse.matching.titles import Terms, is_procedural, same_body, terms_of, words_only
+
+MAX_GAP: Final = dt.timedelta(days=183)  # between two items that only their titles join
+YEAR: Final = dt.timedelta(days=365)
+STANDING_MEETINGS = 3  # of one committee within a year, that have an item with the same title
+MIN_DICE = 0.75  # of the words of two titles, one of which has all the words of the other
+MIN_DICE_OF_LONG_TITLES = 0.85  # each of which has a word that the other lacks
+DISTINCTIVE_WORDS = 3  # of a title that two unrelated items are unlikely to share
+RARE_WORDS = 2  # of a title, through which similar titles are looked up
+
+_STAGE_WORDS = terms_of(
+    "adopt adoption approval approve cabinet call called committee consider consideration council decision deferred "
+    "executive following further outcome progress receive recommendation reconsideration referral referred response "
+    "review scrutiny update"
+)
+"""Words for the stage that a matter has reached, and not for its subject."""
+_ROUTINE_WORDS = terms_of(
+    "account action annual application appointment business chair clerk corporate councillor county dashboard debate "
+    "director district executive finance financial forward general highway information leader limited list log matter "
+    "mayor member monitoring monthly motion notice officer payment performance plan planning police portfolio "
+    "programme q quarterly reference register risk term time tracker urgent verbal ward work"
+)
+"""A title with only these words is that of a standing item, unless it names a period."""
+_PERIODIC_WORDS = terms_of("monitoring performance monthly quarterly q scorecard dashboard")
+_STANDING_SUBJECTS = [terms_of(one) for one in ("work programme", "work plan", "workplan", "forward plan", "minutes")]
+_MONTH_WORDS = terms_of(" ".join(MONTHS))
+_DECIDING_BODIES = terms_of("council cabinet executive policy")
+
+
+@dataclass(frozen=True)
+class _Title:
+    """The subject of a title, and its numbers and months."""
+
+    words: Terms
+    period: Terms
+
+    @classmethod
+    def of(cls, text: str | None, council: str | None) -> _Title:
+        terms = terms_of(text)
+        words = words_only(terms) - _MONTH_WORDS
+        return cls(words - _STAGE_WORDS - terms_of(council), terms - words)
+
+
+@dataclass(eq=False)
+class _Item:
+    row: Row
+
+    @cached_property
+    def date(self) -> dt.date:
+        return self.row["meeting_date"] or dt.date.min
+
+    @cached_property
+    def titles(self) -> list[_Title]:
+        printed = (self.row["title"], *(self.row["other_titles"] or ()))
+        return list(dict.fromkeys(_Title.of(text, self.row["council"]) for text in printed))
+
+    def refers_to(self, other: _Item) -> bool:
+        return any(same_body(body, other.row["committee"]) for body in self.row["other_bodies"] or ())
+
+
+def find_matters(rows: Sequence[Row]) -> dict[str, tuple[str, str | None]]:
+    """Return the `matter_id` and `matter_evidence` of the rows of `items` of one council, except standing items."""
+    items = sorted(map(_Item, rows), key=lambda item: (item.date, item.row["id"]))
+    standing = _standing(items)
+    items = [item for item in items if item not in standing]
+    order = {item: index for index, item in enumerate(items)}
+    first = {item: item for item in items}  # a disjoint-set forest, in which the earliest item is the root
+    references = {item: item.row["reference"] for item in items}
+    evidence: dict[_Item, str] = {}
+
+    def root(item: _Item) -> _Item:
+        while first[item] is not item:
+            first[item] = first[first[item]]
+            item = first[item]
+        return item
+
+    for earlier, later, reason in (*_by_reference(items), *_by_title(items)):
+        head, other = sorted((root(earlier), root(later)), key=order.__getitem__)
+        if len({references[head], references[other]} - {None}) < 2:
+            first[other], references[head] = head, references[head] or references[other]
+            evidence.setdefault(earlier, reason)
+            evidence.setdefault(later, reason)
+    return {item.row["id"]: (_matter_id(root(item)), evidence.get(item)) for item in items}
+
+
+def _matter_id(first: _Item) -> str:
+    return hashlib.sha256(f"matter {first.row['id']}".encode()).hexdigest()[:ID_HASH_CHARS]
+
+
+def _standing(items: Sequence[_Item]) -> set[_Item]:
+    """The items that are on most agendas: by their title, or because their committee has them again and again."""
+    standing = set()
+    series: dict[tuple[str | None, _Title], list[_Item]] = defaultdict(list)
+    for item in (one for one in items if not one.row["reference"]):
+        title = item.titles[0]
+        is_routine = title.words <= _ROUTINE_WORDS and not (title.period and title.words)
+        if is_routine or is_procedural(item.row["title"]) or any(one <= title.words for one in _STANDING_SUBJECTS):
+            standing.add(item)
+        else:
+            series[item.row["committee"], title].append(item)
+    for same in series.values():
+        dates = sorted({item.date for item in same if not item.row["deferred"]})
+        if any(last - first < YEAR for first, last in zip(dates, dates[STANDING_MEETINGS - 1 :], strict=False)):
+            standing.update(same)
+    return standing
+
+
+def _by_reference(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
+    groups: dict[str, list[_Item]] = defaultdict(list)
+    for item in (one for one in items if one.row["reference"]):
+        groups[item.row["reference"]].append(item)
+    return ((earlier, later, "reference") for same in groups.values() for earlier, later in pairwise(same))
+
+
+def _by_title(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
+    """Compare each item with those of the months around it that have one of its rarest words."""
+    with_word: dict[str, list[_Item]] = defaultdict(list)
+    for item in (one for one in items if one.row["meeting_date"]):
+        for word in {word for title in item.titles for word in title.words}:
+            with_word[word].append(item)
+    counts = Counter({word: len(found) for word, found in with_word.items()})
+    pairs: dict[tuple[_Item, _Item], None] = {}
+    for item in (one for one in items if one.row["meeting_date"]):
+        rare = (sorted(title.words, key=lambda word: (counts[word], word))[:RARE_WORDS] for title in item.titles)
+        for found in (with_word[word] for words in rare for word in words):
+            start, end = (bisect_left(found, item.date + gap, key=lambda one: one.date) for gap in (-MAX_GAP, MAX_GAP))
+            for other in found[start:end]:
+                pairs[
+                    (other, item) if (other.date, other.row["id"]) < (item.date, item.row["id"]) else (item, other)
+                ] = None
+    for earlier, later in sorted(pairs, key=lambda pair: (pair[1].date, pair[1].row["id"], pair[0].row["id"])):
+        if earlier.row["meeting"] != later.row["meeting"] and (reason := _title_evidence(earlier, later)):
+            yield earlier, later, reason
+
+
+def _title_evidence(earlier: _Item, later: _Item) -> str | None:
+    """Why the titles of two items show that they are one matter; None if they do not."""
+    if _differ(earlier.titles[0].period, later.titles[0].period):
+        return None
+    pairs = [(a, b) for a in earlier.titles for b in later.titles if not _differ(a.period, b.period)]
+    # Without a report or a decision, the same title may be no more than the wording of the council's template.
+    is_business = any(one.row["reports"] or one.row["decided"] for one in (earlier, later))
+    if earlier.row["committee"] == later.row["committee"]:
+        if earlier.row["deferred"] and any(_say_the_same(a, b) for a, b in pairs):
+            return "title, deferred"
+        return (
+            "title"
+            if is_business and any(a == b and _is_distinctive(a) and not a.words & _PERIODIC_WORDS for a, b in pairs)
+            else None
+        )
+    if (earlier.refers_to(later) or later.refers_to(earlier)) and any(_contains(a, b) for a, b in pairs):
+        return "title, referral"
+    # Two service committees each have their own "Fees and Charges", but what goes to the cabinet is the same business.
+    is_decided = any(terms_of(one.row["committee"]) & _DECIDING_BODIES for one in (earlier, later))
+    same = (a for a, b in pairs if _say_the_same(a, b) and (len(a.words) > 1 or a.period & b.period))
+    return "title" if is_business and any(is_decided or _is_distinctive(title) for title in same) else None
+
+
+def _differ(a: Terms, b: Terms) -> bool:
+    """Whether two titles are about different years, quarters, months or phases."""
+    return not (a <= b or b <= a)
+
+
+def _is_distinctive(title: _Title) -> bool:
+    return len(title.words - _ROUTINE_WORDS) >= DISTINCTIVE_WORDS
+
+
+def _say_the_same(a: _Title, b: _Title) -> bool:
+    dice = 2 * len(a.words & b.words) / (len(a.words) + len(b.words) or 1)
+    return dice >= (MIN_DICE_OF_LONG_TITLES if _differ(a.words, b.words) else MIN_DICE)
+
+
+def _contains(a: _Title, b: _Title) -> bool:
+    """Whether one title has the whole subject of the other."""
+    shared = a.words & b.words
+    return _say_the_same(a, b) or (not _differ(a.words, b.words) and len(shared) + bool(a.period & b.period) > 1)

@@ -1,0 +1,85 @@
+"""Give the mentions of people their `person_id`, and build the rows of `persons`."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
+
+import pyarrow as pa
+import pyarrow.compute as pc
+
+from agendaparse.archive.build.collect import Row
+from agendaparse.archive.people import Aliases, namesakes_key, resolve_people, stated_names
+from agendaparse.archive.query.citations import from_row
+from agendaparse.archive.query.persons import ArchivedPerson, Mention
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.storage.migrations import read_part
+
+Namesakes = tuple[str, str]
+"""A council and a surname. People are resolved within these."""
+
+
+@dataclass
+class LinkedPersons:
+    """The result of resolving some surnames.
+
+    Attributes:
+        resolved: The councils and surnames.
+        rows: Their rows of `persons`.
+        ids: `people.id` → `person_id`, where that has changed.
+        chunks: The chunks of those mentions.
+    """
+
+    resolved: set[Namesakes] = field(default_factory=set)
+    rows: list[Row] = field(default_factory=list)
+    ids: dict[str, str | None] = field(default_factory=dict)
+    chunks: set[str] = field(default_factory=set)
+
+
+def link_persons(catalogue: Catalogue, packs: Collection[str] | None, aliases: Aliases) -> LinkedPersons:
+    """Resolve every mention of the surnames that some packs have, or all mentions if `packs` is None."""
+    found = LinkedPersons()
+    groups: dict[Namesakes, list[tuple[str, Row]]] = defaultdict(list)
+    for chunk, row in _mentions(catalogue, packs, aliases):
+        groups[namesakes_key(row, aliases)].append((chunk, row))
+    for key, rows in groups.items():
+        mentions = [from_row(Mention, row, {}) for _, row in rows]
+        people = [one for one in resolve_people(mentions, stated_names(rows[0][1]["council"], aliases)) if one.id]
+        ids = {id(mention): person.id for person in people for mention in person.mentions}
+        found.resolved.add(key)
+        found.rows += map(_person_row, people)
+        for mention, (chunk, row) in zip(mentions, rows, strict=True):
+            if ids.get(id(mention)) != row["person_id"]:
+                found.ids[row["id"]] = ids.get(id(mention))
+                found.chunks.add(chunk)
+    return found
+
+
+def _mentions(catalogue: Catalogue, packs: Collection[str] | None, aliases: Aliases) -> Iterator[tuple[str, Row]]:
+    """The rows of `people` with the surnames that some packs have in their councils, each with its chunk."""
+    store, chunks = catalogue.store, catalogue.chunks_with("people")
+    if packs is None:
+        yield from ((chunk, row) for chunk in chunks for row in read_part(store, "people", chunk).to_pylist())
+        return
+    parts = {chunk: read_part(store, "people", chunk, ("pack", "council", "name")) for chunk in chunks}
+    in_packs = pc.field("pack").isin(pa.array(sorted(packs), pa.string()))
+    wanted = {namesakes_key(row, aliases) for part in parts.values() for row in part.filter(in_packs).to_pylist()}
+    for chunk, part in parts.items():
+        spellings = part.group_by(["council", "name"]).aggregate([("pack", "min")]).to_pylist()
+        names = {
+            row["name"]
+            for row in spellings
+            if row["council"] is None or namesakes_key(row | {"pack": row["pack_min"]}, aliases) in wanted
+        }
+        if names:
+            rows = read_part(store, "people", chunk).filter(pc.field("name").isin(sorted(names))).to_pylist()
+            yield from ((chunk, row) for row in rows if namesakes_key(row, aliases) in wanted)
+
+
+def _person_row(person: ArchivedPerson) -> Row:
+    return {
+        "id": person.id, "pack": person.mentions[0].citation.pack, "council": person.council, "name": person.name,
+        "spellings": list(person.spellings), "first_date": person.first, "last_date": person.last,
+        "evidence": [one.text for one in person.evidence], "warnings": list(person.warnings),
+    }  # fmt: skip

@@ -1,0 +1,220 @@
+"""Decide which meeting each file was published for, from what it states, its folder and the other papers."""
+
+from __future__ import annotations
+
+import datetime as dt
+import hashlib
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
+from agendaparse.archive.linking.listings import Listings
+from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.matching.papers import MeetingName
+from agendaparse.matching.titles import same_body
+
+MAX_REPORTS_OF_ITEM = 50
+
+
+@dataclass
+class Member:
+    """A file that has something of a meeting.
+
+    Attributes:
+        file: The file.
+        published: Whether it seems to have been published for the meeting. Each file is so for exactly one.
+        certain: Whether it belongs to the meeting even if it matches no item.
+        subfolder: The name of its folder, if that is inside the folder of the meeting.
+        minutes: The indexes of its sets of minutes of this meeting.
+    """
+
+    file: StoredFile
+    published: bool = False
+    certain: bool = False
+    subfolder: str = ""
+    minutes: tuple[int, ...] = ()
+
+
+class _Place(NamedTuple):
+    meeting: Meeting
+    certain: bool = False
+    subfolder: str = ""
+
+
+def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> dict[Meeting, list[Member]]:
+    """Group the files of an archive by meeting. A file whose meeting is unknown is a group of its own."""
+    by_folder: dict[str, list[StoredFile]] = defaultdict(list)
+    for file in files:
+        by_folder[file.folder].append(file)
+    folders = {path: _Folder(inside) for path, inside in by_folder.items()}
+    meetings = {row: meeting for folder in folders.values() for row, meeting in folder.meetings.items()}
+    listings = Listings(catalogue, meetings)
+    places: dict[StoredFile, _Place] = {}
+    for file in sorted(files, key=lambda file: file.is_appendix):  # an appendix follows its report
+        places[file] = _place(file, folders, listings)
+        if not file.is_appendix:
+            listings.add_reports(file, places[file].meeting)
+
+    groups: dict[Meeting, dict[StoredFile, Member]] = defaultdict(dict)
+    for file in files:
+        meeting, certain, subfolder = places[file]
+        groups[meeting][file] = Member(file, True, certain, subfolder)
+        for index, named in file.minutes.items():
+            minuted = folders[file.folder].meetings[named.row]
+            if not file.is_duplicate or minuted == meeting:
+                groups[minuted].setdefault(file, Member(file)).minutes += (index,)
+    return {meeting: list(members.values()) for meeting, members in groups.items()}
+
+
+def digest(members: Sequence[Member]) -> str:
+    """Return a hash of everything on which the links of a meeting depend."""
+    inputs = [
+        (one.file.row["id"], one.file.json, one.file.council, one.published, one.certain, one.minutes)
+        for one in members
+    ]
+    return hashlib.sha256(repr(inputs).encode()).hexdigest()[:ID_HASH_CHARS]
+
+
+class _Folder:
+    """The files of one folder. Those that name no council take it from the other papers of their meeting.
+
+    Attributes:
+        meetings: The meeting of each agenda and set of minutes, by its row in `all_meetings`.
+        meeting: The meeting that the folder is for, or None if it is for several or none.
+        council: The council of all its agendas and minutes, if there is only one.
+        has_agenda: Whether it has an agenda.
+    """
+
+    def __init__(self, files: Sequence[StoredFile]) -> None:
+        self._files = files
+        main = self._main_documents()
+        is_single = _are_one_meeting([named for _, named in main])
+        self._share_councils(is_single)
+        self._main = [named for _, named in main]
+        self.has_agenda = any(file.agenda and file.agenda.items for file in files)
+        self.council = _only(file.council for file in files if file.agenda or file.minutes)
+        self.meetings = self._listed_meetings()
+        found = {self.meetings.get(named.row) or named.in_council(file.council) for file, named in main}
+        is_single = is_single and len({meeting.name.council for meeting in found}) == 1
+        self.meeting = max(found, key=lambda one: (len(one.name.committee or ""), one.id)) if is_single else None
+        if self.meeting and not self._is_devoted_to(self.meeting.name):
+            self.meeting = None
+
+    def may_be_item_of(self, meeting: MeetingName) -> bool:
+        """Whether it can hold the papers of one item of a meeting, because they name no other."""
+        return len(self._main) <= MAX_REPORTS_OF_ITEM and all(named.agrees(meeting) for named in self._main)
+
+    def _main_documents(self) -> list[tuple[StoredFile, NamedMeeting]]:
+        """The documents that say what the folder is for. Minutes beside other papers are of an earlier meeting."""
+        files = [file for file in self._files if not file.is_appendix]
+        agendas = [(file, file.agenda) for file in files if file.agenda and file.agenda.items and file.agenda.date]
+        agendas = agendas or [(file, file.agenda) for file in files if file.agenda and file.agenda.items]
+        reports = [(file, file.written_for) for file in files if file.written_for.date and file.written_for.committee]
+        return agendas or reports or [(file, named) for file in files for named in file.minutes.values()]
+
+    def _is_devoted_to(self, meeting: MeetingName) -> bool:
+        """Whether most of its dated reports are for a meeting. If not, it is a collection with one agenda in it."""
+        dates = [date for file in self._files if not file.is_appendix and (date := file.written_for.date)]
+        return 2 * dates.count(meeting.date) + 1 >= len(dates) if meeting.date else True
+
+    def _share_councils(self, is_single: bool) -> None:
+        by_date: dict[dt.date | None, list[tuple[StoredFile, NamedMeeting]]] = defaultdict(list)
+        for file in self._files:
+            if file.own_council and (named := _main_meeting(file)).date:
+                by_date[named.date].append((file, named))
+        of_folder = _stated_council(self._files) if is_single else None
+        for file in self._files:
+            if file.council is None:
+                own = _main_meeting(file)
+                peers = (one for one, named in by_date[own.date] if same_body(own.committee, named.committee))
+                file.council = _stated_council(list(peers)) or of_folder
+
+    def _listed_meetings(self) -> dict[str, Meeting]:
+        """Agendas and minutes of one date are of one meeting even if one has a shorter name for the committee."""
+        agendas = [(file, file.agenda) for file in self._files if file.agenda]
+        agendas.sort(key=lambda pair: (-pair[1].items, pair[1].row))
+        minutes = [(file, named) for file in self._files for named in file.minutes.values()]
+        announced: dict[dt.date | None, list[Meeting]] = defaultdict(list)
+        found: dict[str, Meeting] = {}
+        for file, named in (*agendas, *minutes):
+            own = named.in_council(file.council)
+            same = [one for one in announced[named.date] if named.date and named.agrees(one.name)]
+            is_second_agenda = named is file.agenda and named.items > 1 and own.id != named.row
+            found[named.row] = same[0] if len(same) == 1 and own not in same and not is_second_agenda else own
+            if named is file.agenda and found[named.row] not in announced[named.date]:
+                announced[named.date].append(own)
+        return found
+
+
+def _main_meeting(file: StoredFile) -> NamedMeeting:
+    return file.agenda or next(iter(file.minutes.values()), file.written_for)
+
+
+def _are_one_meeting(named: Sequence[NamedMeeting]) -> bool:
+    return bool(named) and all(
+        one.date == named[0].date and same_body(one.committee, named[0].committee) for one in named
+    )
+
+
+def _stated_council(files: Sequence[StoredFile]) -> str | None:
+    """The only council that some files name. One that is only inferred from the text of an appendix does not count."""
+    printed = [file.own_council for file in files if file.row["council_from"] in ("front", "user")]
+    return _only(printed or (file.own_council for file in files if not file.is_appendix))
+
+
+def _only(names: Iterable[str | None]) -> str | None:
+    distinct = set(names) - {None}
+    return distinct.pop() if len(distinct) == 1 else None
+
+
+def _place(file: StoredFile, folders: dict[str, _Folder], listings: Listings) -> _Place:
+    """The meeting of a file, by the first of these that gives one: its agenda, a link, its folder, its own text."""
+    folder = folders[file.folder]
+    if file.agenda and file.agenda.items:
+        return _Place(folder.meetings[file.agenda.row], certain=True)
+    if linked := listings.linking_to(file):
+        return _Place(linked, certain=True)
+    parent, _, name = file.folder.rpartition("/")
+    above = folders[parent].meeting if parent in folders and not folder.has_agenda else None
+    if above and folder.may_be_item_of(above.name) and _may_be_in(file, above.name):
+        return _Place(above, _is_dated(file, above.name), name)
+    if (meeting := folder.meeting) and _may_be_in(file, meeting.name):
+        # Reports may give a shorter name of the committee than the agenda, which is in another folder.
+        listed = listings.on_date(meeting.name.council, meeting.name.date) if not folder.has_agenda else []
+        same = [one for one in listed if same_body(one.name.committee, meeting.name.committee)]
+        meeting = same[0] if len(same) == 1 else meeting
+        return _Place(meeting, file.is_appendix or _is_dated(file, meeting.name))
+    if file.agenda or file.minutes:
+        return _Place(folder.meetings[_main_meeting(file).row])
+    return _place_by_text(file, file.council or folder.council, listings)
+
+
+def _may_be_in(file: StoredFile, meeting: MeetingName) -> bool:
+    """Whether a file can be a paper for a meeting: it names no other, or it is a reprint from an earlier one."""
+    own = _main_meeting(file)
+    if own.council and meeting.council and own.council != meeting.council:
+        return False
+    is_earlier = bool(own.date and meeting.date and own.date < meeting.date)
+    return file.is_appendix or is_earlier or own.date is None or own.agrees(meeting) or bool(file.minutes)
+
+
+def _is_dated(file: StoredFile, meeting: MeetingName) -> bool:
+    """Whether a file, or else its path, has the date of a meeting that it does not contradict."""
+    own = _main_meeting(file)
+    return meeting.date is not None and (own.date or file.path_date) == meeting.date and own.agrees(meeting)
+
+
+def _place_by_text(file: StoredFile, council: str | None, listings: Listings) -> _Place:
+    own = file.written_for
+    stated = own.in_council(file.council)
+    on_date = [one for one in listings.on_date(council, own.date or file.path_date) if own.agrees(one.name)]
+    if stated in on_date:
+        return _Place(stated, certain=True)
+    if listing := listings.listing(file, council):
+        return _Place(listing)
+    if len(on_date) == 1:
+        return _Place(on_date[0], certain=own.date is None)
+    return _Place(stated)

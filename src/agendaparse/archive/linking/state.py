@@ -1,0 +1,47 @@
+"""The record of what has been linked, from which a run works out which meetings have changed."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from typing import Final
+
+from agendaparse.archive.people import Aliases
+from agendaparse.archive.storage.folder import Store
+
+LINKER_REVISION: Final = 1
+"""Raise it when the rules change, so that the next run links every archive again."""
+_NAME: Final = "linked.json"
+
+
+@dataclass(frozen=True)
+class LinkState:
+    """The state of an archive when its linking last finished. It is written last, so a killed run is done again.
+
+    Attributes:
+        revision: The `LINKER_REVISION` of that run.
+        chunks: The chunks of files that there were.
+        meetings: A hash of the files of each meeting, by id.
+        aliases: What profiles have said about people.
+    """
+
+    revision: int = LINKER_REVISION
+    chunks: Sequence[str] = ()
+    meetings: Mapping[str, str] = field(default_factory=dict)
+    aliases: Aliases = field(default_factory=dict)
+
+    @classmethod
+    def load(cls, store: Store) -> LinkState:
+        """Read the state. If it is missing, damaged or from other rules, nothing counts as linked."""
+        try:
+            stored = json.loads(store.read(_NAME))
+            if stored["revision"] != LINKER_REVISION:
+                return cls(aliases=stored["aliases"])
+            return cls(LINKER_REVISION, stored["chunks"], stored["meetings"], stored["aliases"])
+        except (OSError, ValueError, KeyError, TypeError):
+            return cls()
+
+    def save(self, store: Store) -> None:
+        """Write the state."""
+        store.write(_NAME, json.dumps(asdict(self), sort_keys=True).encode(), flush=True)

@@ -1,0 +1,361 @@
+"""Entity resolution for people: decide which printed names are one person, and record the evidence.
+
+A spelling is a name as one council prints it. Two spellings are merged only within a council, if the names agree
+(`grammar.names.parse.same_person`), nothing contradicts it and no third person matches as well. Ambiguous spellings
+stay separate and are reported.
+"""
+
+from __future__ import annotations
+
+import datetime as dt
+import hashlib
+import re
+from collections import ChainMap, Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property, lru_cache
+from typing import Any, Final
+
+from agendaparse.archive.names import ID_HASH_CHARS, canonical_name, person_key
+from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvidence
+from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.text import fold
+
+Aliases = Mapping[str, Mapping[str, str]]
+"""Council, or "" for any → a spelling → the name of the person that a profile says it is."""
+
+TERM: Final = dt.timedelta(days=4 * 366)
+"""A term of office. After a longer gap, a name without a given name may belong to someone else."""
+
+_COUNCILLOR_ROLES: Final = frozenset(
+    "member chair vice_chair present apologies absent virtual substituted proposer seconder aye no abstention "
+    "declarant portfolio_holder".split()
+)
+_OFFICER_ROLES: Final = frozenset({"officer", "contact"})
+_ROSTER_TABLES: Final = frozenset({"attendance", "members"})
+_MINUTED_TABLES: Final = frozenset({"motions", "votes", "declarations"})
+_LATER_INITIALS: Final = re.compile(r"(?:(?<=\b[A-Z] )|(?<=\b[A-Z]\. )|(?<=\b[A-Z]\.))(?:[A-Z](?:\. ?| )){1,4}")
+_FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
+
+
+def namesakes_key(row: Mapping[str, Any], aliases: Aliases) -> tuple[str, str]:
+    """Return the council and surname of a row that names a person. People are resolved among the rows that share these.
+
+    A document without a council is treated as a council of its own.
+    """
+    name = stated_names(row["council"], aliases).get(_plain(row["name"]), row["name"]) if aliases else row["name"]
+    return _scope(row["council"], row["pack"]), surname_of(name)
+
+
+def stated_names(council: str | None, aliases: Aliases) -> Mapping[str, str]:
+    """Return what profiles say about the people of a council."""
+    return ChainMap(aliases.get(council or "", {}), aliases.get("", {}))  # type: ignore[arg-type]
+
+
+def aliases_of(council: str | None, people: Mapping[str, Iterable[str]]) -> Aliases:
+    """Convert the table `people` of a profile, which has the other spellings of each name."""
+    names = {_plain(spelling): name for name, spellings in people.items() for spelling in (name, *spellings)}
+    return {canonical_name(council) or "": names}
+
+
+@lru_cache(maxsize=8192)
+def surname_of(name: str) -> str:
+    """Return the last word of a surname, in lower case: "ash" for "Mr T Ash" and for "Ash, T"."""
+    return (person_key(fold(name).partition(",")[0].partition(" (")[0]).split() or [""])[-1]
+
+
+def resolve_people(mentions: Iterable[Mention], stated: Mapping[str, str] | None = None) -> list[ArchivedPerson]:
+    """Cluster the mentions of one surname in one council into people, starting with the fullest spellings.
+
+    Args:
+        mentions: The mentions, in any order.
+        stated: The names that a profile gives to some spellings.
+    """
+    spellings = sorted(
+        _spellings(list(mentions), stated or {}),
+        key=lambda one: (-_FULLNESS[one.fullness], -len(one.mentions), one.name),
+    )
+    people: list[_Cluster] = []
+    for spelling in spellings:
+        possible = [person for person in people if person.is_compatible(spelling)]
+        joined = [(person, evidence) for person in possible if (evidence := person.evidence_for(spelling)) is not None]
+        joined = _serving(joined, spelling) if len(joined) > 1 else joined
+        if len(joined) == 1:
+            person, evidence = joined[0]
+            person.spellings.append(spelling)
+            person.evidence += [evidence, *spelling.evidence]
+            continue
+        cluster = _Cluster([spelling], list(spelling.evidence), is_ambiguous=bool(joined))
+        for other in possible:
+            why = "it matches several people" if joined else "they share no committee in one term of office"
+            cluster.warnings.append(f"{spelling.name!r} may be {other.name!r}: the names agree, but {why}.")
+            other.warnings.append(f"{spelling.name!r} may be this person: the names agree, but {why}.")
+        people.append(cluster)
+    ids = _person_ids([person for person in people if not person.is_ambiguous])
+    return [person.to_person(ids.get(person)) for person in people]
+
+
+def _serving(joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling) -> list[tuple[_Cluster, MergeEvidence]]:
+    """Narrow several people to one who is named before and after a spelling, if no other is named in between."""
+    if not spelling.dates:
+        return joined
+    first, last = min(spelling.dates), max(spelling.dates)
+    spans = [(min(dates, default=first), max(dates, default=last)) for dates in (one.dates for one, _ in joined)]
+    overlapping = [
+        (pair, span) for pair, span in zip(joined, spans, strict=True) if span[0] <= last and first <= span[1]
+    ]
+    if len(overlapping) == 1 and overlapping[0][1][0] < first and last < overlapping[0][1][1]:
+        return [overlapping[0][0]]
+    return joined
+
+
+def _person_ids(people: Sequence[_Cluster]) -> dict[_Cluster, str]:
+    """An id is a hash of the council and the fullest spelling, so more mentions of a known person do not change it."""
+    ids: dict[_Cluster, str] = {}
+    seen: Counter[str] = Counter()
+    for person in sorted(people, key=lambda one: min(_order(spelling.mentions[0]) for spelling in one.spellings)):
+        fullest = max(person.spellings, key=lambda one: (_FULLNESS[one.fullness], len(one.name), one.name))
+        mention = fullest.mentions[0]
+        name = f"{_scope(mention.council, mention.citation.pack)}|{_plain(fullest.name)}"
+        seen[name] += 1
+        ids[person] = hashlib.sha256(f"{name}|{seen[name]}".encode()).hexdigest()[:ID_HASH_CHARS]
+    return ids
+
+
+@dataclass
+class _Spelling:
+    """The mentions of one printed name. Unless it has a given name, they are of one capacity and term of office."""
+
+    name: str
+    fullness: str
+    mentions: list[Mention]
+    evidence: list[MergeEvidence] = field(default_factory=list)
+
+    @cached_property
+    def capacities(self) -> set[str]:
+        """The set of "councillor" and "officer" that the mentions show; empty if they show neither."""
+        parts = {mention.part for mention in self.mentions}
+        found = (
+            {"councillor"} if parts & _COUNCILLOR_ROLES or any(mention.office for mention in self.mentions) else set()
+        )
+        return found | ({"officer"} if parts & _OFFICER_ROLES else set())
+
+    @cached_property
+    def rosters(self) -> set[tuple[str, str, bool]]:
+        """The attendance and membership lists that have this spelling. A list names each councillor once."""
+        return {
+            (mention.record_table, f"{mention.citation.pack}{mention.meeting_key}", bool(mention.office))
+            for mention in self.mentions
+            if mention.record_table in _ROSTER_TABLES and mention.part != "substituted"
+        }
+
+    @cached_property
+    def committees(self) -> dict[str, str]:
+        return {fold(mention.committee): mention.committee for mention in self.mentions if mention.committee}
+
+    @cached_property
+    def is_at_full_council(self) -> bool:
+        return any(mention.council and mention.committee == mention.council for mention in self.mentions)
+
+    @cached_property
+    def meetings(self) -> set[str]:
+        return {mention.meeting_key for mention in self.mentions if mention.meeting_key}
+
+    @cached_property
+    def dates(self) -> set[dt.date]:
+        return {mention.date for mention in self.mentions if mention.date}
+
+    def within_term(self, other: _Spelling) -> bool:
+        """Whether the two spellings are printed within one term of office of each other."""
+        own, others = self.dates, other.dates
+        if not own or not others:
+            return False
+        return max(min(own), min(others)) - min(max(own), max(others)) <= TERM
+
+
+@dataclass(slots=True, eq=False)
+class _Cluster:
+    """The spellings that have been merged into one person so far. An ambiguous one may be any of several people."""
+
+    spellings: list[_Spelling]
+    evidence: list[MergeEvidence] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    is_ambiguous: bool = False
+
+    @property
+    def name(self) -> str:
+        return self.spellings[0].name
+
+    @property
+    def dates(self) -> set[dt.date]:
+        return {date for spelling in self.spellings for date in spelling.dates}
+
+    def is_compatible(self, spelling: _Spelling) -> bool:
+        """Whether nothing rules a spelling out: a different name or capacity, or a list that has both."""
+        for own in self.spellings:
+            if _agree(own.name, spelling.name) is None or own.rosters & spelling.rosters:
+                return False
+            both_have_given_names = own.fullness == spelling.fullness == "given name"
+            capacities_differ = own.capacities and spelling.capacities and not own.capacities & spelling.capacities
+            if capacities_differ and not both_have_given_names:
+                return False
+        return True
+
+    def evidence_for(self, spelling: _Spelling) -> MergeEvidence | None:
+        """Return the evidence for merging a spelling into this person, or None if there is too little."""
+        for own in self.spellings:
+            kind = _agree(own.name, spelling.name)
+            shared = [name for key, name in own.committees.items() if key in spelling.committees]
+            is_linked = bool(shared) or _are_one_councillor(own, spelling, kind)
+            if kind is None or (kind != "name" and not (is_linked and own.within_term(spelling))):
+                continue
+            if kind == "name" and spelling.fullness != "given name" and not own.within_term(spelling):
+                continue
+            meetings = len(own.meetings & spelling.meetings)
+            reasons = [{"name": "the same name", "initials": "matching initials", "surname": "the surname"}[kind]]
+            reasons += [f"both at {', '.join(sorted(shared))}"] * bool(shared)
+            reasons += [f"{meetings} meeting{'s' * (meetings > 1)} in common"] * bool(meetings)
+            reasons.append("nobody else of that name matches")
+            text = f"{spelling.name!r} is {own.name!r}: {'; '.join(reasons)}."
+            return MergeEvidence((own.name, spelling.name), kind, tuple(sorted(shared)), meetings, text)
+        return None
+
+    def to_person(self, person_id: str | None) -> ArchivedPerson:
+        if {"councillor", "officer"} <= {capacity for spelling in self.spellings for capacity in spelling.capacities}:
+            self.warnings.append(f"{self.name!r} is named as councillor and as officer.")
+        mentions = [mention for spelling in self.spellings for mention in spelling.mentions]
+        mentions.sort(key=_order)
+        return ArchivedPerson(
+            self.name,
+            next((mention.council for mention in mentions if mention.council), None),
+            tuple(dict.fromkeys([*(one.name for one in self.spellings), *(mention.name for mention in mentions)])),
+            tuple(self.evidence),
+            tuple(dict.fromkeys(self.warnings)),
+            tuple(mentions),
+            person_id,
+        )
+
+
+def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> bool:
+    """Whether two spellings that agree are one councillor, although they share no committee.
+
+    The full council has every member. Elsewhere it takes initials, and a name that more than one meeting prints.
+    """
+    if own.capacities | other.capacities != {"councillor"}:
+        return False
+    if kind != "initials":
+        return own.is_at_full_council
+    return any(one.is_at_full_council or len(one.meetings) > 1 for one in (own, other))
+
+
+def _spellings(mentions: list[Mention], stated: Mapping[str, str]) -> Iterator[_Spelling]:
+    mentions.sort(key=_order)
+    groups: dict[tuple[str, bool], _Spelling] = {}
+    for mention, name in zip(mentions, _names_in_meeting(mentions, stated), strict=True):
+        fullness = _fullness(name)
+        # A full name identifies one person. Initials and surnames are separated by capacity and by term.
+        key = (_plain(name), mention.part in _OFFICER_ROLES and not mention.office and fullness != "given name")
+        if key in groups and (fullness == "given name" or _within_term(groups[key].mentions[-1], mention)):
+            groups[key].mentions.append(mention)
+            continue
+        if key in groups:
+            yield _with_evidence(groups.pop(key), stated)
+        groups[key] = _Spelling(name, fullness, [mention])
+    for spelling in groups.values():
+        yield _with_evidence(spelling, stated)
+
+
+def _within_term(earlier: Mention, later: Mention) -> bool:
+    if earlier.date is None or later.date is None:
+        return earlier.citation.pack == later.citation.pack
+    return later.date - earlier.date <= TERM
+
+
+def _names_in_meeting(mentions: Sequence[Mention], stated: Mapping[str, str]) -> Iterator[str]:
+    """Yield the fullest name that its own meeting gives for each mention.
+
+    The "Cllr. Clark" who moved a motion is the only Clark on the attendance list, and the Clark on that list is the
+    only one among the committee's members, whatever Clarks attend other meetings.
+    """
+    names = [stated.get(_plain(mention.name), mention.name) for mention in mentions]
+    attending: dict[str, set[str]] = defaultdict(set)
+    councillors: dict[str, set[str]] = defaultdict(set)
+    members: dict[str | None, set[str]] = defaultdict(set)
+    for mention, name in zip(mentions, names, strict=True):
+        is_officer = mention.part in _OFFICER_ROLES and not mention.office
+        if mention.record_table == "attendance" and mention.part != "substituted" and not is_officer:
+            attending[_minutes_id(mention)].add(name)
+            councillors[_minutes_id(mention)].update([name] if mention.office else [])
+        elif mention.record_table == "members" and mention.meeting_key:
+            members[mention.meeting_key].add(name)
+    for mention, name in zip(mentions, names, strict=True):
+        listed = attending.get(_minutes_id(mention), set())
+        if mention.record_table in _MINUTED_TABLES:
+            with_office = councillors[_minutes_id(mention)] if mention.office else ()
+            name = _only_match(name, listed) or _only_match(name, with_office) or name
+        if mention.part in _COUNCILLOR_ROLES and mention.record_table in (*_MINUTED_TABLES, "attendance"):
+            member = _only_match(name, members.get(mention.meeting_key, set()))
+            name = member if member and not any(_agree(member, other) for other in listed - {name}) else name
+        yield name
+
+
+def _only_match(name: str, listed: Iterable[str]) -> str | None:
+    """The only name on a list that agrees with a name, unless it says less."""
+    found = [other for other in listed if _agree(other, name)]
+    return found[0] if len(found) == 1 and _FULLNESS[_fullness(found[0])] >= _FULLNESS[_fullness(name)] else None
+
+
+def _minutes_id(mention: Mention) -> str:
+    """The id of the set of minutes that a mention is in."""
+    return "/".join(mention.record.split("/")[:3])
+
+
+def _with_evidence(spelling: _Spelling, stated: Mapping[str, str]) -> _Spelling:
+    """Add evidence for the mentions whose spelling differs from the one that their meeting or a profile gives."""
+    others: dict[str, list[Mention]] = {}
+    for mention in spelling.mentions:
+        if _plain(mention.name) != _plain(spelling.name):
+            others.setdefault(mention.name, []).append(mention)
+    for name, mentions in others.items():
+        meetings = len({mention.meeting_key or _minutes_id(mention) for mention in mentions})
+        where = "a meeting" if meetings == 1 else f"{meetings} meetings"
+        kind, reason = (
+            _agree(spelling.name, name) or "surname",
+            f"named in the minutes of {where} whose list has nobody else of that name",
+        )
+        if _plain(name) in stated:
+            kind, reason = "profile", "the profile says so"
+        bodies = tuple(sorted({mention.committee for mention in mentions if mention.committee}))
+        text = f"{name!r} is {spelling.name!r}: {reason}."
+        spelling.evidence.append(MergeEvidence((spelling.name, name), kind, bodies, meetings, text))
+    return spelling
+
+
+@lru_cache(maxsize=8192)
+def _agree(a: str, b: str) -> str | None:
+    """What two names agree in, as `same_person` says. Across meetings, "T Ash" may also be "T J Ash"."""
+    if kind := same_person(a, b):
+        return kind
+    shorter, longer = sorted((a, b), key=lambda name: len(person_key(name)))
+    return "initials" if same_person(shorter, _LATER_INITIALS.sub("", longer)) else None
+
+
+def _order(mention: Mention) -> tuple[dt.date, str, str, str]:
+    return mention.date or dt.date.min, mention.record, mention.name, mention.part
+
+
+def _scope(council: str | None, pack: str) -> str:
+    return _plain(council) if council else pack
+
+
+@lru_cache(maxsize=8192)
+def _plain(name: str) -> str:
+    return fold(name).replace(".", "")
+
+
+@lru_cache(maxsize=8192)
+def _fullness(name: str) -> str:
+    """Classify a name as "surname", "initials" or "given name"."""
+    if same_person(name, name) in ("surname", None):
+        return "surname"
+    return "initials" if any(len(word) == 1 for word in person_key(name).split()[:1]) else "given name"

@@ -1,0 +1,118 @@
+"""The results of `Archive.person`: a person, their mentions, and the evidence that these are one person."""
+
+from __future__ import annotations
+
+import datetime as dt
+from dataclasses import dataclass, field
+
+from agendaparse.archive.query.citations import Citation
+from agendaparse.archive.query.results import NotebookDisplay
+
+
+@dataclass(frozen=True, slots=True)
+class Mention:
+    """One mention of a person.
+
+    Attributes:
+        name: Name as printed.
+        office: Office prefix as printed.
+        part: Their role: an attendance status, `proposer`, `contact` and so on.
+        position: Job title or office as printed.
+        party: Party as printed.
+        council: Council of the meeting.
+        committee: Body that met.
+        date: Date of the meeting.
+        meeting_key: The meeting, where it is known.
+        record_table: Table of the record that names them.
+        record: `id` of that record.
+        citation: The page.
+    """
+
+    name: str
+    office: str | None
+    part: str
+    position: str | None
+    party: str | None
+    council: str | None
+    committee: str | None
+    date: dt.date | None
+    meeting_key: str | None
+    record_table: str
+    record: str
+    citation: Citation
+
+
+@dataclass(frozen=True, slots=True)
+class MergeEvidence:
+    """Why two spellings were merged into one person.
+
+    Attributes:
+        names: The two spellings.
+        kind: What the names agree in: "name", "initials" or "surname"; "profile" if a profile says so.
+        committees: Committees at which both are mentioned.
+        meetings: Number of meetings at which both are mentioned.
+        text: All of this in a sentence.
+    """
+
+    names: tuple[str, str]
+    kind: str
+    committees: tuple[str, ...]
+    meetings: int
+    text: str
+
+    def __str__(self) -> str:
+        """Return `text`."""
+        return self.text
+
+
+@dataclass(frozen=True, slots=True)
+class ArchivedPerson(NotebookDisplay):
+    """A person of one council, as far as the documents show.
+
+    Attributes:
+        name: The fullest spelling.
+        council: The council.
+        spellings: All spellings, the fullest first.
+        evidence: Why these are one person; empty when there is one spelling.
+        doubts: The original name of `warnings`.
+        mentions: Every mention, in order of date.
+        id: Their `person_id`; None for a spelling that may be any of several people.
+    """
+
+    name: str
+    council: str | None
+    spellings: tuple[str, ...]
+    evidence: tuple[MergeEvidence, ...]
+    doubts: tuple[str, ...]
+    mentions: tuple[Mention, ...] = field(repr=False)
+    id: str | None = None
+
+    @property
+    def warnings(self) -> tuple[str, ...]:
+        """A sentence for each other spelling that may be this person, and for any conflict in their roles."""
+        return self.doubts
+
+    @property
+    def committees(self) -> tuple[str, ...]:
+        """The committees at which they are mentioned, the most frequent first."""
+        names = [mention.committee for mention in self.mentions if mention.committee]
+        return tuple(sorted(set(names), key=lambda name: (-names.count(name), name)))
+
+    @property
+    def meetings(self) -> tuple[tuple[dt.date, str | None, tuple[str, ...]], ...]:
+        """The date, committee and roles (`present`, `proposer` and so on) for each meeting, by date."""
+        found: dict[tuple[dt.date, str | None], dict[str, None]] = {}
+        for mention in self.mentions:
+            if mention.date is not None:
+                found.setdefault((mention.date, mention.committee), {})[mention.part] = None
+        return tuple((date, body, tuple(parts)) for (date, body), parts in found.items())
+
+    @property
+    def first(self) -> dt.date | None:
+        """Date of the first mention."""
+        return min((mention.date for mention in self.mentions if mention.date), default=None)
+
+    @property
+    def last(self) -> dt.date | None:
+        """Date of the last mention."""
+        return max((mention.date for mention in self.mentions if mention.date), default=None)

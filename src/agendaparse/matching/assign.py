@@ -1,0 +1,121 @@
+"""Assign the papers of a meeting to its items in rounds: each paper that is matched is evidence for the next."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from agendaparse.matching.evidence import WEIGHTS, Clues, Dossier, Scorer
+from agendaparse.matching.items import Item, ItemList, Match
+from agendaparse.matching.papers import MeetingName, Paper
+from agendaparse.models.common import number_key
+
+THRESHOLDS: Final = ((0.9, 0.4), (0.6, 0.25), (0.33, 0.12))
+"""The least score, and the least margin over the next item. The surest papers are matched first."""
+MIN_OWN_SCORE = 0.6  # of a paper that is matched before any others are
+MIN_OWN_MARGIN = 0.15
+MIN_NUMBERED_FILES = 2  # whose leading numbers are those of their items, to show that this is how files are named
+
+
+def assign_papers(
+    papers: Sequence[Paper], items: ItemList, meeting: MeetingName, known: Mapping[Paper, Item], *, complete: bool
+) -> dict[Paper, Match]:
+    """Return the item of each paper for which the evidence is clear.
+
+    Args:
+        papers: The papers, in an order that does not depend on the caller.
+        items: The items of the meeting.
+        meeting: Its names and date.
+        known: Other papers, whose items are known.
+        complete: Whether `items` has all the business. If not, a report that matches no item adds one.
+    """
+    dossiers = {item: Dossier(item) for item in items.items}
+    for paper, item in known.items():
+        dossiers[item].papers.append(paper)
+    matches: dict[Paper, Match] = {}
+    for paper in (one for one in papers if one.is_main_report and not complete):
+        scorer = Scorer(meeting, list(dossiers.values()))
+        clues = {dossier: scorer.own_clues(paper, dossier) for dossier in dossiers.values()}
+        if not scorer.is_reprint(paper) and not _clear(clues, THRESHOLDS[0][0], 0):
+            item = items.add(paper.named_number or paper.number, next(iter(paper.titles), paper.name))
+            dossiers[item], matches[paper] = Dossier(item, [paper]), Match(item, ("report",))
+    return matches | _Rounds([one for one in papers if one not in matches], list(dossiers.values()), meeting).run()
+
+
+class _Rounds:
+    """The papers that are not matched yet, with their own evidence for each item."""
+
+    def __init__(self, papers: Sequence[Paper], dossiers: Sequence[Dossier], meeting: MeetingName) -> None:
+        self._scorer = Scorer(meeting, dossiers)
+        self._own = {paper: {one: self._scorer.own_clues(paper, one) for one in dossiers} for paper in papers}
+        self._matches: dict[Paper, Match] = {}
+
+    def run(self) -> dict[Paper, Match]:
+        """Match the papers that name their item, then the rest with less and less evidence."""
+        self._accept({paper: clues for paper, clues in self._own.items() if _names_item(paper, clues)})
+        self._use_leading_numbers()
+        level, clues = 0, self._all_clues()
+        while clues and level < len(THRESHOLDS):
+            if self._accept(clues, *THRESHOLDS[level]):
+                level, clues = 0, self._all_clues()
+            else:
+                level += 1
+        return self._matches
+
+    def _all_clues(self) -> dict[Paper, dict[Dossier, Clues]]:
+        self._scorer.start_round()
+        return {
+            paper: {dossier: self._scorer.shared_clues(paper, dossier) | clues for dossier, clues in own.items()}
+            for paper, own in self._own.items()
+        }
+
+    def _accept(
+        self,
+        clues: Mapping[Paper, Mapping[Dossier, Clues]],
+        score: float = MIN_OWN_SCORE,
+        margin: float = MIN_OWN_MARGIN,
+    ) -> bool:
+        """Match the papers whose best item is clear, and return whether there were any."""
+        clear = {paper: dossier for paper, found in clues.items() if (dossier := _clear(found, score, margin))}
+        for paper, dossier in clear.items():
+            found = clues[paper][dossier]
+            evidence = sorted((kind for kind in found if found[kind] > 0), key=lambda kind: -found[kind])
+            self._matches[paper] = Match(dossier.item, tuple(evidence))
+            dossier.papers.append(paper)
+            del self._own[paper]
+        return bool(clear)
+
+    def _use_leading_numbers(self) -> None:
+        """Read "05 Map.pdf" as item 5, if the numbers of the files matched so far are all those of their items."""
+        numbered = [
+            _is_numbered(paper.leading_number, match.item)
+            for paper, match in self._matches.items()
+            if paper.leading_number and paper.minutes is None
+        ]
+        if len(numbered) < MIN_NUMBERED_FILES or not all(numbered):
+            return
+        for paper, own in self._own.items():
+            for dossier, clues in own.items():
+                if paper.leading_number and _is_numbered(paper.leading_number, dossier.item):
+                    clues["item number"] = WEIGHTS["item number"]
+
+
+def _is_numbered(number: str, item: Item) -> bool:
+    """Whether a file's number is that of an item. "5b" may be the second file of item 5."""
+    return number_key(item.number or "") in (number, number.rstrip("abcdefghijklmnopqrstuvwxyz"))
+
+
+def _names_item(paper: Paper, clues: Mapping[Dossier, Clues]) -> bool:
+    """Whether a paper can be matched without the others. A supporting paper needs more than its title."""
+    is_supporting = not paper.is_main_report and (paper.minutes is None or paper.heading is not None)
+    return not is_supporting or any(found.keys() & {"link", "item number", "reference"} for found in clues.values())
+
+
+def _clear(clues: Mapping[Dossier, Clues], score: float, margin: float) -> Dossier | None:
+    """The item with the highest total, if that reaches a score and leads the next by a margin."""
+    totals = {dossier: sum(found.values()) for dossier, found in clues.items()}
+    best = max(totals, key=totals.__getitem__, default=None)
+    if best is None:
+        return None
+    second = max((total for dossier, total in totals.items() if dossier is not best), default=0.0)
+    return best if totals[best] >= max(score, second + margin) else None

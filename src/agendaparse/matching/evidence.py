@@ -1,0 +1,278 @@
+"""Score the evidence that a paper belongs to an item. Each kind of evidence has a weight, and the weights add up."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from pathlib import PurePosixPath
+from typing import Final
+from urllib.parse import unquote, urlsplit
+
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.text import fold, folded_words
+from agendaparse.matching.items import Item
+from agendaparse.matching.papers import CONTENT_CHARS, Listed, MeetingName, Paper, subject_of
+from agendaparse.matching.titles import (
+    Terms,
+    has_acronym,
+    has_reference,
+    is_procedural,
+    references_in,
+    same_body,
+    share_in,
+    similarity,
+    term_list,
+    terms_of,
+    words_only,
+)
+from agendaparse.models import ItemDocument, Minutes
+from agendaparse.models.common import number_key
+
+Clues = dict[str, float]
+
+WEIGHTS: Final = {
+    "link": 3.0,  # the meeting page links to the file under the item
+    "item number": 1.5,  # in the name of the file or its folder, or printed on the paper
+    "reference": 1.2,  # a decision or application number
+    "minutes": 1.0,  # the item presents the minutes of that body and date
+    "title": 1.0,  # times the similarity of the titles
+    "listed": 1.0,  # times the similarity to an entry in a report's list of appendices
+    "text": 1.0,  # times the cosine similarity to the item's other papers and its minute
+    "description": 0.5,  # times the share of the title that is in the text under the item
+    "file name": 0.4,  # it starts like the name of another file of the item, or abbreviates the item's title
+    "label": 0.35,  # the item lacks an appendix with this label, which its report or its other appendices imply
+    "pages": 0.2,  # for it if only this item's page range has room for it, and against it if this has none
+}
+MIN_TITLE_SIMILARITY = 0.4  # below this, titles share a word by chance
+APPENDIX_TITLE_FACTOR = 0.6  # an appendix has its own subject, which may be that of another item
+MIN_PREFIX_WORDS = 2
+_MINUTES_WORDS = frozenset({"minute", "cofnodion"})
+_PREVIOUS_WORDS = frozenset(
+    "minute cofnodion meeting previous last held approval approve approved confirm confirmation correct record".split()
+)
+
+
+@dataclass(eq=False)
+class Dossier:
+    """An item with the papers that have been matched to it so far."""
+
+    item: Item
+    papers: list[Paper] = field(default_factory=list)
+
+    @cached_property
+    def page_count(self) -> int | None:
+        """The length of its page range on the agenda, if it has one."""
+        pages = next((entry.pages for entry in self.item.entries if entry.pages), None)
+        return pages and pages.last - pages.first + 1
+
+    @cached_property
+    def own_words(self) -> Counter[str]:
+        """The terms of its titles, its description and its minute."""
+        minuted = (paragraph.text for minute in self.item.minutes[:1] for paragraph in minute.paragraphs)
+        return Counter(term_list(" ".join((*self.item.titles, self.item.description, *minuted))[:CONTENT_CHARS]))
+
+    def free_pages(self) -> int:
+        """Return how many pages of its range its papers leave free. Each paper starts on an odd page."""
+        return (self.page_count or 0) - sum(paper.pages + paper.pages % 2 for paper in self.papers)
+
+    @property
+    def main_papers(self) -> list[Paper]:
+        """Its papers that are not appendices."""
+        return [paper for paper in self.papers if paper.heading is None and paper.minutes is None]
+
+
+class Scorer:
+    """Scores papers against the items of one meeting."""
+
+    def __init__(self, meeting: MeetingName, dossiers: Sequence[Dossier]) -> None:
+        """Prepare to score. The names of the council and committee are in many titles, so they count for nothing."""
+        self._meeting, self._dossiers = meeting, dossiers
+        self._common = terms_of(meeting.council) | terms_of(meeting.committee)
+        self._has_ranges = sum(dossier.page_count is not None for dossier in dossiers) > 1
+        self._content: _Content | None = None
+        self._free_pages: dict[Dossier, int] = {}
+
+    def start_round(self) -> None:
+        """Forget what was computed from the papers of the items, because more have been matched."""
+        self._content, self._free_pages = None, {}
+
+    def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
+        """Return the evidence from the paper and the agenda alone."""
+        item = dossier.item
+        number = paper.named_number or (None if self.is_reprint(paper) else paper.number)
+        clues = {
+            "link": float(any(is_link_to(link, paper) for entry in item.entries for link in entry.documents)),
+            "item number": float(bool(number and item.number and number_key(number) == number_key(item.number))),
+        }
+        if paper.minutes is not None and paper.heading is None:
+            return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
+        factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
+        title = self._best(paper.subjects, map(terms_of, item.titles))
+        described = max((self._share(terms, terms_of(item.description)) for terms in paper.subjects), default=0.0)
+        clues |= {
+            "reference": _has_reference(paper, references_in(item.titles)),
+            "title": factor * title,
+            "description": factor * described * (described >= MIN_TITLE_SIMILARITY),
+            "file name": float(not title and has_acronym(paper.name, item.title or "")),
+        }
+        return _weighted(clues)
+
+    def shared_clues(self, paper: Paper, dossier: Dossier) -> Clues:
+        """Return the evidence from the other papers of the item."""
+        if is_procedural(dossier.item.title) and not dossier.papers and not dossier.page_count:
+            return {}
+        main = dossier.main_papers
+        listed = max((self._listed(paper, entry) for one in main for entry in one.listed), default=0.0)
+        references = frozenset(reference for one in main for reference in one.references)
+        clues = {
+            "listed": listed,
+            "reference": _has_reference(paper, references - references_in(dossier.item.titles)),
+            "file name": float(any(_same_prefix(paper.name, one.name, self._common) for one in dossier.papers)),
+            "pages": self._room(paper, dossier),
+        }
+        # A report to the meeting says what it is about, and minutes are about everything.
+        if not (paper.is_main_report and main) and (paper.minutes is None or paper.heading):
+            self._content = self._content or _Content(self._dossiers)
+            clues |= {"label": self._label(paper, dossier), "text": self._content.cosine(paper, dossier)}
+        return _weighted(clues)
+
+    def is_reprint(self, paper: Paper) -> bool:
+        """Whether a paper was written for another meeting, whose item number it may still print."""
+        meeting = self._meeting
+        return any(
+            (one.date and meeting.date and one.date != meeting.date) or not same_body(one.committee, meeting.committee)
+            for one in paper.reports[:1]
+        )
+
+    def _best(self, titles: Iterable[Terms], others: Iterable[Terms]) -> float:
+        """The highest similarity of two titles; 0 if it could be chance."""
+        own = [terms - self._common for terms in titles]
+        best = max((similarity(one, other - self._common) for other in others for one in own), default=0.0)
+        return best if best >= MIN_TITLE_SIMILARITY else 0.0
+
+    def _share(self, title: Terms, text: Terms) -> float:
+        terms = title - self._common
+        return share_in(terms, text) if len(words_only(terms)) > 1 else 0.0
+
+    def _listed(self, paper: Paper, entry: Listed) -> float:
+        other_label = paper.label and entry.label and paper.label != entry.label
+        return self._best(paper.subjects, [entry.terms]) * (APPENDIX_TITLE_FACTOR if other_label else 1.0)
+
+    def _label(self, paper: Paper, dossier: Dossier) -> float:
+        """About 1 if the item lacks an appendix with the paper's label, and up to 2 if a mention describes it."""
+        main, labels = dossier.main_papers, {one.label for one in dossier.papers if one.label}
+        if paper.heading is None or not main or paper.label in labels:
+            return 0.0
+        listed = [entry for one in main for entry in one.listed]
+        if same := [entry.terms for entry in listed if entry.label == paper.label]:
+            is_described = any(not words_only(terms) or share_in(terms, frozenset(paper.words)) > 0.5 for terms in same)
+            return 1.0 if is_described or len(words_only(subject_of(paper.name))) < 2 else 0.5
+        if self._room(paper, dossier) < 0 and dossier.page_count:
+            return 0.0  # its report refers to the appendices of another item
+        if mentions := [entry for one in main for entry in one.mentioned if entry.label == paper.label]:
+            described = (self._share(terms, entry.terms) for entry in mentions for terms in paper.subjects)
+            return 1 + max(described, default=0.0)
+        is_only_report = not listed and sum(bool(other.main_papers) for other in self._dossiers) == 1
+        return float(is_only_report or any(_comes_before(paper.label or "", label) for label in labels))
+
+    def _room(self, paper: Paper, dossier: Dossier) -> float:
+        """-1 if the item's page range cannot hold the paper, 1 if no other item's can, else 0."""
+        if not self._has_ranges:
+            return 0.0
+        if not self._free_pages:
+            self._free_pages = {one: one.free_pages() for one in self._dossiers}
+        fitting = [one for one, free in self._free_pages.items() if free >= max(paper.pages, 1)]
+        return float(len(fitting) == 1) if dossier in fitting else -1.0
+
+    def _presents(self, item: Item, minutes: Minutes) -> float:
+        """How well an item fits some earlier minutes: it is about minutes, and names their body or their date."""
+        text = f"{item.title or ''} {item.description}"
+        terms, body = terms_of(text), terms_of(minutes.committee) - self._common - {"committee"}
+        is_own = same_body(minutes.committee, self._meeting.committee)
+        names_body = not is_own and bool(body) and body <= terms
+        if not (terms_of(item.title) & _MINUTES_WORDS or (names_body and terms & _MINUTES_WORDS)):
+            return 0.4 * names_body
+        dates = {found.date for found in find_dates(text, default_year=minutes.date and minutes.date.year)}
+        is_dated = minutes.date in dates
+        other_words = words_only(terms_of(item.title)) - _PREVIOUS_WORDS - self._common
+        is_usual = is_own and (is_procedural(item.title) or not other_words)
+        is_previous = is_usual and (is_dated or not dates)
+        return 0.2 + 0.5 * is_dated + 0.6 * names_body + 0.4 * is_previous + 0.2 * (is_own and not other_words)
+
+
+def is_link_to(link: ItemDocument, paper: Paper) -> bool:
+    """Whether a link of a meeting page leads to a paper."""
+    return not link_keys(link.title, link.url).isdisjoint(map(address_key, paper.addresses))
+
+
+def url_of(name: str, links: Iterable[ItemDocument]) -> str | None:
+    """Return the full URL of the only link that leads to a file of some name."""
+    urls = {link.url for link in links if address_key(name) in link_keys(link.title, link.url)}
+    return url if len(urls) == 1 and (url := urls.pop()).startswith(("http://", "https://")) else None
+
+
+def link_keys(title: str, url: str) -> set[str]:
+    """Return the values of `address_key` that a link leads to: a download is named after the URL or the link's text."""
+    name = PurePosixPath(unquote(urlsplit(url).path)).name
+    is_document = not name.casefold().endswith((".aspx", ".ashx", ".asp", ".php"))
+    return {url, " ".join(folded_words(title)), *[address_key(name)] * is_document} - {""}
+
+
+def address_key(address: str) -> str:
+    """Return a URL as it is, and a file name without its extension, case and punctuation."""
+    return address if "://" in address else " ".join(folded_words(PurePosixPath(unquote(address)).stem))
+
+
+def _weighted(clues: Mapping[str, float]) -> Clues:
+    return {kind: WEIGHTS[kind] * value for kind, value in clues.items() if value}
+
+
+def _has_reference(paper: Paper, references: frozenset[str]) -> float:
+    return float(any(one in paper.references or has_reference(paper.name, one) for one in references))
+
+
+def _same_prefix(name: str, other: str, common: Terms) -> bool:
+    """Whether two file names start with the same distinctive words."""
+    first, second = ([term for term in term_list(one) if term not in common] for one in (name, other))
+    prefix = first[:MIN_PREFIX_WORDS]
+    is_labelled = any(fold(one).startswith(("app", "annex")) for one in (name, other))
+    return len(prefix) == MIN_PREFIX_WORDS and prefix == second[:MIN_PREFIX_WORDS] and not is_labelled
+
+
+def _comes_before(label: str, other: str) -> bool:
+    """Whether a label is earlier in the same series, of numbers or of letters."""
+    if label.isdecimal() and other.isdecimal():
+        return int(label) < int(other)
+    return len(label) == len(other) == 1 and label.isalpha() and other.isalpha() and label < other
+
+
+class _Content:
+    """The text of each item as a TF-IDF vector, in which words that most items have count for little."""
+
+    def __init__(self, dossiers: Sequence[Dossier]) -> None:
+        counts = {dossier: Counter(dossier.own_words) for dossier in dossiers}
+        for dossier, words in counts.items():
+            for paper in dossier.papers:
+                words.update(paper.words if paper.minutes is None else ())
+        self._items_with = Counter(word for words in counts.values() for word in words)
+        self._size = len(dossiers)
+        self._vectors: dict[Dossier | Paper, dict[str, float]] = {one: self._vector(counts[one]) for one in dossiers}
+
+    def cosine(self, paper: Paper, dossier: Dossier) -> float:
+        """Return the cosine similarity of a paper and an item."""
+        if paper not in self._vectors:
+            self._vectors[paper] = self._vector(paper.words)
+        own, other = self._vectors[paper], self._vectors[dossier]
+        return math.fsum(own[word] * other[word] for word in own.keys() & other.keys())
+
+    def _vector(self, words: Counter[str]) -> dict[str, float]:
+        weights = {
+            word: (1 + math.log(count)) * math.log((1 + self._size) / self._items_with[word])
+            for word, count in words.items()
+            if word in self._items_with and not word.isdecimal()
+        }
+        length = math.hypot(*weights.values()) or 1.0
+        return {word: weight / length for word, weight in weights.items()}

@@ -1,0 +1,128 @@
+"""Compare titles, references and the names of committees."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from functools import lru_cache
+
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.text import fold
+
+Terms = frozenset[str]
+
+NUMBER_WEIGHT = 0.4  # of a number, against 1 for a word: most titles of a meeting have the same year
+MIN_ACRONYM_CHARS = 3
+MIN_REFERENCE_DIGITS = 5  # a shorter reference could be any number in a file name
+
+_TOKEN = re.compile(r"[^\W\d_]+|\d+")
+_CENTURY = re.compile(r"(?<!\d)20(\d\d)(?:20)?(\d\d)?(?!\d)")  # "2031", "203132"
+_SMALL_WORDS = frozenset("a an and as at be by for from in is of on or s th st nd rd the to with ac y yr o i".split())
+_PAPER_WORDS = frozenset(
+    "agenda annex annexe appendix atodiad adroddiad attachment cover covering doc docx draft enclosure final item no "
+    "paper pdf proposed report revised supplement supplementary v version".split()
+)
+"""Words that say what kind of paper it is, and not what it is about."""
+_SYNONYMS = {"quarter": "q", "qtr": "q", "program": "programme", "updated": "update", "chairman": "chair"}
+_BODY_WORDS = frozenset({"committee", "full", "meeting"})
+_JOINED_WORDS = re.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"
+_STANDING = re.compile(
+    r"""(?:to\ (?:receive|note|approve|confirm|consider)\ (?:any\ |the\ )?)?
+    (?: ap+ologies | substitut | attendance\b | welcome\b | introductions?$ | prayers | housekeeping | membership\b
+      | (?:election|appointment)\ of\ (?:the\ |an?\ )?(?:vice|deputy|chair|mayor|convener)
+      | (?:members?'?s?\ )?(?:declar|disclos)\w+ .{0,60} interest | (?:members'?\ )?interests?$ | dispensations?
+      | (?:(?:approval|confirmation|signing)\ of\ (?:the\ )?|previous\ )?minutes\b | matters\ arising
+      | (?:public|members?'?s?)\ (?:question|participation|forum|speaking|session|comment|time) | open\ forum
+      | questions\b | petitions$ | deputations$ | correspondence
+      | (?:\w+'?s?\ )?(?:announcements?|communications)$
+      | .{0,60}\b(?:urgent\ (?:business|items?|matters?) | urgent\W*$ | any\ other\ | late\ items)
+      | other\ (?:business|matters|items) | a\.?o\.?b\b
+      | exclusion\ of | exempt\ (?:items|information|business) | .{0,20}\b(?:next|future|forthcoming)\ .{0,20}meeting
+      | ymddiheuriadau | datgan | cofnodion | croeso
+    )""",
+    re.VERBOSE,
+)
+
+
+@lru_cache(maxsize=8192)
+def terms_of(text: str | None) -> Terms:
+    """Return the words that say what a title is about, without plurals and with years as two digits."""
+    return frozenset(term_list(text or ""))
+
+
+def term_list(text: str) -> list[str]:
+    """Return the terms of a text in order; see `terms_of`."""
+    tokens = _TOKEN.findall(_CENTURY.sub(r"\1 \2", fold(text)))
+    return [term for token in tokens if (term := _term(token))]
+
+
+@lru_cache(maxsize=65_536)
+def _term(token: str) -> str | None:
+    if token.isdecimal():
+        return token.lstrip("0") or None
+    term = token[:-3] + "y" if token.endswith("ies") else token if token.endswith("ss") else token.removesuffix("s")
+    return None if token in _SMALL_WORDS or term in _PAPER_WORDS else _SYNONYMS.get(term, term)
+
+
+def spaced_name(stem: str) -> str:
+    """Return the name of a file with spaces between its words."""
+    return " ".join(_JOINED_WORDS.sub(" ", stem).replace("_", " ").split())
+
+
+def words_only(terms: Terms) -> Terms:
+    """Return the terms that are not numbers."""
+    return frozenset(term for term in terms if not term.isdecimal())
+
+
+def similarity(a: Terms, b: Terms) -> float:
+    """Compare two titles, from 0 to 1: the mean of the overlap coefficient and the Dice coefficient."""
+    shared = a & b
+    if not shared or not words_only(shared):
+        return 0.0
+    both, first, second = _weight(shared), _weight(a), _weight(b)
+    return (both / min(first, second) + 2 * both / (first + second)) / 2
+
+
+def share_in(title: Terms, text: Terms) -> float:
+    """Return the share of a title's terms that a longer text has."""
+    shared = title & text
+    return _weight(shared) / _weight(title) if words_only(shared) else 0.0
+
+
+def _weight(terms: Terms) -> float:
+    return sum(NUMBER_WEIGHT if term.isdecimal() else 1.0 for term in terms)
+
+
+def has_acronym(name: str, title: str) -> bool:
+    """Whether a name has a word in upper case that is made of the initials of consecutive words of a title."""
+    acronyms = [word.lower() for word in _TOKEN.findall(name) if word.isupper() and len(word) >= MIN_ACRONYM_CHARS]
+    if not acronyms:
+        return False
+    initials = "".join(word[0] for word in _TOKEN.findall(fold(title)) if word not in _SMALL_WORDS)
+    return any(acronym in initials for acronym in acronyms)
+
+
+def references_in(texts: Iterable[str | None]) -> frozenset[str]:
+    """Return the decision or application number in each of some titles, in upper case."""
+    found = (find_reference(text) for text in texts if text)
+    return frozenset(one.upper() for one in found if one and sum(map(str.isdecimal, one)) >= MIN_REFERENCE_DIGITS)
+
+
+def has_reference(name: str, reference: str) -> bool:
+    """Whether a file name has a reference, in which "/" may be left out or replaced: "31-00042" has "31/00042"."""
+    parts = _TOKEN.findall(reference)
+    if parts and parts[-1].isalpha():
+        parts.pop()  # the type of an application
+    return re.search(rf"(?<!\d){'[-_ ./]?'.join(map(re.escape, parts))}(?!\d)", name, re.IGNORECASE) is not None
+
+
+def same_body(a: str | None, b: str | None) -> bool:
+    """Whether two names can be those of one committee. Either may be shorter ("Full Council"), or unknown."""
+    first, second = terms_of(a) - _BODY_WORDS, terms_of(b) - _BODY_WORDS
+    return first <= second or second <= first
+
+
+@lru_cache(maxsize=8192)
+def is_procedural(title: str | None) -> bool:
+    """Whether a title is that of an item which most meetings have and which is not a piece of business."""
+    return _STANDING.match(fold(title or "")) is not None

@@ -1,0 +1,52 @@
+"""Assign the papers of a meeting that were published as separate files to their agenda items."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TypeVar
+
+from agendaparse.matching.items import Match
+from agendaparse.matching.meeting import FileMatches, MeetingFile, match_meeting
+from agendaparse.matching.papers import MeetingName, appendix_heading
+from agendaparse.matching.titles import same_body
+from agendaparse.models import AgendaPack, Meeting, Minutes, RagTable, Report, Section
+
+R = TypeVar("R", Minutes, Report, RagTable, Section)
+
+
+def assign_items(packs: Sequence[AgendaPack], meeting: Meeting | None) -> list[AgendaPack]:
+    """Return the files of one meeting with `agenda_item` set on each record whose item is certain."""
+    name = MeetingName(meeting.council, meeting.committee, meeting.date) if meeting else MeetingName(None, None, None)
+    files = [MeetingFile(pack, pack.source.name or "", minutes=_own_minutes(pack, name)) for pack in packs]
+    _, matches = match_meeting(files, name)
+    return [_assigned(pack, found) for pack, found in zip(packs, matches, strict=True)]
+
+
+def _own_minutes(pack: AgendaPack, meeting: MeetingName) -> tuple[int, ...]:
+    return tuple(
+        index
+        for index, minutes in enumerate(pack.minutes)
+        if meeting.date and minutes.date == meeting.date and same_body(minutes.committee, meeting.committee)
+    )
+
+
+def _assigned(pack: AgendaPack, found: FileMatches) -> AgendaPack:
+    update = {
+        name: tuple(_with_item(one, found.records.get(f"{name}/{i}")) for i, one in enumerate(getattr(pack, name)))
+        for name in ("minutes", "reports", "rag_tables", "sections")
+    }
+    if appendix_heading(pack) is not None:
+        update["sections"] = tuple(
+            section.model_copy(update={"kind": "appendix"}) if section.kind in ("report", "other") else section
+            for section in update["sections"]
+        )
+    return pack.model_copy(update=update)
+
+
+def _with_item(record: R, match: Match | None) -> R:
+    if match is None or match.item.number is None:
+        return record
+    update: dict[str, object] = {"agenda_item": match.item.number}
+    if isinstance(record, Report) and record.pages is None:
+        update["pages"] = next((entry.pages for entry in match.item.entries if entry.pages), None)
+    return record.model_copy(update=update)
