@@ -46,7 +46,7 @@ def test_sqlite_has_every_row_and_valid_keys(archive: Archive, sqlite: Path) -> 
     assert query(sqlite, "pragma foreign_key_check") == []
     assert query(sqlite, "pragma integrity_check") == [("ok",)]
     foreign_keys = {row[3]: (row[2], row[4]) for row in query(sqlite, "pragma foreign_key_list(rag_rows)")}
-    assert foreign_keys == {"meeting": ("meetings", "id"), "pack": ("packs", "id")}
+    assert foreign_keys == {"meeting": ("meetings", "id"), "pack": ("packs", "id"), "item_id": ("items", "id")}
     found = query(sqlite, "select bbox, cells, meeting_date, page from rag_rows where status = 'red'")
     assert found == [
         ("[72.0, 90.0, 523.0, 104.0]", '[{"column": "Ref", "text": "CSAP 3.1"}, {"column": "Status", "text": "Red"}]',

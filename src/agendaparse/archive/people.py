@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import datetime as dt
 import hashlib
-import re
 from collections import ChainMap, Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -18,6 +17,7 @@ from typing import Any, Final
 
 from agendaparse.archive.names import ID_HASH_CHARS, canonical_name, person_key
 from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvidence
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.text import fold
 
@@ -34,7 +34,7 @@ _COUNCILLOR_ROLES: Final = frozenset(
 _OFFICER_ROLES: Final = frozenset({"officer", "contact"})
 _ROSTER_TABLES: Final = frozenset({"attendance", "members"})
 _MINUTED_TABLES: Final = frozenset({"motions", "votes", "declarations"})
-_LATER_INITIALS: Final = re.compile(r"(?:(?<=\b[A-Z] )|(?<=\b[A-Z]\. )|(?<=\b[A-Z]\.))(?:[A-Z](?:\. ?| )){1,4}")
+_LATER_INITIALS: Final = regex.compile(r"(?:(?<=\b[A-Z] )|(?<=\b[A-Z]\. )|(?<=\b[A-Z]\.))(?:[A-Z](?:\. ?| )){1,4}")
 _FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import fetch
-from agendaparse.archive.query.citations import Citation, citation, file_names, load_pack
+from agendaparse.archive.query.citations import Citation, citation, cited_files, load_pack
 from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistory, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
@@ -20,6 +20,7 @@ from agendaparse.archive.query.search import Hit, SearchIndex
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
 from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.arguments import checks_types
@@ -47,6 +48,7 @@ class Archive(NotebookDisplay):
     def __init__(self, store: Store) -> None:
         """Read the manifests; `agendaparse.open_archive` does this for you."""
         self.store = store
+        note_reader(store)
         self._catalogue = load_catalogue(store)
         self.tables = Tables(self._catalogue)
 
@@ -81,6 +83,7 @@ class Archive(NotebookDisplay):
             The archive itself.
         """
         self.close()
+        note_reader(self.store)
         self._catalogue = load_catalogue(self.store)
         self.tables = Tables(self._catalogue)
         return self
@@ -300,12 +303,12 @@ class Archive(NotebookDisplay):
     @checks_types()
     def cite(self, row: Mapping[str, Any]) -> Citation:
         """Return the file and page that a row of any table was read from."""
-        return citation(row, self.file_names([row["pack"]]))
+        return citation(row, cited_files(self._catalogue, [row["pack"]]))
 
     @checks_types()
     def file_names(self, packs: Collection[str]) -> dict[str, str]:
         """Names of the files that some packs were read from, by `pack`."""
-        return file_names(self._catalogue, packs)
+        return {pack: file.name for pack, file in cited_files(self._catalogue, packs).items() if file.name}
 
     @cached_property
     def _connections(self) -> Connections:

@@ -11,10 +11,19 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.inputs.sources import FoundFile
+from agendaparse.archive.linking.files import many_without_council
 from agendaparse.archive.storage.corrections import papers_with_corrections, update_corrections
 from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.lock import locked
-from agendaparse.archive.storage.manifest import Catalogue, begin_run, end_run, load_catalogue, new_chunk, sweep
+from agendaparse.archive.storage.manifest import (
+    Catalogue,
+    begin_run,
+    delete_unread,
+    end_run,
+    load_catalogue,
+    new_chunk,
+    sweep,
+)
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
@@ -56,6 +65,7 @@ class Summary:
             did not store these. They are parsed again when a run is given the corrections.
         dropped: "a profile" or "OCR" → number of files that were stored with it, and parsed again without.
         model: The requests and tokens, if the run named a model.
+        without_council: How many of the archive's papers have no council, if more than one in ten have none.
     """
 
     parsed: int = 0
@@ -74,6 +84,7 @@ class Summary:
     corrections_missing: int = 0
     dropped: dict[str, int] = field(default_factory=dict)
     model: Usage | None = None
+    without_council: int = 0
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -182,6 +193,8 @@ class BatchRun:
                 self._summary.reassigned = len(plan.reassigned)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
+                self._summary.without_council = many_without_council(load_catalogue(store))
+                delete_unread(catalogue)
                 end_run(store)
             self._summary.interrupted = self._stop.is_set()
         return self._summary

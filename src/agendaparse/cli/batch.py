@@ -148,6 +148,11 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
         )
     if summary.reassigned:
         yield f"{summary.reassigned} of the unchanged files are now assigned to {council}."
+    if summary.without_council and not council:
+        yield (
+            f"The council of {summary.without_council} papers is not known, so they are not linked to their meetings "
+            'or people. Run again with --council "NAME"; nothing is parsed again.'
+        )
 
 
 def _counted(number: int, noun: str) -> str:

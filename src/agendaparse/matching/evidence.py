@@ -66,7 +66,7 @@ class Dossier:
     def page_count(self) -> int | None:
         """The length of its page range on the agenda, if it has one."""
         pages = next((entry.pages for entry in self.item.entries if entry.pages), None)
-        return pages and pages.last - pages.first + 1
+        return pages.last - pages.first + 1 if pages else None
 
     @cached_property
     def own_words(self) -> Counter[str]:
@@ -195,7 +195,7 @@ class Scorer:
         names_body = not is_own and bool(body) and body <= terms
         if not (terms_of(item.title) & _MINUTES_WORDS or (names_body and terms & _MINUTES_WORDS)):
             return 0.4 * names_body
-        dates = {found.date for found in find_dates(text, default_year=minutes.date and minutes.date.year)}
+        dates = {found.date for found in find_dates(text, default_year=minutes.date.year if minutes.date else None)}
         is_dated = minutes.date in dates
         other_words = words_only(terms_of(item.title)) - _PREVIOUS_WORDS - self._common
         is_usual = is_own and (is_procedural(item.title) or not other_words)

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import NamedTuple
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.titles import Terms, references_in, share_in, similarity, terms_of, words_only
 from agendaparse.models import AgendaItem, MinuteItem, Minutes, Report
@@ -22,9 +22,11 @@ SAME_NUMBER_SCORE = 0.15  # of a minute's own number, which may be that of its i
 MAX_KEY_WORDS = 8
 MAX_ITEMS_TOGETHER = 30
 
-_RANGE = re.compile(r"(\d{1,4}) ?(?:-|–|to) ?(\d{1,4})")
-_LIST_SEPARATOR = re.compile(r" ?(?:,|&|\+|\band\b) ?")
-_NAMED_ITEMS = re.compile(r"\bitems (?:nos?\.? ?)?(\d{1,3}(?:(?: ?[,&–-] ?| and | to )\d{1,3}){1,9})", re.IGNORECASE)
+_RANGE = regex.compile(r"(\d{1,4}) ?(?:-|–|to) ?(\d{1,4})")
+_LIST_SEPARATOR = regex.compile(r" ?(?:,|&|\+|\band\b) ?")
+_NAMED_ITEMS = regex.compile(
+    r"\bitems (?:nos?\.? ?)?(\d{1,3}(?:(?: ?[,&–-] ?| and | to )\d{1,3}){1,9})", regex.IGNORECASE
+)
 
 
 @dataclass(eq=False)

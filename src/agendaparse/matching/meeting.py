@@ -127,7 +127,7 @@ def _filed_records(pack: AgendaPack) -> Iterator[tuple[str, str | None]]:
             yield f"{name}/{index}", record.agenda_item
     for index, plan in enumerate(pack.work_plans):
         section = pack.section_of(plan)
-        yield f"work_plans/{index}", section and section.agenda_item
+        yield f"work_plans/{index}", section.agenda_item if section else None
 
 
 def _complete(file: MeetingFile, found: FileMatches, matched: dict[str, Match]) -> None:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import datetime as dt
-import re
 from collections import Counter
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, names_appendix
 from agendaparse.grammar.text import words_in
 from agendaparse.matching.titles import Terms, references_in, spaced_name, term_list, terms_of
@@ -22,14 +22,16 @@ CONTENT_CHARS = 20_000  # of a paper, whose words are compared with those of oth
 MENTION_CHARS = 120  # on each side of "Appendix B" in running text
 
 _LABEL_TEXT = r"(?:\d{1,2}[a-z]?|[a-z]|[ivx]{2,4})\b"
-_LABEL = re.compile(
-    rf"(?<![a-z])(?:{APPENDIX}|{APPENDICES}|app(?:x|\b|(?=\d))\.?)[\s_-]*({_LABEL_TEXT})", re.IGNORECASE
+_LABEL = regex.compile(
+    rf"(?<![a-z])(?:{APPENDIX}|{APPENDICES}|app(?:x|\b|(?=\d))\.?)[\s_-]*({_LABEL_TEXT})", regex.IGNORECASE
 )
-_LIST_LABEL = re.compile(rf"\(?({_LABEL_TEXT}) ?[-–.):]\s", re.IGNORECASE)  # "1. Map", "B: Map"
-_IN_FILE_NAME = re.compile(rf"(?<![a-z])(?:{APPENDIX}(?![a-z]{{2}})|{APPENDICES}|appx? ?(?:\d{{1,2}}|[a-z])\b)")
-_AND_APPENDIX = re.compile(rf"\b(?:and|with|inc|incl|including|report) (?:{APPENDIX}|{APPENDICES})", re.IGNORECASE)
-_ITEM = re.compile(r"(?<![a-z])e?item[\s_.-]*(?:no[\s.]*)?0*(\d{1,3}(?:\.\d{1,2}(?!\d)|[a-z](?![a-z]))?)(?!\d)")
-_LEADING_NUMBER = re.compile(r"0*(\d{1,2}[a-z]?)(?=[ .)-](?!\d{2}))")  # "05 Budget", but not "24-00123"
+_LIST_LABEL = regex.compile(rf"\(?({_LABEL_TEXT}) ?[-–.):]\s", regex.IGNORECASE)  # "1. Map", "B: Map"
+_IN_FILE_NAME = regex.compile(rf"(?<![a-z])(?:{APPENDIX}(?![a-z]{{2}})|{APPENDICES}|appx? ?(?:\d{{1,2}}|[a-z])\b)")
+_AND_APPENDIX = regex.compile(
+    rf"\b(?:and|with|inc|incl|including|report) (?:{APPENDIX}|{APPENDICES})", regex.IGNORECASE
+)
+_ITEM = regex.compile(r"(?<![a-z])e?item[\s_.-]*(?:no[\s.]*)?0*(\d{1,3}(?:\.\d{1,2}(?!\d)|[a-z](?![a-z]))?)(?!\d)")
+_LEADING_NUMBER = regex.compile(r"0*(\d{1,2}[a-z]?)(?=[ .)-](?!\d{2}))")  # "05 Budget", but not "24-00123"
 
 
 class MeetingName(NamedTuple):
@@ -140,11 +142,11 @@ def paper_of_file(pack: AgendaPack, name: str, folder: str = "") -> Paper:
     """Describe a file as one paper. `name` is that of the file, and `folder` that of a folder of its own."""
     first = _first_section(pack)
     heading = appendix_heading(pack, name)
-    titles = [report.title for report in pack.reports[:1]] + [first and first.title]
+    titles = [report.title for report in pack.reports[:1]] + [first.title if first else None]
     titles += [plan.title for plan in pack.work_plans[:1]]
     if first is not None and not any(report.committee for report in pack.reports):
         titles += _opening(first)
-    numbers = {one.agenda_item for one in (*pack.reports, *pack.sections, *pack.minutes)} - {None}
+    numbers = {one.agenda_item for one in pack.reports}.union(one.agenda_item for one in pack.sections) - {None}
     return Paper(
         name=spaced_name(PurePosixPath(name).stem),
         folder=spaced_name(folder),

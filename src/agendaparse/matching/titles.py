@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable
 from functools import lru_cache
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import fold
 
@@ -25,8 +26,8 @@ _PAPER_WORDS = frozenset(
 """Words that say what kind of paper it is, and not what it is about."""
 _SYNONYMS = {"quarter": "q", "qtr": "q", "program": "programme", "updated": "update", "chairman": "chair"}
 _BODY_WORDS = frozenset({"committee", "full", "meeting"})
-_JOINED_WORDS = re.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"
-_STANDING = re.compile(
+_JOINED_WORDS = regex.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"
+_STANDING = regex.compile(
     r"""(?:to\ (?:receive|note|approve|confirm|consider)\ (?:any\ |the\ )?)?
     (?: ap+ologies | substitut | attendance\b | welcome\b | introductions?$ | prayers | housekeeping | membership\b
       | (?:election|appointment)\ of\ (?:the\ |an?\ )?(?:vice|deputy|chair|mayor|convener)
@@ -40,7 +41,7 @@ _STANDING = re.compile(
       | exclusion\ of | exempt\ (?:items|information|business) | .{0,20}\b(?:next|future|forthcoming)\ .{0,20}meeting
       | ymddiheuriadau | datgan | cofnodion | croeso
     )""",
-    re.VERBOSE,
+    regex.VERBOSE,
 )
 
 
@@ -113,7 +114,9 @@ def has_reference(name: str, reference: str) -> bool:
     parts = _TOKEN.findall(reference)
     if parts and parts[-1].isalpha():
         parts.pop()  # the type of an application
-    return re.search(rf"(?<!\d){'[-_ ./]?'.join(map(re.escape, parts))}(?!\d)", name, re.IGNORECASE) is not None
+    if not all(part.casefold() in name.casefold() for part in parts):
+        return False  # nearly always, which saves compiling a pattern
+    return re.search(rf"(?<!\d){'[-_ ./]?'.join(parts)}(?!\d)", name, re.IGNORECASE) is not None
 
 
 def same_body(a: str | None, b: str | None) -> bool:

@@ -15,7 +15,7 @@ from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
 from agendaparse.archive.storage.lock import check_token
-from agendaparse.archive.storage.manifest import Catalogue, Manifest, load_catalogue, new_chunk
+from agendaparse.archive.storage.manifest import Catalogue, Manifest, ancestors, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import read_pack, read_part, read_raw_part, upgrade, version_of
 
 Parts = dict[str, list[pa.Table]]
@@ -140,7 +140,7 @@ def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str
             counts[name] = table.num_rows
     check_token(store, run)
     upgrade_format(store)
-    Manifest(chunk, counts, tuple(replaces)).commit(store)
+    Manifest(chunk, counts, ancestors(store, replaces)).commit(store)
 
 
 def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:

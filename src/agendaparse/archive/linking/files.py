@@ -16,6 +16,9 @@ from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 
+MIN_WITHOUT_COUNCIL = 3
+MAX_SHARE_WITHOUT_COUNCIL = 0.1
+
 
 @dataclass(frozen=True)
 class NamedMeeting:
@@ -142,6 +145,13 @@ def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:
         file.agenda = named
     elif row["source"] == "minutes":
         file.minutes[int(row["id"].rpartition("/")[2])] = named
+
+
+def many_without_council(catalogue: Catalogue) -> int:
+    """Return the number of parsed files that have no council, or 0 if they are too few to matter."""
+    councils = [row["council"] for row in rows_in(catalogue, "files", "json", "council") if row["json"]]
+    unknown = councils.count(None)
+    return unknown if unknown >= MIN_WITHOUT_COUNCIL and unknown > MAX_SHARE_WITHOUT_COUNCIL * len(councils) else 0
 
 
 def rows_in(catalogue: Catalogue, table: str, *columns: str) -> Iterator[Row]:

@@ -15,7 +15,7 @@ from agendaparse.archive.names import ID_HASH_CHARS
 _OWNER: Final = r"^([^/]+/(?:minutes/\d+/items/\d+|[^/]+/\d+|meeting)).*$"
 """Matches an `id`. Group 1 is the record that has an item: an agenda item, a minute, a report, a section or a table."""
 
-_PERSON_COLUMNS: Final = {
+_PERSON_COLUMNS: Final[dict[str, dict[str, str | None]]] = {
     "members": {"person_id": None},
     "attendance": {"person_id": None, "substituting_for_id": "substituted"},
     "declarations": {"person_id": None},

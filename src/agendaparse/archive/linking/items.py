@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -17,6 +16,7 @@ from agendaparse.archive.linking.placement import Member
 from agendaparse.archive.names import ID_HASH_CHARS, meeting_key
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.migrations import read_pack
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import MeetingFile, match_meeting
@@ -24,7 +24,7 @@ from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Report
 
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
-_DEFERRED = re.compile(r"\b(?:deferred|defer|postponed|adjourned|gohirio)\b", re.IGNORECASE)
+_DEFERRED = regex.compile(r"\b(?:deferred|defer|postponed|adjourned|gohirio)\b", regex.IGNORECASE)
 
 
 class ItemLink(NamedTuple):
@@ -136,7 +136,7 @@ def _report_of(match: Match | None, appendices: set[int]) -> Report | None:
 
 def _record_ids(packs: Sequence[AgendaPack]) -> dict[int, tuple[str, str]]:
     """The `id` and `pack` of each agenda item, minute and report, by the identity of its model."""
-    ids = {}
+    ids: dict[int, tuple[str, str]] = {}
     for pack in packs:
         sha256 = pack.source.sha256
         lists = {"agenda": pack.agenda, "reports": pack.reports}
@@ -174,7 +174,8 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: dict[int, tuple[
 
 def _reference(item: Item, reports: Sequence[Report]) -> str | None:
     """The decision or application number in its title, or else the only one in its reports and its minute."""
-    applications = [one.reference for record in (*item.minutes, *reports) for one in record.applications]
+    applications = [one.reference for minute in item.minutes for one in minute.applications]
+    applications += [one.reference for report in reports for one in report.applications]
     found = references_in(item.titles) or references_in(
         (*applications, *(text for report in reports for text in (report.reference, report.title)))
     )
@@ -183,7 +184,7 @@ def _reference(item: Item, reports: Sequence[Report]) -> str | None:
 
 def _is_deferred(item: Item) -> bool:
     return any(
-        any(one.outcome == "deferred" for one in (*minute.motions, *minute.applications))
+        "deferred" in (*(one.outcome for one in minute.motions), *(one.outcome for one in minute.applications))
         or any(_DEFERRED.search(one.text) for one in minute.resolutions or minute.paragraphs[-1:])
         for minute in item.minutes
     )

@@ -40,8 +40,8 @@ class Listings:
         """Return the only meeting whose saved page links to a file, by its URL or else by its name."""
         if not self._links:
             return None
-        found = self._links.get(file.row["source"]) or self._links.get(address_key(file.row["name"] or ""), ())
-        return _only_meeting(found, file, strict=not file.minutes and not file.is_appendix)
+        found = self._links.get(file.row["source"]) or self._links.get(address_key(file.row["name"] or ""))
+        return _only_meeting(found or (), file, strict=not file.minutes and not file.is_appendix)
 
     def listing(self, file: StoredFile, council: str | None) -> Meeting | None:
         """Return the only meeting that has an item with a report's title, or a report that lists an appendix."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, fields
-from typing import Any, TypeVar, cast
+from typing import Any, NamedTuple, TypeVar, cast
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -27,6 +27,7 @@ class Citation:
         page: PDF page, from 1, or None if the source has no pages.
         label: Printed page number, or None.
         bbox: The box on that page, `[x0, top, x1, bottom]` in points, where known.
+        url: Where the document is published, if it was fetched from a URL or a saved meeting page links to it.
     """
 
     pack: str
@@ -34,37 +35,49 @@ class Citation:
     page: int | None = None
     label: str | None = None
     bbox: tuple[float, float, float, float] | None = field(default=None, repr=False, compare=False)
+    url: str | None = None
 
     def __str__(self) -> str:
-        """Format as "pack.pdf, printed page 12 (PDF page 14)"."""
-        name = self.file or self.pack[:16]
-        if self.page is None:
-            return name
-        if self.label is None:
-            return f"{name}, PDF page {self.page}"
-        return f"{name}, printed page {self.label} (PDF page {self.page})"
+        """Format as "pack.pdf, printed page 12 (PDF page 14)", followed by the link if there is one."""
+        text = self.file or self.pack[:16]
+        if self.page is not None:
+            text += f", printed page {self.label} (PDF page {self.page})" if self.label else f", PDF page {self.page}"
+        return f"{text}, {self.link}" if self.link else text
+
+    @property
+    def link(self) -> str | None:
+        """`url` with the fragment that opens a PDF at the page."""
+        return f"{self.url}#page={self.page}" if self.url and self.page and "#" not in self.url else self.url
 
 
-def citation(row: Mapping[str, Any], files: Mapping[str, str]) -> Citation:
-    """Cite the page of a row. `files` maps `pack` to a file name."""
-    box = row.get("bbox")
-    return Citation(row["pack"], files.get(row["pack"]), row.get("page"), row.get("label"), tuple(box) if box else None)
+class CitedFile(NamedTuple):
+    """The name and URL of the file that a pack was read from."""
+
+    name: str | None = None
+    url: str | None = None
 
 
-def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, str], **others: object) -> T:
+def citation(row: Mapping[str, Any], files: Mapping[str, CitedFile]) -> Citation:
+    """Cite the page of a row. `files` is from `cited_files`."""
+    box, (name, url) = row.get("bbox"), files.get(row["pack"], CitedFile())
+    return Citation(row["pack"], name, row.get("page"), row.get("label"), tuple(box) if box else None, url)
+
+
+def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, CitedFile], **others: object) -> T:
     """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
     same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)
 
 
-def file_names(catalogue: Catalogue, packs: Collection[str]) -> dict[str, str]:
-    """Names of the files that some packs were read from, by `pack`."""
-    names: dict[str, str] = {}
+def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, CitedFile]:
+    """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
+    found: dict[str, CitedFile] = {}
     wanted = pa.array(sorted(set(packs)), pa.string())
-    for row in TableReader("files", catalogue).filter(pc.field("pack").isin(wanted)).rows("pack", "name", "status"):
-        if row["status"] == "parsed" or row["pack"] not in names:
-            names[row["pack"]] = row["name"]
-    return names
+    rows = TableReader("files", catalogue).filter(pc.field("pack").isin(wanted)).rows("pack", "name", "status", "url")
+    for row in sorted(rows, key=lambda row: row["status"] != "parsed"):
+        name, url = found.get(row["pack"], CitedFile(row["name"]))
+        found[row["pack"]] = CitedFile(name, url or row["url"])
+    return found
 
 
 def load_pack(catalogue: Catalogue, sha256: str) -> AgendaPack:

@@ -35,9 +35,10 @@ def combine_decisions(rows: Mapping[str, Sequence[Row]]) -> pa.Table:
     decisions = []
     for minute in (row for row in rows["minutes"] if row["id"] in by_minute):
         for resolution, motion in _pairs(*by_minute[minute["id"]]):
-            record = resolution or {**motion, "kind": "procedural" if motion["kind"] == "procedural" else "carried"}
+            record = resolution or motion or {}
+            kind = record["kind"] if resolution or record["kind"] == "procedural" else "carried"
             parts = {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
-            decisions.append(minute | votes.get(motion and motion["id"], {}) | record | parts)
+            decisions.append(minute | votes.get(motion and motion["id"], {}) | record | parts | {"kind": kind})
     return pa.Table.from_pylist(decisions, DECISIONS.schema)
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.citations import Citation, file_names, from_row
+from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
@@ -111,7 +111,7 @@ def find_histories(
         same = [other for other in printed if _normalise(other) == _normalise(ref)]
         table = table.filter(pc.field("ref").isin(pa.array(same, pa.string())))
     rows = sorted(table.rows(), key=_order)
-    files = file_names(tables.catalogue, {row["pack"] for row in rows})
+    files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     series: dict[tuple[str, ...], list[list[dict[str, Any]]]] = {}
     for row in rows:
         _add(series.setdefault(tuple(_normalise(row[name]) for name in ("council", "committee", "ref")), []), row)

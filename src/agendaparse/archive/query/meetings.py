@@ -10,7 +10,7 @@ from typing import Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.names import canonical_name, check_name, committee_name, is_whole_council, meeting_key
-from agendaparse.archive.query.citations import Citation, citation, file_names, load_pack
+from agendaparse.archive.query.citations import Citation, citation, cited_files, load_pack
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
@@ -90,7 +90,7 @@ def find_meeting(
             f"{len(keys)} meetings match: {'; '.join(shown)}.", remedy="Give more of the names, or the date."
         )
     rows.sort(key=_order)
-    first, files = rows[0], file_names(tables.catalogue, [row["pack"] for row in rows])
+    first, files = rows[0], cited_files(tables.catalogue, [row["pack"] for row in rows])
     return ArchivedMeeting(
         first["council"],
         first["committee"],

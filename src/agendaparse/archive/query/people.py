@@ -13,7 +13,7 @@ from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
-from agendaparse.archive.query.citations import file_names, from_row
+from agendaparse.archive.query.citations import cited_files, from_row
 from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvidence
 from agendaparse.archive.query.results import ResultList
 from agendaparse.archive.query.tables import Tables
@@ -36,7 +36,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
     people = tables["all_people"].named("council", council)
     printed = [one for one in pc.unique(people.to_arrow("name")["name"]).to_pylist() if surname_of(one) in surnames]
     rows = people.filter(pc.field("name").isin(pa.array(printed, pa.string()))).rows()
-    files = file_names(tables.catalogue, {row["pack"] for row in rows})
+    files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     groups: dict[tuple[str, str], list[Mention]] = defaultdict(list)
     for row in rows:
         groups[namesakes_key(row, aliases)].append(from_row(Mention, row, files))

@@ -25,7 +25,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.names import name_patterns
-from agendaparse.archive.query.citations import Citation, file_names, from_row
+from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.folder import Store
@@ -248,7 +248,7 @@ class SearchIndex:
             part = read_part(self._store, "paragraphs", names[number])
             selected = part.take(pa.array([row_id & ((1 << _ROW_BITS) - 1) for row_id in places]))
             rows.update(zip(places, selected.to_pylist(), strict=True))
-        files = file_names(self._tables.catalogue, {row["pack"] for row in rows.values()})
+        files = cited_files(self._tables.catalogue, {row["pack"] for row in rows.values()})
         for row_id, score in found:
             yield from_row(Hit, rows[row_id], files, score=-score, words=terms)
 

@@ -12,7 +12,7 @@ import secrets
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO
 
@@ -20,6 +20,7 @@ from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError, UsageError
 
 _TOKEN_FILE = "run"
+_READ_FILE = "run-read"
 _LOCK_HELD_ERRORS = (errno.EAGAIN, errno.EACCES, errno.EDEADLK)  # varies by operating system
 _TAKEOVER_SECONDS = 1.5  # time allowed for a commit that has already passed the token check
 
@@ -73,6 +74,18 @@ def check_token(store: Store, token: str | None) -> None:
         raise Superseded(f"another run is writing to {store.url!r}")
 
 
+def note_reader(store: Store) -> None:
+    """Tell a run in progress that its chunks are being read, so that it keeps those that it replaces."""
+    if store.local is not None and store.exists(_TOKEN_FILE):
+        with suppress(OSError):
+            Path(store.local, _READ_FILE).touch()
+
+
+def was_read_during_run(store: Store) -> bool:
+    """Return whether `note_reader` was called since the run began."""
+    return store.exists(_READ_FILE)
+
+
 @contextmanager
 def _fenced(store: Store) -> Iterator[str]:
     token = secrets.token_hex(16)
@@ -83,6 +96,8 @@ def _fenced(store: Store) -> Iterator[str]:
     yield token
     check_token(store, token)
     store.remove(_TOKEN_FILE)  # kept after an error, so that the next run waits for commits in progress
+    if store.local is not None:
+        store.remove(_READ_FILE)
 
 
 if sys.platform == "win32":

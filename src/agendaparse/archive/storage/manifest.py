@@ -11,11 +11,12 @@ import json
 import secrets
 from collections.abc import Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import asdict, dataclass, field, fields, replace
 from typing import Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.storage.folder import Store, check_version, part_name
+from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
 
 _RUNS: Final = "runs"
@@ -147,6 +148,27 @@ def vacuum(store: Store, catalogue: Catalogue) -> int:
     parts = [name for name in store.names("tables") if name.rpartition("/")[2].removesuffix(".parquet") in gone]
     manifests = [name for name in store.names("manifests") if name.rpartition("/")[2].removesuffix(".json") in gone]
     return _delete(store, [*parts, *manifests])
+
+
+def delete_unread(before: Catalogue) -> None:
+    """Delete the chunks that a run both wrote and replaced, as linking does, unless a reader may have them open.
+
+    Args:
+        before: The catalogue at the start of the run, which must still hold the lock.
+    """
+    store = before.store
+    if store.local is not None and not was_read_during_run(store):
+        now = load_catalogue(store)
+        vacuum(store, replace(now, replaced=now.replaced - before.replaced - before.chunks.keys()))
+
+
+def ancestors(store: Store, chunks: Iterable[str]) -> tuple[str, ...]:
+    """Return some chunks and those still on disk that they replace, which must stay replaced if these are deleted."""
+    found = dict.fromkeys(chunks)
+    for name in [f"manifests/{chunk}.json" for chunk in found]:
+        earlier = _read(store.read(name)).replaces if store.exists(name) else ()
+        found |= dict.fromkeys(chunk for chunk in earlier if store.exists(f"manifests/{chunk}.json"))
+    return tuple(found)
 
 
 def _delete(store: Store, names: Iterable[str]) -> int:
