@@ -165,7 +165,7 @@ def _names_after(heading: regex.Match[str], limit: int) -> tuple[str, int]:
     stop = min(limit, sentence_end(text, heading.end()))
     if (outcome := _OUTCOME_AFTER_NAMES.search(text, heading.end(), stop)) is not None:
         stop = outcome.start()
-    names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").strip(" ;,")
+    names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").removesuffix(" And").strip(" ;,")
     if (bracketed := _IN_BRACKETS.fullmatch(names)) and is_name_list(bracketed["names"]):
         names = bracketed["names"]
     closes_roll = names.count(")") > names.count("(")  # all the sides are in one pair of brackets

@@ -32,6 +32,7 @@ _COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"
     regex.IGNORECASE,
 )
 _SIDE_ONLY = regex.compile(rf"(?:{'|'.join(SIDES.values())})\.?", regex.IGNORECASE)  # "2 - Against 1 - Abstention"
+_LEADING_TITLE = regex.compile(rf"^{ANY_CLLR}\.?\s+")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
     rf"(?<![\p{{L}}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
@@ -64,8 +65,8 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
         if reading and (not expected or len(officers) + len(reading) == expected):
             return [*officers, *reading]
         first = first or reading
-    parts = _short_parts(text)
-    return [*officers, *(parts if expected and len(officers) + len(parts) == expected else first)]
+    repairs = (_short_parts(_LEADING_TITLE.sub("", text)), _with_commas_restored(first, attending))
+    return [*officers, *next((one for one in repairs if expected and len(officers) + len(one) == expected), first)]
 
 
 def is_name_list(text: str) -> bool:
@@ -122,6 +123,17 @@ def _short_parts(text: str) -> list[PersonText]:
     parts = _parts(text)
     plain = all(len(part.split()) <= MAX_NAME_WORDS and not part.startswith(tuple(MEMBER_TITLES)) for part in parts)
     return [PersonText(name=part, raw=part) for part in parts] if plain else []
+
+
+def _with_commas_restored(people: Sequence[PersonText], attending: Sequence[PersonText]) -> list[PersonText]:
+    """Split a name that is the surnames of two people who attend: "Ash, Elm Fir and Oak"."""
+    surnames = {surname(person.name) for person in attending}
+    found: list[PersonText] = []
+    for person in people:
+        words = person.name.split()
+        is_two = len(words) == 2 and surnames.issuperset(map(fold, words))
+        found += [replace(person, name=word, raw=word) for word in words] if is_two else [person]
+    return found
 
 
 def _surnames_first(text: str, _attending: Sequence[PersonText]) -> list[PersonText]:

@@ -45,12 +45,7 @@ def read_text(text: str) -> Document:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
     """
     text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
-    if lacks_layout(text):
-        if is_ragged(text):
-            text = "\f".join("\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
-        elif has_printed_lines(text):
-            text = "\f".join(map(_rejoined, text.split("\f")))
-        text = with_side_labels(_SPACES.sub(" ", text))
+    text = _with_layout_restored(text) if lacks_layout(text) else text
     page_texts = text.split("\f")
     while len(page_texts) > 1 and not page_texts[-1].strip():
         page_texts.pop()
@@ -64,9 +59,16 @@ def read_text(text: str) -> Document:
     return document
 
 
-def _rejoined(page_text: str) -> str:
-    """A page that has an empty line after every printed line, with one line for each paragraph."""
-    return "\n\n".join(join_lines(paragraph.lines) for paragraph in printed_paragraphs(page_text))
+def _with_layout_restored(text: str) -> str:
+    """A text that lost its layout, with broken lines rejoined and lone labels beside their text."""
+    if is_ragged(text):
+        text = "\f".join("\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
+        # With one empty line between all its lines, layout would take the text for double-spaced and join them.
+        return with_side_labels(text).replace("\n\n", "\n\n\n")
+    if has_printed_lines(text):
+        pages = map(printed_paragraphs, text.split("\f"))
+        text = "\f".join("\n\n".join(join_lines(paragraph.lines) for paragraph in page) for page in pages)
+    return with_side_labels(_SPACES.sub(" ", text))
 
 
 def _lines(page_text: str) -> list[str]:

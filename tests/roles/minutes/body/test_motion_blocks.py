@@ -80,6 +80,8 @@ def test_under_a_cue_the_wording_is_a_resolution_too(text):
         (f"Ash/Elm | {LET} | The vote was 2 IN SUPPORT (Councillors Ash and Elm) | And 1 AGAINST (Councillor Fir)", "original Ash carried 2-1", []),
         (f"Ash/Elm | {LET} | Amendment | Fir/Oak | That it be sold. | CARRIED | Main Motion as Amended | Ash/Elm | That it be sold. | CARRIED", "original Ash; amendment Fir carried; substantive Ash carried", []),
         (f"{LET} | Ash/Elm | Carried | That the kiosk be sold. | Fir/Oak | Lost", "original Ash carried; original Fir lost", []),
+        (f"Ash/Elm | {LET} | The substantive motion was then put. | SUBSTANTIVE MOTION | Ash/Elm | {LET} | CARRIED", "original Ash; substantive Ash carried", []),
+        (f"Council resolution | Ash/Elm | {LET} | Closing prayer by the Vicar of Marlbeck.", "original Ash carried", [LET]),
         (f"Harbours/Roads | {LET} | Members agreed with the report.", "", []),
     ],
 )  # fmt: skip
@@ -94,3 +96,9 @@ def test_the_wording_runs_to_the_vote():
     (motion,) = item.motions
     assert motion.text == "The Pier Committee: a. Let the kiosk SCHEDULE Plot 4"
     assert [one.name for one in motion.vote.noes.people] == ["Fir"]
+
+
+@pytest.mark.parametrize("names", ["Councillors Ash Elm and Fir", "Councillor Ash, Elm and Van Fir"])
+def test_the_count_repairs_a_list_of_voters(names):
+    (motion,) = item_of(f"Ash/Elm | {LET} | VOTING IN FAVOUR: {names} (3) | VOTING AGAINST: (0) | CARRIED").motions
+    assert [one.name.split()[-1] for one in motion.vote.ayes.people] == ["Ash", "Elm", "Fir"]

@@ -245,8 +245,8 @@ def _wording_below(rows: Sequence[_Row], start: int) -> tuple[int, bool]:
         return end, True
     if not is_marked:
         return start, False
-    rest = Continuation(Block(), "", frozenset(), lambda _: False).read([row.block for row in rows[start:end]])
-    return start + max(len(rest), 1), False
+    first, *rest = (row.block for row in rows[start:end])
+    return start + 1 + len(Continuation(first, first.full_text, frozenset(), lambda _: False).read(rest)), False
 
 
 def _wording_above(rows: Sequence[_Row], free: int, end: int) -> int:
@@ -286,7 +286,8 @@ def _ends_wording(row: _Row) -> bool:
     if has_move(block.text) or block.has_role(RoleName.CLOSING) or is_footnote(block):
         return True
     is_note = is_afterword(block.text) and not block.text.lower().startswith("note")
-    return block.label is None and (is_narrative(block.text) or is_note or _has_decision_cue(block))
+    is_section = block.capitals and block.text.endswith(":") and not is_operative(block.text)
+    return block.label is None and (is_narrative(block.text) or is_note or is_section or _has_decision_cue(block))
 
 
 def _starts_with_that(block: Block) -> bool:

@@ -320,8 +320,10 @@ class Debate:
     def _moved_before(self, event: Moved) -> Question | None:
         """Return the earlier question whose movers are only named again."""
         new = event.question
-        if event.after_decision and self._questions and self._questions[-1].proposer is None:
-            return self._questions[-1]
+        last = self._questions[-1] if self._questions else None
+        was_announced = last in self._pending and last.kind == new.kind == "substantive" if last else False
+        if last is not None and last.proposer is None and (event.after_decision or was_announced):
+            return last
         for old in reversed(self._questions if event.recalled else self._pending[-1:]):
             if not _is_same_person(old.proposer, new.proposer):
                 continue
