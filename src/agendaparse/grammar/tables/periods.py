@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates, full_year
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
 MARCH = 3  # the last month of a financial year
@@ -35,6 +35,7 @@ _PART_OF_YEAR = r"""(?:
     | (?:month|period)\ ?(?P<count>0?[1-9]|1[0-2])\b(?!\w|\ \p{L}+\ \d{4}|[/.]\d)   # Month 6
     | (?P<end>year[\ -]end|end[\ -]of[\ -]year)\b                                   # Year End
 )"""
+_PART_OF_YEAR_CUES = ("q", "chwarter", "year", "h1", "h2", "month", "per")  # every match of it has one
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _ONLY_PERIOD = regex.compile(
     rf"""(?:end\ of\ |as\ at\ |at\ |to\ |for\ )*
@@ -155,6 +156,7 @@ def is_period(text: str) -> bool:
     return bool(_QUARTER.search(words)) or len(_CALENDAR.findall(words)) >= 2 or is_only_period(words)
 
 
+@lru_cache(maxsize=4096)  # every rule for tables asks this of the same cells
 def is_only_period(text: str) -> bool:
     """Whether a text is the name of a period and nothing else: "Q3", "Apr-24", "End of June 2031"."""
     return _ONLY_PERIOD.fullmatch(fold(text)) is not None
@@ -174,6 +176,8 @@ def year_of(text: str) -> int | None:
 
 def periods_in(text: str) -> list[str]:
     """The parts of a year that a text names, with their dates after a comma: "Quarter 2, July - Sept 2031"."""
+    if not contains_any(text.lower(), _PART_OF_YEAR_CUES):
+        return []
     return [
         ", ".join(_balanced(part.strip(" ,(")) for part in match.group("name", "days") if part)
         for match in _NAMED_PERIOD.finditer(text)
