@@ -23,7 +23,7 @@ _OTHER_TITLES = frozenset({"agenda title", "summons", "to be held", "report titl
 _RECORD_CUES = frozenset({"decided", "moved", "closed"})
 _TITLE = regex.compile(
     r"""
-    (?!.*\b(?:previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
+    (?!.*\b(?:agenda|previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
     (?: (?:\p{L}+\s+){0,2} minutes \b (?:\s+(?:of|for|from|and)\b | \s*[-–—:,] | \s+\d) .*     # Draft Minutes of ...
       | \p{L} [^.:]{0,90} (?<!\d\s) \b minutes (?:\s*[-–—:,(].{0,60})?                         # Harbour Board Minutes
       | m\ ?i\ ?n\ ?u\ ?t\ ?e\ ?s
