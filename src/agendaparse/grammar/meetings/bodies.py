@@ -20,7 +20,7 @@ COMMITTEE_HEADS: tuple[str, ...] = (
     "forum", "executive", "commission", "working party", "working group", "task group", "task and finish group",
     "assembly", "authority", "partnership", "tribunal", "conference", "meeting of the parish", "review body",
     "advisory group", "steering group", "development group", "review group", "consultative group", "liaison group",
-    "parenting group", "scrutiny group", "member signing", "licensing hearing",
+    "parenting group", "scrutiny group", "member signing", "licensing hearing", "governing body",
     "pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "cabinet", "panel", "fforwm", "gweithgor",
 )  # fmt: skip
 """The head nouns of the names of bodies, in English and Welsh."""
@@ -31,7 +31,7 @@ WELSH_HEADS: tuple[str, ...] = ("pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "f
 COUNCIL_KINDS: tuple[str, ...] = (
     "County", "District", "Borough", "City", "Town", "Parish", "Community", "Metropolitan", "Royal", "Unitary",
     "Metropolitan Borough", "Metropolitan District", "County Borough", "City and County", "City and District",
-    "Royal Borough",
+    "Royal Borough", "Shire", "Regional", "Rural City", "Municipal", "Village", "Township",
 )  # fmt: skip
 """Kinds of council, printed between the place and the word Council."""
 
@@ -86,7 +86,8 @@ _COUNCIL = regex.compile(
 _KIND = regex.compile(rf"(?:(?:{_KINDS})\s+)?Council", regex.IGNORECASE)
 _HEAD_LAST = regex.compile(
     rf"(?:{'|'.join(sorted((h.replace(' ', '[ -]') for h in COMMITTEE_HEADS), key=len, reverse=True))})s?"
-    r"(?:\s*(?:\(.{1,50}\)|[-–]\s*\p{L}.{0,40}|(?:no\.?\s*)?\d{1,2}|for\s+\p{Lu}.{0,60}|on\s+\p{Lu}.{0,60}))?",
+    r"(?:\s*(?:\(.{1,50}\)|[-–]\s*\p{L}.{0,40}|(?:no\.?\s*)?\d{1,2}|for\s+\p{Lu}.{0,60}|on\s+\p{Lu}.{0,60})"
+    r"|(?<=board|committee)\s+of\s+(?:the\s+whole|(?:county\s+)?\p{L}+)|\s+of\s+governors)?",  # Board of Trustees
     regex.IGNORECASE,
 )
 _HEAD_WORD = regex.compile(

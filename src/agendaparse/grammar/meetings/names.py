@@ -7,7 +7,12 @@ from collections.abc import Iterator
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.meetings.bodies import WELSH_HEADS, has_name_form, is_committee, is_council_name
+from agendaparse.grammar.meetings.bodies import (
+    WELSH_HEADS,
+    has_name_form,
+    is_committee,
+    is_council_name,
+)
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.grammar.text import fold
@@ -45,13 +50,15 @@ _MEETING_OF = regex.compile(
 _AT_MEETING = regex.compile(  # "Decisions made at Transport Committee meeting on 3 May"
     r"\b(?:at|by)\s+(?:the\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+meeting\s+(?:on|held)\b"
 )
-_BODY_MET = regex.compile(r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+(?:met|will\s+meet)\s+(?:at|in|on)\b")
+_BODY_MET = regex.compile(
+    r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)\b"
+)
 _WELSH_MEETING = regex.compile(  # "cyfarfod o'r Pwyllgor Cynllunio a gynhaliwyd yn"
     r"\b(?i:[cg]yfarfod)\s+(?:o['’]r\s+|yr?\s+)?(?P<body>\p{Lu}[^.;:,]{2,90}?)"
     r"(?=\s+(?i:a\s+gyn\p{L}+|yn|ar|am|nos|ddydd)\b|\s*[,.;:(]|\s*$)"
 )
 _NAME_WITH_COMMAS = regex.compile(  # "Planning, Protective Services and Licensing Committee"
-    rf"\p{{Lu}}[^.;:]{{3,110}}?\b(?i:{'|'.join(BODY_NOUNS)})\b(?=\s+(?i:held|will|on|at|in|to|by)\b|\s*[,.(]|\s*$)"
+    rf"\p{{Lu}}[^.;:]{{3,110}}?\b(?i:{'|'.join(BODY_NOUNS)})\b(?=\s+(?i:held|will|on|at|in|to|by|meeting)\b|\s*[,.(]|\s*$)"
 )
 _SUBJECT_AFTER_NOUN = regex.compile(  # "Advisory Council" + " on Religious Education"
     r"\s+(?i:on)\s+(?!\p{L}+(?i:day)\b)\p{Lu}[\p{L} &]{3,60}?(?=\s+(?i:held|will|on|at|in)\b|\s*[,.(]|\s*$)"
@@ -64,8 +71,9 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
     r"""(?x)
     (?: (?: \s* [-–—:|,] \s* | \s+ )
         (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al)
-               | blended | hybrid | remote | virtual ) \s+ )*
-            (?: agenda | minutes | meeting | summons | notice\s+of\s+meeting | supplement )
+               | blended | hybrid | remote | virtual | regular | (?:un)?confirmed | business
+               | \d{1,3}(?:st|nd|rd|th) | (?:\p{L}+ty-)?(?:first|second|third|\p{L}+(?<=[fhnrx]|gh|ie)th) ) \s+ )*
+            (?: agenda | minutes | meeting | summons | notice\s+of\s+meeting | supplement | (?<=regular\s)session )
           | public | open | draft )
     )+ \s* $
     """,
@@ -73,7 +81,9 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
 )
 _MEETING_KIND = regex.compile(
     r"""(?x)
-      ^ (?: annual | ordinary | extra-?ordinary | special | emergency | budget ) \s+ (?= .* \b council $ )
+      ^ (?: annual | ordinary | extra-?ordinary | special | emergency | budget | regular | inaugural ) \s+
+        (?= .* \b (?: council | whole ) $ )
+    | ^ (?: open | public | regular | special ) \s+ (?= (?: trust\s+ )? board \b | council $ )   # "Open Board"
     | ^ \p{L}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                  # "Monthly Meeting of Council"
     | \s* \( (?: councillors? | cllrs? ) \b .* $                      # "Cabinet (Councillors Ash (Chair) and Elm)"
     | \s* \( [^()]* \b (?: meeting | quorum ) \b [^()]* \) $         # "Council Assembly (Ordinary Meeting)"
@@ -82,6 +92,7 @@ _MEETING_KIND = regex.compile(
 )
 _OFFICE = regex.compile(
     rf"\b(?:clerk|secretary|solicitor|director|officer|{CHAIR}|leader|mayor|manager|head|member)s?\s+(?:to|of|for)\b"
+    rf"|,\s+(?:co-|deputy\s|vice[- ])?{CHAIR}\b"  # "Ann Ash, Chair Harbour Users Forum"
     r"|\b(?:chief|deputy)\s+executive\b(?!.*\b(?:committee|panel|board)\b)"
     r"|\bexecutive\s+(?:director|officer|member)\b",
     regex.IGNORECASE,
@@ -175,7 +186,7 @@ def without_owner(name: str, council: str) -> str:
 
     If the rest names no committee ("Meeting of Ashby Council"), the result is the council.
     """
-    owner = regex.escape(council)
+    owner = regex.sub(r"['’]s\b", "(?:['’]?s)?", regex.escape(council))
     pattern = rf"\s+of\s+(?:the\s+)?{owner}$|^(?:the\s+)?{owner}(?:['’]s?|\s*[-–—:,])?\s+"
     rest = regex.sub(pattern, "", name, flags=regex.IGNORECASE)
     if rest == name:
@@ -186,8 +197,8 @@ def without_owner(name: str, council: str) -> str:
 def full_council_name(council: str) -> str:
     """What a principal council calls itself when all its members meet."""
     folded = fold(council)
-    if folded.endswith((" authority", " and county council", " & county council")):  # "County" is half of its kind
-        return council
+    if folded.endswith((" authority", " board", " group", " and county council", " & county council")):
+        return council  # it is the name of a body, or "County" is half of its kind
     return "County Council" if "county council" in folded else "Cyngor" if folded.startswith("cyngor") else "Council"
 
 

@@ -101,7 +101,8 @@ def find_announcement(
     mentions = find_meeting_dates(front, properties)
     chosen = announced(mentions)
     date: dt.date | None = chosen.date.date if chosen else title.date if title else None
-    council = council_of(front, properties, pack_text)
+    venue = venue_of(front, [mention for mention in mentions if mention.date.date == date])
+    council = council_of(front, properties, pack_text, venue[0] if venue else None)
     committee = committee_of(front, council, title)
     if date is None and committee is None and council is None:
         return None
@@ -111,7 +112,7 @@ def find_announcement(
         committee=committee,
         date=chosen,
         time=time_of(front, mentions, chosen),
-        venue=venue_of(front, [mention for mention in mentions if mention.date.date == date]),
+        venue=venue,
         published=published_on(front, date),
         kind=_kind(front),
         supplement=front.supplement or (title is not None and title.supplement),

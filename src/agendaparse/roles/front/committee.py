@@ -9,6 +9,7 @@ from itertools import pairwise, zip_longest
 from typing import NamedTuple
 
 from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import (
     BODY_LABEL,
@@ -25,6 +26,7 @@ from agendaparse.grammar.meetings.names import (
     without_meeting_kind,
     without_owner,
 )
+from agendaparse.grammar.meetings.publishers import corporation_in_heading
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import fold
@@ -54,6 +56,8 @@ MAX_HEADING_STEP = 1.9  # line heights from one line of a heading to the next
 MAX_STATEMENT_CHARS = 900
 SAME_SIZE_PT = 0.5
 
+_SESSION = regex.compile(r"(?:ordinary|regular|extraordinary|special)\s+meeting\b(?!\s+of\b)", regex.IGNORECASE)
+
 
 class _CommitteeCandidate(NamedTuple):
     """A name with its evidence; `meets` is true if a sentence says that this body meets."""
@@ -77,13 +81,28 @@ def committee_of(front: FrontMatter, council: NamedBody | None, title: PackTitle
     body = _best(_agreeing(candidates, title)) or _deciding_member(front)
     if (known := find_known_committee(front, body.name if body else None)) is not None:
         return NamedBody(known[0], "printed", [known[1]])
-    if council is not None and is_local_council(council.name) and (body is None or is_full_council(body.name)):
+    if council is not None and _meets_under_own_name(council.name, body):
         return council
     if body is None and title is not None:
         return NamedBody(title.committee, "properties")
-    if body is None and council is not None and fold(council.name).endswith(" authority"):
+    return body or next(_named_by_function(front), None) or _whole_body(front, council)
+
+
+def _meets_under_own_name(council: str, body: NamedBody | None) -> bool:
+    """Whether a parish or town council is the body that meets. "Town of Ambry" is a place, which has a "Council"."""
+    if not is_local_council(council):
+        return False
+    return body is None or (is_full_council(body.name) and corporation_in_heading(council) is None)
+
+
+def _whole_body(front: FrontMatter, council: NamedBody | None) -> NamedBody | None:
+    """The body that meets if no committee is named: an authority or board itself, or a council in ordinary session."""
+    if council is None or not is_committee(council.name):
+        return None
+    if not is_full_council(council.name):
         return council
-    return body or next(_named_by_function(front), None)
+    is_session = council.source == "printed" and any(_SESSION.match(line.text) for line in front.before_items)
+    return replace(council, name=full_council_name(council.name)) if is_session else None
 
 
 def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:

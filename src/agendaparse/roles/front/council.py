@@ -11,6 +11,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
 from agendaparse.grammar.meetings.names import bodies_that_meet
+from agendaparse.grammar.meetings.publishers import (
+    corporation_in_heading,
+    names_governing_board,
+    organisation_in_heading,
+)
 from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import active
@@ -21,13 +26,10 @@ from agendaparse.roles.front.statements import statements_of
 CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
 MAX_TITLE_CHARS = 400
 MAX_TITLE_WORDS = 14  # of a heading in which any council is taken for the paper's own
-LETTERHEAD_LINES = 4
+LETTERHEAD_LINES = 6
 
 # "Ashby Parish Council meeting held in"
 _TITLE = regex.compile(r".{5,90}?\bmeeting\b(?=.{0,40}\bheld\b)", regex.IGNORECASE)
-_CORPORATION = regex.compile(
-    r"(?:borough|burgh|city|county|district|town|township|parish)\s+of\s+\p{L}[\p{L}'’ -]{2,40}", regex.IGNORECASE
-)
 _PICTURE_WORDS = regex.compile(
     r"""
       ^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*[:\-–]\s*       # Title:
@@ -38,6 +40,7 @@ _PICTURE_WORDS = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _DASH = regex.compile(r"\s+[-–—]\s+")
+_MINUTES_DASH = regex.compile(r"^(?:minutes|agenda)\s+[-–—]\s+", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 _CALLED_IN_WELSH = regex.compile(
     r"\b(?:n?gh?yfarfod|cyfarfod|[cg]yn?h[ae]l\p{L}+|pwyllgor|dyddiad|rhaglen|cofnodion)\b", regex.IGNORECASE
@@ -46,6 +49,7 @@ _CALLED_IN_ENGLISH = regex.compile(r"^(?:notice\s+of\s+meeting|minutes\s+of)\b",
 _OWN_MINUTES = regex.compile(  # before the name of the council that confirms them
     r"\bminutes\s+of\s+(?:(?:the|last|previous|annual|ordinary|meeting|proceedings|of)\s+){1,6}$", regex.IGNORECASE
 )
+_BEFORE_PLACE = frozenset(("the", "of", "and", "&", "london", "royal", "borough", "city", "county"))
 PROPERTIES = ("Author", "Company", "Title", "Subject", "Publisher", "Creator")
 
 
@@ -69,7 +73,7 @@ class NamedBody:
 
 
 def council_of(
-    front: FrontMatter, properties: Mapping[str, str], texts: Iterable[Block] | None = None
+    front: FrontMatter, properties: Mapping[str, str], texts: Iterable[Block] | None = None, venue: str | None = None
 ) -> NamedBody | None:
     """The council: printed, in a picture's alternative text, in the properties, or else in the text.
 
@@ -78,13 +82,15 @@ def council_of(
         properties: Those of the file.
         texts: Every block of the pack. None for minutes, which mention many councils: a name in their text is
             accepted only if the heading or an e-mail address confirms it.
+        venue: Where the meeting is held. A council that is named only there may have lent the room.
     """
     if (known := find_known_council(front)) is not None:
         return NamedBody(known[0], "printed", [known[1]])
     if active().council is not None:  # the profile is better evidence than a logo, the properties or the text
         return _printed_council(front)
+    printed = _printed_council(front)
     return (
-        _printed_council(front)
+        (None if printed is not None and _is_only_in_venue(printed.name, venue, front) else printed)
         or _pictured_council(front)
         or _council_of_properties(properties)
         or _council_of_text(front, texts)
@@ -102,20 +108,33 @@ def _printed_council(front: FrontMatter) -> NamedBody | None:
         in_welsh = any(_CALLED_IN_WELSH.search(line.text) for line in front.before_items)
         in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.before_items)
         return _respaced(named[0] if in_welsh and not in_english else [*english, *named][0], front)
-    for statement in statements_of(front):
-        if (
-            statement.before_items
-            and len(statement.text) < MAX_TITLE_CHARS
-            and not front.lists_member(statement.lines[0])
-        ):
-            found = _council_in_title(statement.text)
-            if found is not None:
-                return NamedBody(found, "printed", statement.lines)
-    corporation = next(
-        (line for line in front.before_items[:LETTERHEAD_LINES] if _CORPORATION.fullmatch(line.text.strip(" .,:"))),
-        None,
+    return next(_names_in_titles(front), None)
+
+
+def _names_in_titles(front: FrontMatter) -> Iterator[NamedBody]:
+    """Councils in the title or the summons, then other publishers at the top of the heading or in its running head."""
+    titles = [
+        (one.text, one.lines)
+        for one in statements_of(front)
+        if one.before_items and len(one.text) < MAX_TITLE_CHARS and not front.lists_member(one.lines[0])
+    ]
+    letterhead = [(line.text.strip(" .,:"), [line]) for line in front.before_items[:LETTERHEAD_LINES]]
+    summons = [(text, lines) for text, lines in titles if any(bodies_that_meet(text))]
+    searches = (
+        (_council_in_title, titles),
+        (corporation_in_heading, [*letterhead, *summons]),
+        (organisation_in_heading, [*letterhead[:1], *summons]),  # further down it may be the venue
     )
-    return NamedBody(corporation.text.strip(" .,:"), "printed", [corporation]) if corporation is not None else None
+    for find, texts in searches:
+        yield from (NamedBody(name, "printed", lines) for text, lines in texts if (name := find(text)))
+    for head in front.heads:
+        if name := corporation_in_heading(head.text) or organisation_in_heading(head.text):
+            yield NamedBody(name, "printed", location=(head.page, head.box))
+
+
+def _is_only_in_venue(name: str, venue: str | None, front: FrontMatter) -> bool:
+    heading = " ".join(line.text for line in (*front.head_lines, *front.before_items))
+    return fold(name) in fold(venue or "") and fold(heading).count(fold(name)) == 1
 
 
 def _respaced(body: NamedBody, front: FrontMatter) -> NamedBody:
@@ -132,7 +151,7 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
     """Lines that are the name of a council; bilingual front sheets print it in both languages."""
     for number, line in enumerate(front.before_items):
         text = line.text.strip(" .,:")
-        before_dash = _DASH.split(text, maxsplit=1)[0]  # "Ashby Council - Planning Committee"
+        before_dash = _DASH.split(_MINUTES_DASH.sub("", text), maxsplit=1)[0]  # "Ashby Council - Planning Committee"
         if is_link(line) or _represents(front, line):
             continue
         if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
@@ -179,7 +198,8 @@ def _council_in_title(text: str) -> str | None:
 def _pictured_council(front: FrontMatter) -> NamedBody | None:
     for page, image in front.images:
         words = _PICTURE_WORDS.sub(" ", image.alt or "")
-        name = find_council_name(" ".join(words.split()))
+        text = " ".join(words.split())
+        name = find_council_name(text) or corporation_in_heading(text)
         if name is not None:
             return NamedBody(name, "picture", location=(page, image.box))
     return None
@@ -195,6 +215,8 @@ def _council_of_properties(properties: Mapping[str, str]) -> NamedBody | None:
 
 def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> NamedBody | None:
     """The name the document uses most; between equals, the one its e-mail addresses fit."""
+    if any(names_governing_board(line.text) for line in front.before_items[:LETTERHEAD_LINES]):
+        return None
     names: Counter[str] = Counter()
     first: dict[str, tuple[str, Block]] = {}
     domains: set[str] = set()
@@ -211,8 +233,8 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> Named
             first.setdefault(key, (name, block))
     if not names:
         return None
-    title = {word for line in front.before_items for word in fold(line.text).split()}  # "ASHBY ANNUAL PARISH MEETING"
-    confirmed = {key for key in names if _fits(key, domains) or key.split()[0] in title - NOT_A_PLACE - set(MONTHS)}
+    title = fold(" ".join(line.text for line in front.before_items))
+    confirmed = {key for key in names if _fits(key, domains) or _is_place_in_title(key, title, names[key])}
     best = max(names, key=lambda key: names[key] + (CERTAIN if key in confirmed else 0))
     contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)
     if (texts is None or contradicted) and best not in confirmed and names[best] < CERTAIN:
@@ -221,11 +243,21 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> Named
     return NamedBody(name, "text", block=block)
 
 
+def _is_place_in_title(name: str, title: str, mentions: int) -> bool:
+    """Whether the heading has a council's place: "Ashby Annual Parish Meeting". One mention cannot confirm itself."""
+    words = set((title if mentions > 1 else title.replace(name, "")).split())
+    return _place_of(name) in words - NOT_A_PLACE - set(MONTHS)
+
+
+def _place_of(name: str) -> str:
+    """The first word of the place in a folded name."""
+    return next((word for word in name.split() if word not in _BEFORE_PLACE), "")
+
+
 def _fits(name: str, domains: set[str]) -> bool:
     """Whether an e-mail domain holds the place in a council's name, or is its initials ("lbea.gov.uk")."""
     words = [word for word in name.split() if word not in ("of", "and", "the", "&")]
-    place = next((word for word in words if word not in ("london", "royal", "borough", "city", "county")), "")
-    initials = "".join(word[0] for word in words)
+    place, initials = _place_of(name), "".join(word[0] for word in words)
     return any((len(place) > 3 and place in domain) or domain.startswith(f"{initials}.") for domain in domains)
 
 

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
+from agendaparse.grammar.meetings.names import body_in_heading, is_full_council
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.roles.front.lines import FrontMatter, is_before_items
 
@@ -30,6 +31,7 @@ _UNFINISHED = regex.compile(  # "Minutes of the Harbours and Waterways" / "Polic
 _NOUN = "|".join(BODY_NOUNS)
 _OPEN_NAME = regex.compile(rf"\b(?:at|by|of)\s+(?:the\s+)?\p{{Lu}}(?!.*\b(?:{_NOUN})\b)[^.:]{{3,80}}$")
 _REST_OF_NAME = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s+){{0,3}}(?:{_NOUN})\s+meeting\b")
+_OF_COUNCIL = regex.compile(r"^minutes\s+of\s.{3,80}\scouncil$", regex.IGNORECASE)
 MAX_OPEN_CHARS = 400  # a longer statement does not continue in the next paragraph
 
 
@@ -90,6 +92,13 @@ def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[B
         return True
     if _OPEN_NAME.search(last.text) is not None and _REST_OF_NAME.match(text) is not None:
         return True  # "Decisions taken at Transport" / "Policy Committee meeting on 3 May"
+    if _OF_COUNCIL.search(last.text) is not None and _is_committee_meeting(text):
+        return True  # "Minutes of Ashby Council" / "Harbour Committee Meeting"
     if is_date_split(last.text, text):
         return True
     return _UNFINISHED.search(last.text) is not None and not find_dates(last.text) and not find_dates(text)
+
+
+def _is_committee_meeting(text: str) -> bool:
+    body = body_in_heading(text)
+    return body is not None and not is_full_council(body)

@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import DRAFT
+from agendaparse.grammar.meetings.names import bodies_that_meet
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.reports.labels import label_field
@@ -104,17 +105,19 @@ def find_minutes_heading(
     heading = MinutesHeading(draft=_is_draft(front))
     dates = find_meeting_dates(front, properties)
     title = _own_title(properties, dates)
-    heading.council, heading.committee = _council_and_committee(front, properties, title)
+    title_block = front
     if not dates:  # the date is below the attendance, or its line was taken for an item
         front = FrontMatter(lines_of_items(_opening_of(outline)), pages, listed=True)
         dates = find_meeting_dates(front, properties)
-        if heading.council is None and heading.committee is None:
-            heading.council, heading.committee = _council_and_committee(front, properties, title)
     heading.title_date = title.date if title is not None and not dates else None
     heading.moment = dates[0] if dates else None
     _set_times(heading, front, dates)
     venue = venue_of(front, [moment for moment in dates if moment.date.date == heading.date])
     heading.venue = venue[0] if venue is not None else None
+    heading.council, heading.committee = _council_and_committee(title_block, properties, title, heading.venue)
+    if front is not title_block and heading.council is None and heading.committee is None:
+        heading.council, heading.committee = _council_and_committee(front, properties, title, heading.venue)
+    heading.committee = heading.committee or _committee_in_title(properties, pages)
     return heading
 
 
@@ -126,7 +129,7 @@ def _title_block_of(preamble: Sequence[Block]) -> list[Item]:
         if _TITLE.search(block.text) and not _APPROVAL.search(block.text):
             attended = False
         elif (label := attendance_label(block.text)) is not None and label[0] != "public":
-            attended = True
+            attended = attended or not (block.word_count > 2 and is_committee(block.text))  # "Council of Governors"
         if attended and not _MEETING_DETAIL.match(block.text) and not _FROM_TO.search(block.text):
             continue
         found.append(block)
@@ -155,14 +158,20 @@ def _own_title(properties: Mapping[str, str], dates: Sequence[MeetingDate]) -> P
 
 
 def _council_and_committee(
-    front: FrontMatter, properties: Mapping[str, str], title: PackTitle | None
+    front: FrontMatter, properties: Mapping[str, str], title: PackTitle | None, venue: str | None
 ) -> tuple[NamedBody | None, NamedBody | None]:
     """The council and the body that met."""
-    council = council_of(front, properties)
+    council = council_of(front, properties, venue=venue)
     committee = _decision_taker(front) or committee_of(front, council, title)
     if committee is None and council is None:
         committee = _name_without_noun(front.lines)
     return council, committee
+
+
+def _committee_in_title(properties: Mapping[str, str], pages: Sequence[PageLayout]) -> NamedBody | None:
+    """The body in a title such as "Meeting of the Harbour Board", if the document starts with these minutes."""
+    names = bodies_that_meet(properties.get("Title", "")) if pages and pages[0].number == 1 else ()
+    return next((NamedBody(name, "properties") for name in names if is_committee(name)), None)
 
 
 def _decision_taker(front: FrontMatter) -> NamedBody | None:

@@ -36,7 +36,10 @@ _TITLE = regex.compile(
 def are_minutes(pages: Sequence[PageLayout]) -> bool:
     """Whether pages are titled as minutes and record a meeting: who was present, or what was decided."""
     printed = [page for page in pages if page.items][: MAX_PAGES_BEFORE_RECORD + 1]
-    return bool(printed) and _is_titled_as_minutes(printed[0]) and any(map(_records_meeting, printed))
+    first = [page for page in printed if page is printed[0] or page.starts_paper]  # a source without pages runs on
+    return _is_minutes_title([text for page in first for text in opening_texts(page)]) and any(
+        map(_records_meeting, printed)
+    )
 
 
 def last_minutes_page(pages: Sequence[PageLayout]) -> int:
@@ -53,9 +56,9 @@ def last_minutes_page(pages: Sequence[PageLayout]) -> int:
     return record_start
 
 
-def _is_titled_as_minutes(page: PageLayout) -> bool:
+def _is_minutes_title(texts: Sequence[str]) -> bool:
     """Whether the first line that names a kind of paper names minutes."""
-    for text in opening_texts(page)[:HEAD_BLOCKS]:
+    for text in texts[:HEAD_BLOCKS]:
         if is_agenda_heading(text) or not _OTHER_TITLES.isdisjoint(cues_in(text)):
             return False
         if _TITLE.fullmatch(text):

@@ -1,0 +1,93 @@
+"""The name of whoever publishes a paper, as its heading prints it.
+
+"City of Ambry" and "Ambry Hospitals Trust" are also places and subjects, so unlike the name of a council they count
+only in a heading.
+"""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_committee, is_council_name
+
+MAX_HEADING_CHARS = 400
+
+_NOT_A_NAME = NOT_A_PLACE - {"new"} | {"public", "open", "board", "regular", "draft"}  # as its first word
+
+_AFTER_NAME = (  # words that start the rest of a heading
+    r"(?i:council|committee|board|commission|minutes|agenda|meetings?|regular|special|ordinary|annual|public|staff"
+    r"|report|notice|city|town|village|planning|zoning|held|was|will|met|on|in|at|to|\p{L}+day)\b"
+)
+_WORD = rf"(?!{_AFTER_NAME})\p{{Lu}}[\p{{L}}’'.-]*"
+_CORPORATION = rf"""
+    (?i:(?:the\s+)?corporation\s+of\s+the\s+)? (?i:(?:regional|district|rural|united)\s+)?
+    (?i:borough|burgh|city|county|counties|district|municipality|parish|shire|town|township|village)
+    \s+ (?i:of) \s+ {_WORD} (?:\s+(?:(?:and|&|upon|on|the)\s+)?{_WORD}){{0,3}}
+"""
+_STARTS_WITH_CORPORATION = regex.compile(rf"(?:(?i:the)\s+)??(?P<name>{_CORPORATION})", regex.VERBOSE)
+_OF_CORPORATION = regex.compile(  # "Council of the Town of Ambry"
+    rf"""\b(?i:council|committee|board|commission|trustees|commissioners|meeting|minutes),?
+    \s+ (?i:of|for) \s+ (?:(?i:the)\s+)?? (?P<name>{_CORPORATION})""",
+    regex.VERBOSE,
+)
+_ORGANISATION = r"""
+    (?P<name> (?:\p{Lu}[\p{L}’'.-]*,?\s+ (?:(?:and|of|the|&)\s+){0,2}){1,8}?
+      (?i: trust | health\s+board | care\s+board | commissioning\s+group | school\s+district | college
+         | university(?!\s+(?:health|hospitals?|college)\b)
+         | county | township | corporation | agency | association | society | limited | ltd | inc | plc | cic | ips )
+    ) \b (?!\s+(?i:trust|limited|ltd|inc)\b) \.?
+"""
+_STARTS_WITH_ORGANISATION = regex.compile(rf"(?:(?i:the)\s+)?{_ORGANISATION}", regex.VERBOSE)
+_BOARD_OF_ORGANISATION = regex.compile(  # "Board of Directors of Ambry Hospitals Trust"
+    rf"""\b(?i:board|directors|trustees|governors|body) \s+ (?i:of) \s+ (?!(?i:directors|trustees|governors)\b)
+    (?:(?i:the)\s+)? {_ORGANISATION}""",
+    regex.VERBOSE,
+)
+_REST = regex.compile(rf"\s*(?:$|[-–—:,|(]|{_AFTER_NAME})")
+_BARE_BODY = regex.compile(r"\s+(?:committee|commission|board(?!\s+of\b))\b", regex.IGNORECASE)
+_GOVERNING_BOARD = regex.compile(
+    r"""
+    (?:minutes\s+of\s+(?:the\s+|a\s+)?)? (?:(?:open|public|trust|regular|special)\s+)*
+    (?: board (?:\s+of\s+(?:directors|trustees|governors))? | governing\s+body )
+    (?:\s+(?:meeting|minutes|agenda|held)\b.*)?
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_PARTS = regex.compile(r"\s+[-–—|]\s+")
+
+
+def corporation_in_heading(text: str) -> str | None:
+    """A name such as "Town of Ambry" that starts a heading, or whose council or board the heading names."""
+    if len(text) > MAX_HEADING_CHARS:
+        return None
+    match = _STARTS_WITH_CORPORATION.match(text) or _OF_CORPORATION.search(text)
+    if match is None or not _REST.match(text, match.end()) or _BARE_BODY.match(text, match.end()):
+        return None  # in "City of Ambry Parks Commission" nothing shows where the place ends
+    return match["name"].rstrip(".")
+
+
+def organisation_in_heading(text: str) -> str | None:
+    """The name of a trust, company or the like that starts a heading, or whose board the heading names."""
+    if len(text) > MAX_HEADING_CHARS:
+        return None
+    match = _BOARD_OF_ORGANISATION.search(text) or _STARTS_WITH_ORGANISATION.match(text)
+    if match is None or match["name"].split()[0].lower() in _NOT_A_NAME:
+        return None
+    rest = text[match.end() :].strip()
+    if rest.lower().startswith(("council", "borough")) and not is_committee(rest):
+        return None
+    return match["name"] if _REST.match(rest) or is_committee(rest) else None
+
+
+def council_in_letterhead(text: str) -> str | None:
+    """The council that a line is the name of, alone or beside a dash: "Ambry Council - Record of Decision"."""
+    for part in _PARTS.split(text.strip(" .,:")):
+        if is_council_name(part):
+            return find_council_name(part) or part
+        if (name := corporation_in_heading(part)) is not None and part.endswith(name):
+            return name
+    return None
+
+
+def names_governing_board(text: str) -> bool:
+    """Whether a heading calls its body only "the Board", which governs an organisation that is not a council."""
+    return _GOVERNING_BOARD.fullmatch(text) is not None
