@@ -425,3 +425,19 @@ def test_advice_on_declaring_interests_is_not_a_report() -> None:
     pages = [page(1, *AGENDA), page(2, *advice, stamp=1, item="2")]
     papers = split(document(*pages, outline=[("Agenda", 0, 1), ("2 Interests", 0, 2)]), {}).papers
     assert papers[1].kind == "other"
+
+
+def kinds_and_starts(*pages: PageLayout) -> list[tuple[str, int]]:
+    return [(paper.kind, paper.first_page) for paper in split(document(*pages), {}).papers]
+
+
+def test_a_pack_that_numbers_its_pages_straight_through_is_split_at_title_blocks() -> None:
+    texts = (AGENDA, REPORT, TEXT, ("Pier Lease", *REPORT[1:]), MINUTES)
+    pages = [page(number, *one, own=number) for number, one in enumerate(texts, 1)]
+    assert kinds_and_starts(*pages) == [("front_sheet", 1), ("report", 2), ("report", 4), ("minutes", 5)]
+
+
+def test_empty_pages_that_pad_papers_are_blank_and_a_divider_is_no_report() -> None:
+    divider = page(5, "Verbal", heading="Chair's Report", item="3")
+    pages = [page(1, *AGENDA), page(2), page(3, *REPORT, item="2"), page(4), divider]
+    assert kinds_and_starts(*pages) == [("front_sheet", 1), ("blank", 2), ("report", 3), ("blank", 4), ("other", 5)]

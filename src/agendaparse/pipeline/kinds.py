@@ -5,7 +5,7 @@ The structure is found at most once for each kind, and only for papers whose kin
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
@@ -18,7 +18,8 @@ from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.papers.first_pages import is_briefing, is_distribution_list, is_interests_guidance, is_slide_deck
+from agendaparse.roles.papers.first_pages import is_briefing, is_slide_deck, is_standing_notice
+from agendaparse.roles.papers.minutes_pages import claims_to_be_minutes
 from agendaparse.roles.rag import has_rag_table
 from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.roles.workplans.find import find_plans
@@ -30,6 +31,8 @@ if TYPE_CHECKING:
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
 MIN_LIST_LENGTH = 2  # people or items
+
+BY_CLASSIFIER, BY_STRUCTURE, BY_DEFAULT = "classifier", "structure", "default"  # what proposes a kind
 
 
 class KindEvidence:
@@ -48,18 +51,33 @@ class KindEvidence:
     @property
     def close_runner_up(self) -> SectionKind | None:
         """Another kind whose structure the paper has too, and which scores nearly as high."""
-        best = self.choice.best
-        others = (one for one in self.choice.readings if one is not best)
-        close = (one.value for one in others if one.score >= CLOSE_SCORE_RATIO * best.score)
-        return next((kind for kind in close if self._support(kind) >= BASE_SUPPORT), None)
+        best, other = self.choice.best, self.choice.runner_up
+        if other is None or other.score < CLOSE_SCORE_RATIO * best.score or self._support(other.value) < BASE_SUPPORT:
+            return None
+        is_expected = best.name == BY_STRUCTURE or other.name == BY_DEFAULT  # that reading is always close
+        return None if is_expected else other.value
 
     @cached_property
     def choice(self) -> Choice[SectionKind]:
-        """The kinds that the classifier allows, each scored by its probability times its support."""
-        if not _is_uncertain(self.paper):
-            return choose([Reading(self.paper.kind, self.paper.kind, 1.0)])
-        probabilities = self.paper.kind_probabilities.items()
-        return choose(Reading(kind, kind, probability * self._support(kind)) for kind, probability in probabilities)
+        """The kinds that the paper may be, each scored by its probability times its support."""
+        paper = self.paper
+        probabilities = paper.kind_probabilities if _is_uncertain(paper) else {paper.kind: 1.0}
+        challengers = list(self._challengers(probabilities[paper.kind]))
+        if len(probabilities) == 1 and not challengers:
+            return choose([Reading(BY_CLASSIFIER, paper.kind, 1.0)])
+        predicted = (Reading(BY_CLASSIFIER, kind, share * self._support(kind)) for kind, share in probabilities.items())
+        return choose([*challengers, *predicted])
+
+    def _challengers(self, probability: float) -> Iterator[Reading[SectionKind]]:
+        """The kinds that the classifier may have missed. They win a tie."""
+        paper = self.paper
+        titled_as_plan = is_plan_title(paper.title or "")
+        if paper.kind == "work_plan" and not titled_as_plan and not self.has_plan and self.is_report:
+            yield Reading(BY_STRUCTURE, "report", self._support("report"))  # a decision record has a plan's labels
+        elif _may_be_report(paper) and (self.is_report or is_briefing(paper.pages)):
+            yield Reading(BY_STRUCTURE, "report", max(self._support("report"), BASE_SUPPORT))
+        elif paper.kind == "minutes" and not claims_to_be_minutes(paper.pages, paper.title):
+            yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)  # such as a log of actions
 
     @cached_property
     def has_plan(self) -> bool:
@@ -141,8 +159,6 @@ def resolve_kinds(
 
     def resolve(paper: Paper) -> Paper:
         evidence = front if front is not None and _is_same_paper(front.paper, paper) else KindEvidence(paper, ctx)
-        if _is_unrecognised_report(paper, evidence):
-            return replace(paper, kind="report", kind_probabilities={"report": 1.0})
         kind = evidence.likeliest_kind
         if (other := evidence.close_runner_up) is not None:
             message = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " ")
@@ -164,25 +180,13 @@ def _is_uncertain(paper: Paper) -> bool:
     return len(paper.kind_probabilities) > 1 and paper.kind in paper.kind_probabilities and paper.parent is None
 
 
-def _is_unrecognised_report(paper: Paper, evidence: KindEvidence) -> bool:
-    """Whether a paper has the structure of a report although the classifier took it for something else.
-
-    The record of a decision has the labels of a forward plan, and inside a pack a report without labels looks like any
-    other enclosure.
-    """
-    if paper.kind == "work_plan":
-        return not is_plan_title(paper.title or "") and not evidence.has_plan and evidence.is_report
+def _may_be_report(paper: Paper) -> bool:
+    """Whether a paper that the classifier took for an enclosure may be a report without labels, as inside a pack."""
     if paper.kind != "other" or paper.first_page == 1 or _is_uncertain(paper):
         return False
-    if (
-        is_distribution_list(paper.pages[0], paper.title)
-        or is_slide_deck(paper.pages)
-        or is_interests_guidance(paper.pages[0])
-    ):
+    if is_standing_notice(paper.pages, paper.title) or is_slide_deck(paper.pages):
         return False
-    if any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0])):
-        return False
-    return evidence.is_report or is_briefing(paper.pages)
+    return not any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0]))
 
 
 def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: bool) -> SectionKind:

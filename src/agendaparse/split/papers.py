@@ -19,8 +19,8 @@ from agendaparse.roles.papers.first_pages import (
     is_appendix,
     is_briefing,
     is_distribution_list,
-    is_interests_guidance,
     is_slide_deck,
+    is_standing_notice,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.titles import main_heading
@@ -28,7 +28,7 @@ from agendaparse.split.assignment import assign_items
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper
 from agendaparse.split.reconcile import reconcile
-from agendaparse.split.sources import cut_pages, find_starts, is_blank_verso, second_paper_page
+from agendaparse.split.sources import cut_pages, filler_pages, find_starts, is_blank_verso, second_paper_page
 from agendaparse.split.starts import Start
 
 _FRONT_KINDS = ("front_sheet", "supplement_letter")
@@ -96,10 +96,13 @@ def split(
     starts = [start for start in starts if start.page == 1 or start.page > list_end]
     if given is not None:
         starts = [*(start for start in starts if start.page in given), *(Start(page, "title") for page in given)]
-    runs = cut_pages(layout.pages, starts)
+    fillers = filler_pages(layout.pages, starts)
+    runs = cut_pages(layout.pages, [*starts, *(Start(number, "title") for number in fillers)])
     first_printed = next((index for index, run in enumerate(runs) if any(page.items for page in run)), 0)
     papers = [
-        _paper(run, starts, first=index <= first_printed, paged=layout.paged, has_agenda=run[0].number <= list_end)
+        Paper("blank", None, None, run)
+        if run[0].number in fillers or is_blank_verso(run[0])
+        else _paper(run, starts, first=index <= first_printed, paged=layout.paged, has_agenda=run[0].number <= list_end)
         for index, run in enumerate(runs)
     ]
     for paper in papers:
@@ -124,8 +127,6 @@ def _as_front_sheet(kinds: dict[SectionKind, float]) -> dict[SectionKind, float]
 
 def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, paged: bool, has_agenda: bool) -> Paper:
     """Classify and name a run of pages."""
-    if is_blank_verso(pages[0]):
-        return Paper("blank", None, None, pages)
     own_starts = [start for start in starts if start.page == pages[0].number]
     bookmark = next((start.title for start in own_starts if start.source == "outline"), None)
     sample = _pages_to_classify(pages, paged)
@@ -185,7 +186,7 @@ def _kind_in_context(
     kind: SectionKind, pages: Sequence[PageLayout], title: str | None, *, first: bool, follows_first_paper: bool
 ) -> SectionKind:
     """Adjust the classifier's kind for what the paper calls itself and for its position in the pack."""
-    if kind == "report" and follows_first_paper and is_interests_guidance(pages[0]):
+    if kind == "report" and not first and is_standing_notice(pages, title):
         return "other"
     if kind == "work_plan" and _is_cover_report(pages):
         kind = "report"
@@ -233,6 +234,6 @@ def _is_report_of_item(paper: Paper, paged: bool) -> bool:
     """Whether the first paper of an item is its report. Prose is, if it would be a report when published alone."""
     if has_report_wording(paper.pages) or is_briefing(paper.pages):
         return True
-    if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages) or is_interests_guidance(paper.pages[0]):
+    if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages) or is_standing_notice(paper.pages, paper.title):
         return False
     return next(iter(likely_kinds(_pages_to_classify(paper.pages, paged), first=True))) == "report"

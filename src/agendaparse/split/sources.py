@@ -75,6 +75,14 @@ def cut_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> list[list
     return runs
 
 
+def filler_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> set[int]:
+    """The empty pages that a publishing system put in to start each paper on an odd page. A single one proves none."""
+    ends = {start.page - 1 for start in starts} | {len(pages)}
+    empty = (page.number for page in pages if not (page.items or page.furniture or page.images))
+    fillers = {number for number in empty if number % 2 == 0 and number in ends}
+    return fillers if len(fillers) > 1 else set()
+
+
 def is_blank_verso(page: PageLayout) -> bool:
     """Whether a page only says that it was left blank."""
     return page.blank and any(furniture.kind == "blank_notice" for furniture in page.furniture)

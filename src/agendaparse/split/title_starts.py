@@ -11,7 +11,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.boundaries import page_kind, starts_paper
+from agendaparse.roles.papers.boundaries import page_kind, starts_paper, starts_paper_in_sequence
 from agendaparse.roles.papers.cases import CASE_BLOCKS, case_of
 from agendaparse.roles.papers.continuity import own_number, page_number_continues, running_text
 from agendaparse.roles.papers.first_pages import (
@@ -23,6 +23,7 @@ from agendaparse.roles.papers.first_pages import (
     is_distribution_list,
     looks_like_minutes,
 )
+from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.last_pages import (
     closes_minutes,
     is_overflow,
@@ -84,6 +85,11 @@ class _Scan:
         """The last page that is known to belong to the minutes that the document starts with, or 0."""
         return last_minutes_page(self.pages)
 
+    @cached_property
+    def starts_with_agenda(self) -> bool:
+        """Whether the document starts with a front sheet."""
+        return self.items is not None or "front_sheet" in likely_kinds(self.pages[:1], first=True)
+
     def start_at(self, index: int) -> Start | None:
         """Read the next page with text, and return the start on it, if any."""
         page, before = self.pages[index], self.pages[index - 1] if index else None
@@ -117,7 +123,13 @@ class _Scan:
             return starts_paper(page, None)
         if is_distribution_list(page) or self._is_enclosure(index):
             return True
+        if page_number_continues(self.pages[index - 1], page) and self._has_pack_numbers(paper):
+            return starts_paper_in_sequence(page, self.pages[index - 1])
         return starts_paper(page, self.pages[index - 1]) and not _continues(paper, page)
+
+    def _has_pack_numbers(self, paper: _OpenPaper) -> bool:
+        """Whether the page numbers of a paper are those of the agenda, or continue them."""
+        return self.starts_with_agenda and (paper.pages[0].number == 1 or (own_number(paper.pages[0]) or 0) > 1)
 
     @staticmethod
     def _is_new_case(paper: _OpenPaper, case: str) -> bool:

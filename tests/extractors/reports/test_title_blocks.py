@@ -406,3 +406,15 @@ def test_labels_in_two_languages_and_answers_that_are_ticked() -> None:
     text += "\n| Status | ☐ For information ☒ For decision |"
     found = build.report(f"{text}\n# Background\nText.")
     assert (found.title, str(found.date), found.status) == ("School Meals", "2031-06-07", "For decision")
+
+
+@pytest.mark.parametrize(
+    "form", ["# STAFF REPORT\n# ACTION REQUIRED", "# Information Report", "# MEMORANDUM", "# Index"]
+)
+def test_the_name_of_the_form_is_not_the_title(form: str) -> None:
+    found = report(
+        f"{form}\n# Pier repairs in 2031\n| Date: | May 6, 2031\n| To: | Harbour Committee\n| From: | Treasurer\n"
+        "# RECOMMENDATIONS\nThat the pier be mended."
+    )
+    assert found.title == "Pier repairs in 2031"
+    assert [one.text for one in found.recommendations] == ["That the pier be mended."]

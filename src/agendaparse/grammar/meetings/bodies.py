@@ -147,7 +147,8 @@ _OFFICER = regex.compile(
     regex.IGNORECASE,
 )
 _NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(
-    "full shadow arts british privy national schools school pension pack summons supplementary".split()
+    """full shadow arts british privy national schools school pension pack summons supplementary health clinical
+    consumer patients staff student regular open""".split()
 )
 
 

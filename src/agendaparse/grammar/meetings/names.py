@@ -114,7 +114,7 @@ _FUNCTION = regex.compile(  # of a body whose name has no noun such as "Committe
 )
 _COUNCIL_OF_AREA = regex.compile(r"council\s+of\s+the\s+(?:\w+\s+)?(?:borough|city|county|district)\s+of\b", regex.I)
 _FULL_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
-_GENERIC_BODIES = frozenset(("committee", "sub-committee", "sub committee", "panel", "board"))
+_GENERIC_BODIES = frozenset(("committee", "sub-committee", "sub committee", "panel"))
 
 
 def bodies_that_meet(text: str) -> Iterator[str]:

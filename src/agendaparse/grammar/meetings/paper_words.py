@@ -165,7 +165,7 @@ CUES: dict[str, str] = {
         """,
     # plans, forms, letters, and papers by outsiders
     "plan title": """
-        work/forward/working/business/committee plan/programme; business/work planner; forward work;
+        work/forward/working/business/committee plan/programme; business/work planner; workplan; forward work;
         notice/schedule/list/register of key/forthcoming/executive/decisions; forthcoming key/decisions;
         programme of meetings/work; plan of key/forthcoming; calendar of; blaenraglen; future items; expected to be;
         intends to; to be taken/made; decision due; lead officer

@@ -49,6 +49,9 @@ REPORT_LABELS = (
         for source in (
             r"^portfolio\b|^(?:lead )?cabinet member\b",
             r"^purpose\b",
+            r"^for the attention of\b",
+            r"^(?:document )?(?:author|owner)(?:s|\(s\))?\s*(?::|$)",
+            r"^file (?:no|number|ref|reference)\b",
             r"^for\s*:|^for (?:decision|information|noting|discussion)$",
             r"^(?:\d+ ?\W? )?(?:officer )?recommendations?\b",
             r"^executive summary\b|^summary\b",

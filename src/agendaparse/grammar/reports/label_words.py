@@ -24,8 +24,8 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("key_decision", "key", "decision non required y n yes report for reason significant", ""),
     ("reference", "no number reference ref", "report decision paper forward plan key item agenda executive cabinet"
      " of the notice our file application planning case", ""),
-    ("report_author", "author writer awdur", "report lead officer name job title contact details number of the"
-     " yr adroddiad", ""),
+    ("report_author", "author writer awdur", "report document paper lead officer name job title contact details"
+     " number of the yr adroddiad", ""),
     ("email", "email mail", "contact officer address telephone tel e", ""),
     ("telephone", "telephone tel phone", "contact number no officer", ""),
     ("contact", "name|job post position", "title", ""),
@@ -62,7 +62,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "report of", "report from", "report by", "from", "by", "joint report of", "joint report by",
         "open report on behalf of", "report on behalf of", "responsible director", "submitted by", "adroddiad gan",
         "adroddiad", "gan", "originator", "presented by", "report presented by",
-        "reporting officer", "report of cabinet member", "report of lead officer",
+        "reporting officer", "document owner", "report of cabinet member", "report of lead officer",
     ),
     "report_author": ("author", "awdur", "prepared by", "report prepared by", "written by", "originating officer",
                       "officer reporting"),
@@ -73,6 +73,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "made by", "meeting of", "council/committee", "meeting or decision maker", "considered at",
         "for submission to", "for consideration by", "for meeting of", "forum", "board", "adroddiad i", "pwyllgor",
         "cyfarfod", "non-executive report of the", "executive report of the", "decision forum",
+        "for the attention of", "attention", "presented to",
     ),
     "date": ("date", "dyddiad", "on"),
     "title": (
@@ -83,6 +84,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
     "agenda_item": ("agenda item", "eitem", "eitem agenda"),
     "status": (
         "status", "report for", "for", "item for", "purpose of item", "action", "action requested", "action sought",
+        "consideration",
         "decision required", "decision/information", "what is this report for",
     ),
     "purpose": ("purpose", "purpose of report", "purpose of the report", "pwrpas", "diben"),
@@ -126,6 +128,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "senior responsible owner", "chief officer", "report authorised by", "authorised by", "contributors",
         "reporting to", "public report", "exemption reason", "responsible head of service", "case file",
         "papers held at", "portfolio holder consulted", "urgent decision",
+        "reviewed by", "approved by", "month", "month/year", "file no",
         "reason for lateness", "open or part/fully exempt", "fax", "fax no",
     ),
 }  # fmt: skip

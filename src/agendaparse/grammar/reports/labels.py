@@ -36,12 +36,15 @@ PROTECTIVE_MARKINGS = r"""
 
 GENERIC_TITLES = rf"""
       (?:(?:committee|cabinet|council|officer'?s?|executive|decision|public|open|full|covering|cover|key|delegated
-           |joint|agenda|member|scrutiny|overview|planning|board|report)\s+)*
-      (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                    # Cabinet Decision Form
+           |joint|agenda|member|scrutiny|overview|planning|board|report|staff|information|action|administrative
+           |city|town|corporate|briefing)\s+)*
+      (?: (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                # Cabinet Decision Form
+        | memo(?:randum)? | (?:cover|front)\s*sheet | briefing\s+note )
+    | index | (?:table\s+of\s+)?contents | request\s+for\s+(?:council\s+)?(?:decision|action|direction)
     | (?:corporate\s+)?report\s+(?:format|cover\s+sheet) | non-executive\s+report(?:\s+of\s+the)?
     | (?:public|open|exempt|private)?\s*report\s+to\s+.{{3,100}}                          # Open Report to Cabinet
     | report\s+(?:of|by|from)\s+.{{3,200}} | adroddiad.{{0,20}}                           # Report of the Treasurer
-    | reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval).{{0,20}}
+    | reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval|action).{{0,20}}
     | for\s+(?:decision|information|noting|discussion) | decision\s+details
     | applications\s+for\s+(?:determination|decision) | this\s+(?:report|paper)\s+relates\s+to\s+item\b.{{0,30}}
     | agenda\s+(?:item|no)\b.{{0,12}} | page\s+\d+.{{0,10}}

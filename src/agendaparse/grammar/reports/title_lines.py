@@ -55,6 +55,7 @@ _STATUS = regex.compile(
     r"""
     (?:(?:matters?|items?|reports?)\s+)?for\s+(?:decision|information|monitoring|noting|discussion|approval|consideration)
     (?:\s+only)?                                                # Matter for Decision
+    | (?:action|decision)\s+required | information\s+only
     | (?:non[-\s]*)?(?:key|executive|urgent|ordinary)\s+decision    # Non-Key Decision
     | matters?\s+for\s+(?:recommendation\s+to|decision\s+by|information\s+[-–]).{3,80}   # ... to Cabinet - Key Decision
     """,

@@ -11,6 +11,7 @@ from agendaparse.layout.furniture.running_heads import running_heads, without_te
 from agendaparse.layout.furniture.single_heads import single_heads
 from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
 from agendaparse.layout.furniture.strips import MarginStrip, SourceTraits, strips_of
+from agendaparse.layout.furniture.tabs import paper_heads, take_tabs
 from agendaparse.layout.furniture.watermarks import take_watermarks
 from agendaparse.layout.tables import GridCache
 
@@ -28,6 +29,8 @@ def take_furniture(pages: Sequence[Page], traits: SourceTraits, grids: GridCache
     found = _Collected()
     for page in pages:
         found.by_page[page.number].extend(take_watermarks(page))
+    for tab in take_tabs(pages) if traits.drawn else ():
+        found.by_page[tab.page].append(tab)
     strips = [strip for page in pages for strip in strips_of(page, traits)]
     for strip, value in item_stamps(strips):
         found.add(strip, "item_stamp", value)
@@ -41,6 +44,8 @@ def take_furniture(pages: Sequence[Page], traits: SourceTraits, grids: GridCache
     for strip in running_heads(rest, pages, found.by_page, grids):
         found.add(strip, "running_head" if strip.at_top else "running_foot")
     for strip in list(single_heads([strip for strip in rest if not found.has(strip)], pages, found.by_page)):
+        found.add(strip, "running_head")
+    for strip in list(paper_heads(rest, found.by_page)):
         found.add(strip, "running_head")
     found.remove_from(pages)
     for page in pages:

@@ -71,6 +71,14 @@ def starts_paper(page: PageLayout, before: PageLayout | None) -> bool:
     return sum(WEIGHTS[signal] for signal in start_signals(page, before)) >= THRESHOLD
 
 
+def starts_paper_in_sequence(page: PageLayout, before: PageLayout) -> bool:
+    """Whether a paper starts on a page of a pack that numbers its pages straight through. Only a title block does."""
+    is_titled = looks_like_minutes(page) or (has_report_title_block(page) and names_report(page))
+    if not is_titled or ends_report(page) or continuity.repeats_head(before, page):
+        return False
+    return _has_title_block(page, before)
+
+
 def start_signals(page: PageLayout, before: PageLayout | None) -> list[str]:
     """The signals for and against a paper starting on a page, as keys of `WEIGHTS`."""
     if before is not None and (signal := _decisive_signal(page, before)):
@@ -131,7 +139,13 @@ def _has_title_block(page: PageLayout, before: PageLayout | None) -> bool:
     kind = page_kind(page)
     if kind == "work_plan" and not heads[kind]:  # without a plan's title, the labels of a report are a report's
         return heads["report"] and not (before is not None and continuity.repeats_form(before, page))
+    if heads["report"] and not heads["minutes"] and names_report(page) and _heads_recommendations(page):
+        return True  # a report of another body's meeting reads like minutes
     return heads[kind] if kind in heads else appended and _is_new_appendix(page, before)
+
+
+def _heads_recommendations(page: PageLayout) -> bool:
+    return any(heading_kind(text) == "recommendations" for text in opening_texts(page))
 
 
 @cached_on_page

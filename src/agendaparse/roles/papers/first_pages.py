@@ -13,6 +13,7 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_column_heading, is_interests_title
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.exempt import resolves_exclusion
 from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
@@ -35,6 +36,7 @@ ATTENDANCE_BLOCKS = 25  # leading blocks within which minutes list those present
 SHORT_WORDS = 12  # words of a line in a title block
 TITLE_WORDS = 25  # words of a title that includes the body, date and venue
 APPENDIX_HEADING_CHARACTERS = 120
+MAX_DIVIDER_WORDS = 30
 MIN_SLIDES = 3
 MAX_SLIDE_WORDS = 90  # on an average page of a presentation
 MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
@@ -46,11 +48,13 @@ _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _RECOMMENDS_OR_AUTHOR = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
+_NO_PAPER = regex.compile(r"\(?(?:verbal|oral|late\s+paper|to\s+follow|presentation)\b", regex.IGNORECASE)
 _REPORT_IDENTITY = regex.compile(
     r"""
       (?:\w+\ )?report(?:\ (?:of|by|to|for|from|title)\b|$)    # Joint Report of
     | (?:to|from|by)\s*(?::|$)                                 # To:
     | (?:(?:name|date)\ of\ )?(?:meeting|committee)\b          # Date of meeting
+    | for\ the\ attention\ of | file\ (?:no|number|ref\w*)\b   # File Number
     | agenda\ item | item\ no | decision[- ](?:maker|taker) | adroddiad | pwyllgor
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -164,6 +168,22 @@ def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
 def is_interests_guidance(page: PageLayout) -> bool:
     """Whether a page is the standing advice on declaring interests, whose questions look like a report's labels."""
     return any(map(is_interests_title, opening_texts(page)[:1])) and not names_report(page)
+
+
+def is_standing_notice(pages: Sequence[PageLayout], title: str | None) -> bool:
+    """Whether a paper is part of the pack's routine and reports nothing, although it may be titled as a report.
+
+    Such are a list of recipients, advice on interests, the motion to exclude the public, and a page that only names
+    its item ("Chair's report: verbal").
+    """
+    first, *others = [page for page in pages if page.items] or pages
+    if is_distribution_list(first, title) or is_interests_guidance(first):
+        return True
+    if others or first.starts_paper is not None or has_report_title_block(first):
+        return False
+    texts = opening_texts(first)
+    is_divider = sum(len(text.split()) for text in texts) <= MAX_DIVIDER_WORDS and any(map(_NO_PAPER.match, texts))
+    return is_divider or any(map(resolves_exclusion, texts[:1]))
 
 
 def is_slide_deck(pages: Sequence[PageLayout]) -> bool:

@@ -20,6 +20,7 @@ from agendaparse.roles.papers.first_pages import HEAD_BLOCKS, looks_like_minutes
 MAX_PAGES_BEFORE_RECORD = 4  # a cover, a disclaimer and the contents
 
 _OTHER_TITLES = frozenset({"agenda title", "summons", "to be held", "report title", "covering letter", "letter"})
+_MINUTES_TITLES = frozenset({"minutes title", "decisions title", "held"})
 _RECORD_CUES = frozenset({"decided", "moved", "closed"})
 _TITLE = regex.compile(
     r"""
@@ -40,6 +41,13 @@ def are_minutes(pages: Sequence[PageLayout]) -> bool:
     return _is_minutes_title([text for page in first for text in opening_texts(page)]) and any(
         map(_records_meeting, printed)
     )
+
+
+def claims_to_be_minutes(pages: Sequence[PageLayout], title: str | None) -> bool:
+    """Whether a paper's title or first page says that it records a meeting, or lists those present."""
+    texts = next((opening_texts(page) for page in pages if page.items), [])
+    is_titled = any(not _MINUTES_TITLES.isdisjoint(cues_in(text)) for text in (title or "", *texts[:HEAD_BLOCKS]))
+    return is_titled or any(map(starts_present_list, texts))
 
 
 def last_minutes_page(pages: Sequence[PageLayout]) -> int:

@@ -15,7 +15,12 @@ from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.reports.headings import is_opening_heading, split_number
 from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
-from agendaparse.grammar.reports.recommendations import body_in_subheading, read_lead_in, reads_as_recommendation
+from agendaparse.grammar.reports.recommendations import (
+    body_in_subheading,
+    read_lead_in,
+    reads_as_recommendation,
+    starts_with_lead_in,
+)
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_stem
 from agendaparse.roles.report.sections import ReportSection
 from agendaparse.roles.report.signatures import starts_signature
@@ -25,6 +30,7 @@ _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
 _MAX_PLAIN_HEADING_WORDS = 5
+_FRAME_PADDING_PT = 3.0
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
@@ -58,7 +64,7 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
         return False
     if block.label is not None:
         return _is_next_numbered_heading(section, block)
-    if _heads_new_list(section, block, following):
+    if _heads_new_list(section, block, following) or _is_outside_frame(section, block, following):
         return True
     if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
         return True
@@ -235,6 +241,19 @@ def _is_commentary(section: ReportSection, block: Block, following: Flow) -> boo
     ):
         return False
     return not (block.text.endswith(":") or reads_as_recommendation(block.text) or _clauses_resume(section, following))
+
+
+def _is_outside_frame(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a statement starts to the left of all the recommendations and their heading, as below their box."""
+    lefts = [one.number_left for one in (section.heading, *section.blocks) if one is not None]
+    left = block.number_left
+    if left is None or not all(other is not None and left < other - _FRAME_PADDING_PT for other in lefts):
+        return False
+    if _awaits_clauses(section) or _is_led_into(section) or block.first_page != section.blocks[-1].first_page:
+        return False
+    return not (
+        reads_as_recommendation(block.text) or starts_with_lead_in(block.text) or _clauses_resume(section, following)
+    )
 
 
 def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> bool:

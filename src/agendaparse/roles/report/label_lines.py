@@ -11,6 +11,7 @@ from agendaparse.grammar.names.posts import has_job_word, split_name_and_post
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, rows_of, section_kind_of
 from agendaparse.roles.report.label_grid import Cells, mark_labels
+from agendaparse.roles.report.title_block.extent import starts_margin_headings
 
 _SAME_EDGE_PT = 5.0
 _VALUE_INDENT_PT = 50.0  # from the left edge of the labels to that of their values, at least
@@ -64,7 +65,7 @@ def _is_in_value_column(block: Block, run: Sequence[Block]) -> bool:
 def _starts_body(top: Flow, index: int) -> bool:
     """Whether the body starts with a block: a numbered or long paragraph, a bullet, or a section heading."""
     block, *below = (item for item in top[index:] if isinstance(item, Block))
-    if is_numbered(block) or block.bullet or block.word_count > _MAX_VALUE_WORDS:
+    if is_numbered(block) or block.bullet or block.word_count > _MAX_VALUE_WORDS or starts_margin_headings(top, index):
         return True
     kind = section_kind_of(block)
     if kind is None or any(one.position.row == block.position.row and one.position.row_index for one in below):

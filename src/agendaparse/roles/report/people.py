@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections.abc import Iterator, Sequence
-from itertools import zip_longest
+from itertools import groupby, zip_longest
 
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import filled_rows
@@ -30,6 +31,7 @@ _LINE_KINDS = {
 }
 _CONTACT_FIELDS = (*END_FIELDS, "author", "title")  # "Title" is the job title in a contact form
 _CLOSING_PARAGRAPHS = 4
+_SAME_EDGE_PT = 5.0
 _JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Designation|Title) ?: ?")
 _SEPARATOR = regex.compile(r"\s*(?:;|\n|\s/\s)\s*")
 
@@ -39,7 +41,7 @@ def contact_lines(segments: Segmentation) -> list[list[TextLine]]:
     groups = [list(_labelled_lines(segments.labels))]
     for section in segments.sections:
         if section.kind == "contacts":
-            groups.extend(_section_columns(section))
+            groups.extend(_side_by_side(section) or _section_columns(section))
     return [group for group in groups if group]
 
 
@@ -93,6 +95,21 @@ def _value_parts(block: Block, text: str) -> Iterator[str]:
     for line in lines:
         names = line.split(" and ")
         yield from names if all(map(is_name, names)) else _SEPARATOR.split(line)
+
+
+def _side_by_side(section: ReportSection) -> list[list[TextLine]]:
+    """The details under each of several names that share the first line of a section; empty for any other."""
+    lines = [(block, line) for block in section.blocks for line in block.lines]
+    names = lines[0][1].segments if lines else []
+    has_details = any(max(len(find_emails(one.text)), len(find_telephones(one.text))) > 1 for _, one in lines)
+    if len(names) < 2 or not has_details or not all(is_name(name.text) for name in names):
+        return []
+    edges = [name.box.x0 - _SAME_EDGE_PT for name in names[1:]]
+    columns: list[list[TextLine]] = [[] for _ in names]
+    for block, line in lines:
+        for index, segments in groupby(line.segments, key=lambda segment: bisect(edges, segment.box.x0)):
+            columns[index].append(ContactLine(" ".join(segment.text for segment in segments), block.sources))
+    return columns
 
 
 def _section_columns(section: ReportSection) -> Iterator[list[TextLine]]:

@@ -32,6 +32,7 @@ from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.list_tables import entries_in, list_kind
 from agendaparse.roles.report.recommendations import resolve_recommendations, split_narrative
 from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, ReportSection, SectionKind, Segmentation, set_levels
+from agendaparse.roles.report.title_block.extent import is_status_banner
 from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
 from agendaparse.roles.series import integers_in
 
@@ -219,7 +220,7 @@ class _Segmenter(LabelReader):
         known = known_heading(block)
         if known is None and self._split_run_in(block) is not None:
             return False
-        if known is not None and self._is_subject(index, known.kind):
+        if known is not None and (self._is_subject(index, known.kind) or is_status_banner(self.flow, index)):
             known = None
         number, title = number_and_title(block)
         if known is None and self.in_title_block and self._is_title_line(index, block, number):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.reports.headings import is_opening_heading
+from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.columns import FIGURE
@@ -14,6 +14,7 @@ _MAX_TRAILING_LINES = 4  # after the last label, date or committee
 _MAX_GRID_ROWS = 16
 _MAX_HEADED_GRID_ROWS = 4  # if all its labels are in one row
 _LABEL_LOOKAHEAD = 5  # blocks
+_MARGIN_LOOKAHEAD = 30  # blocks
 _PROSE_WORDS = 25
 _SENTENCE_WORDS = 12
 _VALUE_INDENT_PT = 50.0  # from the left margin to a column of values, at least
@@ -67,14 +68,39 @@ def _holds_labels(table: Table) -> bool:
     return len(set(rows)) > 1 or (len(rows) > 1 and len(table.rows) <= _MAX_HEADED_GRID_ROWS)
 
 
+def starts_margin_headings(flow: Flow, index: int) -> bool:
+    """Whether the sections of a report start here, with their headings beside them like the labels above."""
+    if not _heads_text_beside(flow, index):
+        return False
+    later = range(index + 1, min(len(flow), index + _MARGIN_LOOKAHEAD))
+    if any(_label_field(flow[i]) in (*_MAIN_FIELDS, "wards", "key_decision") for i in later):
+        return False
+    return any(_heads_text_beside(flow, i) and heading_kind(flow[i].text) == "implication" for i in later)
+
+
+def _heads_text_beside(flow: Flow, index: int) -> bool:
+    block, beside = flow[index], flow[index + 1] if index + 1 < len(flow) else None
+    if not (isinstance(block, Block) and isinstance(beside, Block) and block.is_left_of(beside)):
+        return False
+    return beside.text.endswith(".") and (section_kind_of(block) is not None or is_opening_heading(block.text))
+
+
+def is_status_banner(flow: Flow, index: int) -> bool:
+    """Whether a line such as "Action required" is above the labels of the title block, and so heads no section."""
+    following = flow[index + 1 : index + 1 + _LABEL_LOOKAHEAD]
+    return line_kind(flow[index].text) == "status" and len(_MAIN_FIELDS.intersection(map(_label_field, following))) > 1
+
+
 def _is_section_heading(flow: Flow, index: int) -> bool:
     """Whether a block is a heading that a report's text starts with, or its first numbered heading."""
     block, below = flow[index], flow[index + 1] if index + 1 < len(flow) else None
     assert isinstance(block, Block)
+    if starts_margin_headings(flow, index):
+        return True
     if block.position.follows_in_row or block.value_of is not None or block.field_label is not None:
         return False
     if (section_kind_of(block) or run_in_kind(block)) in _OPENING_SECTIONS:
-        return True
+        return not is_status_banner(flow, index)
     if not is_heading(block) or (isinstance(below, Block) and below.position.follows_in_row):
         return False
     return block.numeral in _FIRST_NUMBERS or is_opening_heading(block.text) or section_kind_of(block) == "contacts"
