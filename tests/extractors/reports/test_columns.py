@@ -15,10 +15,10 @@ def report_from(*lines: str) -> Report:
 
 def test_headings_in_a_margin_column_start_sections() -> None:
     found = report_from(
-        *("60 120 **Background**", "200 120 The pier was built long ago and its boards are now rotten."),
-        *("60 160 **Financial**", "200 160 The lowest of the three prices can be met from the harbour"),
-        *("60 173 **implications**", "200 173 reserve in this year."),
-        *("60 210 **Legal implications**", "200 210 The owner of a pier must keep its visitors safe."),
+        *("60 120 **Background**", "170 120 The pier was built long ago and its boards are now rotten."),
+        *("60 160 **Financial**", "170 160 The lowest of the three prices can be met from the harbour"),
+        *("60 173 **implications**", "170 173 reserve in this year."),
+        *("60 210 **Legal implications**", "170 210 The owner of a pier must keep its visitors safe."),
     )
     assert [one.kind for one in found.implications] == ["Financial implications", "Legal implications"]
     assert list(found.header) == ["Report to", "Subject"]

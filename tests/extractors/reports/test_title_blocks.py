@@ -412,7 +412,7 @@ def test_labels_in_two_languages_and_answers_that_are_ticked() -> None:
     "form", ["# STAFF REPORT\n# ACTION REQUIRED", "# Information Report", "# MEMORANDUM", "# Index"]
 )
 def test_the_name_of_the_form_is_not_the_title(form: str) -> None:
-    found = report(
+    found = build.report(
         f"{form}\n# Pier repairs in 2031\n| Date: | May 6, 2031\n| To: | Harbour Committee\n| From: | Treasurer\n"
         "# RECOMMENDATIONS\nThat the pier be mended."
     )

@@ -12,20 +12,23 @@ from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.closing_words import end_time
 from agendaparse.grammar.meetings.paper_words import cues_in
-from agendaparse.roles.papers.first_pages import HEAD_BLOCKS, looks_like_minutes
+from agendaparse.roles.papers.first_pages import HEAD_BLOCKS, TITLE_BLOCKS, looks_like_minutes
 
 MAX_PAGES_BEFORE_RECORD = 4  # a cover, a disclaimer and the contents
 
-_OTHER_TITLES = frozenset({"agenda title", "summons", "to be held", "report title", "covering letter", "letter"})
+_OTHER_TITLES = frozenset(
+    {"agenda title", "summons", "to be held", "report title", "covering letter", "letter", "apologies"}
+)
 _MINUTES_TITLES = frozenset({"minutes title", "decisions title", "held"})
 _RECORD_CUES = frozenset({"decided", "moved", "closed"})
 _TITLE = regex.compile(
     r"""
     (?!.*\b(?:agenda|previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
-    (?: (?:\p{L}+\s+){0,2} minutes \b (?:\s+(?:of|for|from|and)\b | \s*[-–—:,] | \s+\d) .*     # Draft Minutes of ...
+    (?: (?:\p{L}+\s+){0,2} minutes \b (?:\s+(?:of|for|from|and)\b | \s*[-–—,] | \s+\d)  .*     # Draft Minutes of ...
       | \p{L} [^.:]{0,90} (?<!\d\s) \b minutes (?:\s*[-–—:,(].{0,60})?                         # Harbour Board Minutes
       | m\ ?i\ ?n\ ?u\ ?t\ ?e\ ?s
     )
@@ -37,7 +40,7 @@ _TITLE = regex.compile(
 def are_minutes(pages: Sequence[PageLayout]) -> bool:
     """Whether pages are titled as minutes and record a meeting: who was present, or what was decided."""
     printed = [page for page in pages if page.items][: MAX_PAGES_BEFORE_RECORD + 1]
-    first = [page for page in printed if page is printed[0] or page.starts_paper]  # a source without pages runs on
+    first = printed[:2] if printed and _is_letterhead(printed[0]) else printed[:1]
     return _is_minutes_title([text for page in first for text in opening_texts(page)]) and any(
         map(_records_meeting, printed)
     )
@@ -64,10 +67,16 @@ def last_minutes_page(pages: Sequence[PageLayout]) -> int:
     return record_start
 
 
+def _is_letterhead(page: PageLayout) -> bool:
+    """Whether a page is only the lines above a title, where a source without pages was cut."""
+    texts = opening_texts(page)
+    return page.starts_paper is not None and len(texts) < TITLE_BLOCKS and not any(map(find_dates, texts))
+
+
 def _is_minutes_title(texts: Sequence[str]) -> bool:
     """Whether the first line that names a kind of paper names minutes."""
     for text in texts[:HEAD_BLOCKS]:
-        if is_agenda_heading(text) or not _OTHER_TITLES.isdisjoint(cues_in(text)):
+        if is_agenda_heading(text) or starts_present_list(text) or not _OTHER_TITLES.isdisjoint(cues_in(text)):
             return False
         if _TITLE.fullmatch(text):
             return True
