@@ -14,11 +14,13 @@ from urllib.parse import unquote
 from agendaparse.archive.names import canonical_name, committee_name, meeting_key, normalise_name
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name, is_council_name
+from agendaparse.grammar.meetings.publishers import council_in_letterhead
 from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 
 _INFERRED_CODES: Final = ("council-from-text", "meeting-from-properties")
+_HEADING_LINES: Final = 6
 _SEPARATORS: Final = regex.compile(r"[-_+\s]+")
 _DATE: Final = regex.compile(
     r"(?<!\d)(?P<year>(?:19|20)\d\d)(?P<sign>[-_. ]?)(?P<month>\d\d)(?P=sign)(?P<day>\d\d)(?!\d)"
@@ -130,7 +132,7 @@ def _council_of(pack: AgendaPack, given: str | None, source: str) -> tuple[str |
     addressed = (_BODY_SUFFIX.sub("", report.committee or "") for report in pack.reports)
     if name := next(filter(None, [*found, *map(find_council_name, addressed)]), None):
         return canonical_name(name), "text"
-    if name := _council_from_text(pack):
+    if name := _council_from_heading(pack) or _council_from_text(pack):
         return canonical_name(name), "text"
     name = _council_from_folder(source)
     return canonical_name(name), "folder" if name else None
@@ -144,6 +146,13 @@ def _inferred_names(pack: AgendaPack) -> frozenset[str]:
     """The names of councils that the parser took from running text or file properties, as its diagnostics report."""
     messages = [normalise_name(one.message) for one in pack.diagnostics if one.code in _INFERRED_CODES]
     return frozenset(name for name in _council_names(pack) if any(normalise_name(name) in text for text in messages))
+
+
+def _council_from_heading(pack: AgendaPack) -> str | None:
+    """The council whose name is a line at the top of the first paper, whatever its kind."""
+    blocks = next((section.blocks for section in pack.sections if section.blocks), ())
+    lines = [line for block in blocks[:_HEADING_LINES] for line in block.full_text.split("\n")[:1]]
+    return next(filter(None, map(council_in_letterhead, lines)), None)
 
 
 def _council_from_text(pack: AgendaPack) -> str | None:
