@@ -12,6 +12,7 @@ from agendaparse.split import Paper
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes import Outline
+    from agendaparse.roles.report.title_block.readings import ReportHead
 NARROW_MARGIN = 0.1  # a lead in outline score; ten numbered bold headings score about 7
 NAMES_SHOWN = 6
 
@@ -30,6 +31,17 @@ def check_outline(choice: Choice[Sized] | None, paper: Paper, ctx: Context) -> l
             counts={"items": used, "alternative": other},
         )
     ]
+
+
+def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) -> list[Diagnostic]:
+    """Report `title-block-uncertain` if a reading with another title, committee or date scored nearly as well."""
+    if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
+        return []
+    values = zip(("title", "committee", "date"), choice.best.value.values, choice.runner_up.value.values, strict=True)
+    rivals = [f"{field} “{other}”" for field, used, other in values if other and other != used]
+    message = f"Another reading of the report's title block is about as likely, with the {' and '.join(rivals)}."
+    where = (ctx.cite_box(paper.first_page),)
+    return [Diagnostic(code="title-block-uncertain", message=message, where=where)] if rivals else []
 
 
 def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:

@@ -28,6 +28,12 @@ ENTRIES = (
         "Check the section's `kind` and first page against the document.",
     ),
     CatalogueEntry(
+        "title-block-uncertain",
+        "warning",
+        "A report's title block can be read in two ways that give a different title, committee or date.",
+        "Check these three fields against the top of the report.",
+    ),
+    CatalogueEntry(
         "council-from-text",
         "info",
         "The front sheet names no council, so the name was taken from the body of the document.",

@@ -10,7 +10,7 @@ from agendaparse.checks.coverage import check_coverage
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import with_quality
 from agendaparse.checks.rag import check_rag_tables
-from agendaparse.checks.readings import check_attendance, check_outline
+from agendaparse.checks.readings import check_attendance, check_outline, check_title_block
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.label import LabelledPack
@@ -44,4 +44,6 @@ def _check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> l
     found = check_outline(labelled.agenda.choice, front, ctx) if front and pack.agenda else []
     for paper, outline in labelled.minutes:
         found += [*check_outline(outline.choice, paper, ctx), *check_attendance(outline, paper, ctx)]
+    for report in labelled.reports if pack.reports else ():
+        found += check_title_block(report.structure.title_choice, report.part, ctx)
     return found

@@ -12,8 +12,10 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports.portfolio_holders import portfolio_holders
 from agendaparse.extractors.reports.tables import extract_table
 from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.label_features import REPORT_OF
 from agendaparse.grammar.reports.labels import is_generic_title
 from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
+from agendaparse.grammar.reports.title_lines import without_presenter
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Clause, Signatory
 from agendaparse.models.report import (
@@ -95,9 +97,10 @@ def _title(block: TitleBlock, paper: Paper) -> str | None:
     """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
     if block.title or (block.site and not paper.bookmarked):
         return block.title or block.site
-    names_form = not paper.bookmarked and is_generic_title(paper.title or "")
-    names_committee = not paper.bookmarked and fold(paper.title or "") == fold(block.committee or "")
-    return None if names_form or names_committee or heading_kind(paper.title or "") else paper.title
+    title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
+    names_form = is_generic_title(title) and not (paper.bookmarked and REPORT_OF.match(title))
+    names_committee = not paper.bookmarked and fold(title) == fold(block.committee or "")
+    return None if names_form or names_committee or heading_kind(title) else title or None
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:

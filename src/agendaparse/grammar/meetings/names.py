@@ -51,7 +51,8 @@ _AT_MEETING = regex.compile(  # "Decisions made at Transport Committee meeting o
     r"\b(?:at|by)\s+(?:the\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+meeting\s+(?:on|held)\b"
 )
 _BODY_MET = regex.compile(
-    r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)\b"
+    r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+"
+    r"(?:(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)|(?:held|will\s+hold)\s+(?:an?|its)\s+(?:\p{L}+\s+){0,2}meeting)\b"
 )
 _WELSH_MEETING = regex.compile(  # "cyfarfod o'r Pwyllgor Cynllunio a gynhaliwyd yn"
     r"\b(?i:[cg]yfarfod)\s+(?:o['’]r\s+|yr?\s+)?(?P<body>\p{Lu}[^.;:,]{2,90}?)"
@@ -74,7 +75,7 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
                | blended | hybrid | remote | virtual | regular | (?:un)?confirmed | business
                | \d{1,3}(?:st|nd|rd|th) | (?:\p{L}+ty-)?(?:first|second|third|\p{L}+(?<=[fhnrx]|gh|ie)th) ) \s+ )*
             (?: agenda | minutes | meeting | summons | notice\s+of\s+meeting | supplement | (?<=regular\s)session )
-          | public | open | draft )
+          | (?:held\s+)? in\s+public | public | open | draft )
     )+ \s* $
     """,
     regex.IGNORECASE,

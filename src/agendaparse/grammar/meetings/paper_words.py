@@ -25,7 +25,8 @@ CUES: dict[str, str] = {
         ^ minutes/minute of; ^ minutes/cofnodion $;
         ^ draft/final/public/open/unconfirmed/unapproved/approved/confirmed minutes; ^ notes/record/proceedings of;
         minutes of the/a meeting; minutes of meeting/parish/town/community/council/annual; minutes $; minutes #;
-        m i n u t e s; ^ cofnodion y/cyfarfod; notes of the/a meeting; meeting notes/minutes; minutes for the
+        m i n u t e s; ^ cofnodion y/cyfarfod; notes of the/a meeting; meeting notes/minutes; minutes for the;
+        ^ meeting summary/record $
         """,
     "decisions title": """
         ^ decisions $; ^ decisions taken/made by/at/of; notice/list/summary/record/schedule/statement of decisions;
@@ -82,7 +83,7 @@ CUES: dict[str, str] = {
     "present": """
         ^ present; ^ p r e s e n t; ^ attending/sederunt/presennol/attendance/attendees/attended; ^ in attendance;
         present :; in the chair; ^ members/councillors/cllrs/also/those/committee/council present; were/was present;
-        present were; ^ regrets; ^ staff present; ^ members/also/others in attendance;
+        present were; ^ regrets/participants; ^ staff present; ^ members/also/others in attendance;
         in attendance :; chairman/chair/convenor/convener in
         """,
     "members listed": "^ members/councillors/aelodau/membership :; ^ members of the committee/council/panel/board :",

@@ -30,7 +30,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("telephone", "telephone tel phone", "contact number no officer", ""),
     ("contact", "name|job post position", "title", ""),
     ("committee", "considering|committee meeting body", "the this report", ""),
-    ("contact", "contact enquiries queries officer cyswllt", "report lead name person details information info"
+    ("contact", "contact enquiries queries officer cyswllt", "report lead staff name person details information info"
      " further for point key of the to responsible presenting accountable case swyddog please number email e mail"
      " telephone", ""),
     ("wards", "ward division locality parish area", "affected electoral local group county borough city district"

@@ -120,7 +120,9 @@ _PORTFOLIO_HOLDER = regex.compile(
 )
 _BEFORE_BODY = regex.compile(
     r"""
-    ^(?: (?:(?:public|open)\s+)?(?:report\s+)?to\s*:?\s+(?:the\s+)?
+    ^(?: (?:(?:the|honou?rable|(?:his|her)\s+worship)\s+)*(?:chair\p{L}*|mayor|warden|president)\s+(?:and|&)\s+
+         members(?:\s+of|,)?\s+                                                           # Mayor and Members of
+       | (?:(?:public|open)\s+)?(?:report\s+)?to\s*:?\s+(?:the\s+)?
          (?:(?:chair\p{L}*|convener|mayor|leader)\s+and\s+)?(?:members|councillors)\s+of\s+  # To the Members of
        | (?:(?:public|open)\s+)?report\s+(?:to|for)\s+                                    # Report to
        | (?:an?\s+)?(?:meeting|record\s+of\s+decisions?)\s+of\s+                        # Meeting of
@@ -356,6 +358,13 @@ def _starts_line(text: str, *, after_council: bool) -> bool:
     if label is not None and label.value and (label.marked or label.field == "author"):
         return True
     return after_council and line_kind(split_merged_lines(text)[0]) == "meeting"
+
+
+def without_presenter(title: str) -> str:
+    """Remove who presents an item from its title on the agenda: "Pier repairs – Ann Ash, Head of Estates"."""
+    subject, _, last = title.replace(" - ", " – ").rpartition(" – ")
+    is_presenter = line_kind(last) in ("author", "post") or fold(last) in ("verbal", "verbal update")
+    return title[: len(subject)] if subject and is_presenter else title
 
 
 def without_form_name(title: str) -> str:

@@ -16,7 +16,8 @@ from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.features import features
-from agendaparse.roles.papers.minutes_pages import are_minutes
+from agendaparse.roles.papers.first_pages import TITLE_BLOCKS, heads_minutes
+from agendaparse.roles.papers.minutes_pages import are_minutes, has_narrative
 
 MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
 MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`
@@ -78,7 +79,7 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
         title: Their bookmark, or None.
     """
     best = kinds_of(pages, first=first, title=title)[:2]
-    if first and best[0][0] in ("minutes", "front_sheet", "report") and are_minutes(pages):
+    if first and best[0][0] != FIRST_ONLY_KIND and are_minutes(pages):
         return {"minutes": 1.0}  # they have a time, a venue and a list of items too, and may quote reports
     if first and best[0][0] == "other":  # a cover and guidance for the public may come before the agenda
         start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
@@ -92,11 +93,13 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
 
 
 def _is_summons_with_agenda(pages: Sequence[PageLayout]) -> bool:
-    """Whether the pages call a meeting and then have the heading "Agenda" above a list that starts with 1."""
+    """Whether the pages call a meeting or list who is expected, and then have "Agenda" above a list from 1."""
     blocks = [block for page in pages[:SUMMONS_PAGES] for block in blocks_in(page.items)]
     heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
     if heading is None or next(filter(None, (block.numeral for block in blocks[heading:])), None) != "1":
         return False
     above = [block.text for block in blocks[:heading]]
     calls_meeting = any(has_cue(text, "summons") or " will be held " in text for text in above)
-    return calls_meeting and not any(map(starts_present_list, above))
+    if any(map(starts_present_list, above)):
+        return not has_narrative(pages) and not any(map(heads_minutes, above[:TITLE_BLOCKS]))  # those expected
+    return calls_meeting

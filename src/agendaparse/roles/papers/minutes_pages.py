@@ -30,6 +30,7 @@ _TITLE = regex.compile(
     (?!.*\b(?:agenda|previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
     (?: (?:\p{L}+\s+){0,2} minutes \b (?:\s+(?:of|for|from|and)\b | \s*[-–—,] | \s+\d)  .*     # Draft Minutes of ...
       | \p{L} [^.:]{0,90} (?<!\d\s) \b minutes (?:\s*[-–—:,(].{0,60})?                         # Harbour Board Minutes
+      | meeting\s+(?:notes|summary|record)
       | m\ ?i\ ?n\ ?u\ ?t\ ?e\ ?s
     )
     """,
@@ -44,6 +45,12 @@ def are_minutes(pages: Sequence[PageLayout]) -> bool:
     return _is_minutes_title([text for page in first for text in opening_texts(page)]) and any(
         map(_records_meeting, printed)
     )
+
+
+def has_narrative(pages: Sequence[PageLayout]) -> bool:
+    """Whether the first pages tell what was said, moved or decided."""
+    texts = (text for page in pages[:MAX_PAGES_BEFORE_RECORD] for text in opening_texts(page))
+    return any(cue in _RECORD_CUES or cue == "narrative" for text in texts for cue in cues_in(text))
 
 
 def claims_to_be_minutes(pages: Sequence[PageLayout], title: str | None) -> bool:

@@ -21,6 +21,7 @@ from agendaparse.grammar.reports.recommendations import (
     split_lead_in,
     starts_with_lead_in,
 )
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import is_numbered, with_text
 from agendaparse.roles.report.sections import ReportSection
@@ -29,6 +30,7 @@ from agendaparse.roles.report.structure import LabelledText, RecommendationText
 _SUB_CLAUSE_INDENT_PT = 8.0
 _MAX_LEAD_IN_WORDS = 40
 _MAX_SUBHEADING_WORDS = 8
+_MAX_STATUS_WORDS = 2
 _NO_RECOMMENDATION = regex.compile(
     r"\W*(?:none|yes|no|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE
 )
@@ -101,7 +103,10 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
         decision_maker: The committee or member in the title block. A recommendation that starts with their name
             ("That the Leader approves ...") is addressed to them.
     """
-    drafts = [draft for section in sections if section.kind == "recommendations" for draft in _split_by_body(section)]
+    own = [section for section in sections if section.kind == "recommendations"]
+    drafts = [
+        draft for section in [one for one in own if not _is_status(one)] or own for draft in _split_by_body(section)
+    ]
     found: list[RecommendationText] = []
     for draft in drafts:
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
@@ -111,6 +116,14 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
             to = draft.to or (decision_maker if named else None)
             found.append(RecommendationText(to, text, _clauses(parts), sources_of(draft.parts)))
     return found
+
+
+def _is_status(section: ReportSection) -> bool:
+    """Whether a section only says what kind of decision is wanted: "Action required: Approve"."""
+    return (
+        line_kind(section.title or "") == "status"
+        and sum(block.word_count for block in section.blocks) <= _MAX_STATUS_WORDS
+    )
 
 
 def _starts_with_name(text: str, name: str) -> bool:

@@ -5,13 +5,16 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.outlines import Headings
 from agendaparse.roles.readings import Choice
+
+if TYPE_CHECKING:
+    from agendaparse.roles.report.title_block.readings import ReportHead
 
 _MIN_EVIDENCE = 2  # labels or headings that are evidence of a report
 
@@ -143,7 +146,7 @@ class ReportStructure:
 
     title_block: TitleBlock
     blocks: Sequence[Block]
-    title_choice: Choice[object]
+    title_choice: Choice[ReportHead]
     outline_choice: Choice[Headings]
     summary: str | None
     supports: str | None
