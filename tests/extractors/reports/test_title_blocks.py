@@ -6,6 +6,7 @@ import datetime as dt
 
 import pytest
 
+from agendaparse.grammar.reports.title_lines import without_presenter
 from tests.extractors.reports import build
 
 LABELLED = """
@@ -418,3 +419,24 @@ def test_the_name_of_the_form_is_not_the_title(form: str) -> None:
     )
     assert found.title == "Pier repairs in 2031"
     assert [one.text for one in found.recommendations] == ["That the pier be mended."]
+
+
+@pytest.mark.parametrize("to", ["Honorable Mayor and Members of the", "Chair and Members,", "Mayor and Members"])
+def test_the_committee_is_named_without_the_salutation(to: str) -> None:
+    assert build.report(f"To: {to} Harbour Committee\nSubject: Pier\n# Summary\nRot.").committee == "Harbour Committee"
+
+
+def test_the_action_that_a_cover_sheet_asks_for_is_no_recommendation() -> None:
+    found = build.report("Subject: Pier\nAction required: Approve\n# Recommendation\nThat the pier be mended.")
+    assert [one.text for one in found.recommendations] == ["That the pier be mended."]
+
+
+@pytest.mark.parametrize(
+    ("listed", "title"),
+    [
+        ("Pier repairs – Ann Ash, Head of Estates", "Pier repairs"),
+        ("Pier – Capital Programme", "Pier – Capital Programme"),
+    ],
+)
+def test_a_title_from_the_agenda_has_no_presenter(listed: str, title: str) -> None:
+    assert without_presenter(listed) == title

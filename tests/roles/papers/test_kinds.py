@@ -8,6 +8,7 @@ from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.roles.papers.boundaries import starts_paper
 from agendaparse.roles.papers.first_pages import is_appendix
 from agendaparse.roles.papers.kinds import kind_of, likely_kinds
+from tests.extractors.front_sheets import paper_of
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
 
 
@@ -272,3 +273,25 @@ def test_decisions_of_a_body_are_minutes_and_those_of_one_person_a_report(head: 
 def test_the_column_headers_of_an_agenda_are_not_a_title_block() -> None:
     texts = ("Item No.", "Title", "Page No.", "6. Budget", "7. Work Programme", "Date: 4 May 2031")
     assert not starts_paper(page(2, *texts), page(1, *AGENDA))
+
+
+OPENING = "1. Call to Order\n2. Roll Call\n3. Approval of Minutes\n"
+BUSINESS = (
+    "4. Pier\nFrom: Ann Ash\nRecommendation: Approve the contract.\nFinancial Implications: None\nContact: Bob Elm\n"
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        ("City Council Meeting Agenda\nMay 6, 2031\n" + OPENING + 6 * BUSINESS, "front_sheet"),
+        ("Harbour Group\n6 May 2031\nAttendees: Ann Ash\nMinutes: Cy Oak\nAgenda\n" + OPENING, "front_sheet"),
+        (
+            "Harbour Group\n6 May 2031\nAttendees: Ann Ash\nAgenda\n1. Welcome\nAnn welcomed everyone.\n"
+            "2. Minutes\nThey were approved.",
+            "minutes",
+        ),
+    ],
+)
+def test_an_agenda_is_known_by_its_title_and_its_usual_items(text: str, kind: str) -> None:
+    assert next(iter(likely_kinds(paper_of(text).pages, first=True))) == kind

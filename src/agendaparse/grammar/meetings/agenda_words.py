@@ -118,6 +118,7 @@ _STANDING = regex.compile(
       apologies\b | to\s+receive\s+apologies | substitut | attendance\b | roll\s+call
     | welcome\b | introductions?\b | prayers\b | housekeeping | emergency\b
     | election\s+of\b | appointment\s+of\b | declarations?\b | disclosures?\b | interests?\b
+    | call\s+to\s+order | (?:approval|adoption|confirmation)\s+of\s+(?:the\s+)?(?:minutes|agenda)\b
     | minutes\b | matters\s+arising
     | public\s+(?:questions?|participation|forum|speaking|session|time|open) | open\s+forum
     | petitions\b | questions\b | deputations\b

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import islice, takewhile
 
-from agendaparse.document import PageLayout
+from agendaparse.document import Block, PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
@@ -22,13 +22,25 @@ from agendaparse.grammar.meetings.agenda_words import (
 )
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.pages import find_page_range
-from agendaparse.roles.papers.first_pages import has_report_title_block, head_features, looks_like_minutes
+from agendaparse.roles.papers.first_pages import (
+    SHORT_WORDS,
+    has_report_title_block,
+    head_features,
+    heads_minutes,
+    looks_like_minutes,
+)
+from agendaparse.roles.papers.minutes_pages import is_narrative
 
 MAX_PAGES_BEFORE_LIST = 8
 MIN_STANDING_TITLES = 2  # that show a list without page ranges
+SUMMONS_PAGES = 3  # within which the agenda follows its summons
+OPENING_ITEM_BLOCKS = 4  # after a title, in which minutes would say what happened
 COVER_HEAD = 12  # blocks in which a cover says what it is
 DATE_CHARS = 30  # in which a date that a line starts with has ended
 
+_AGENDA_TITLE = regex.compile(
+    r"(?:\p{L}[^.:]{0,80}\s)?(?:meeting|council|committee|board|open)\s+agenda", regex.IGNORECASE
+)
 _NUMBER = regex.compile(r"\d{1,3}(?:\s?\.\d{1,2})?[a-z]?[.)]?(?:\s+|$)")
 
 
@@ -50,6 +62,37 @@ def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
         if page is not cover and has_report_title_block(page):
             return None
     return None
+
+
+def is_agenda(pages: Sequence[PageLayout]) -> bool:
+    """Whether the first pages are headed "Agenda" and list business, whatever the wording of the items.
+
+    The list must follow a summons, or have the usual items of an agenda without any record of what was said.
+    """
+    blocks = [block for page in pages[:SUMMONS_PAGES] for block in blocks_in(page.items)]
+    heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
+    if heading is not None and _follows_summons(blocks, heading):
+        return True
+    title = next((i for i, one in enumerate(blocks[:COVER_HEAD]) if _AGENDA_TITLE.fullmatch(one.full_text)), heading)
+    if title is None or any(has_cue(block.text, "report title") for block in blocks[:title]):
+        return False
+    standing = [index for index in range(title, len(blocks)) if _is_standing_item(blocks[index])]
+    if len(standing) < MIN_STANDING_TITLES:
+        return False
+    is_minuted = any(is_narrative(block.text) for block in blocks[standing[0] : standing[1] + OPENING_ITEM_BLOCKS])
+    return not is_minuted and not any(heads_minutes(block.text) and ":" not in block.text for block in blocks[:title])
+
+
+def _follows_summons(blocks: Sequence[Block], heading: int) -> bool:
+    """Whether a meeting is called above a heading, and the list below it starts with 1."""
+    above = [block.text for block in blocks[:heading]]
+    calls_meeting = any(has_cue(text, "summons") or " will be held " in text for text in above)
+    first_number = next(filter(None, (block.numeral for block in blocks[heading:])), None)
+    return calls_meeting and first_number == "1" and not any(map(starts_present_list, above))
+
+
+def _is_standing_item(block: Block) -> bool:
+    return block.numeral is not None and block.word_count <= SHORT_WORDS and is_standing_title(block.text)
 
 
 def _is_cover(page: PageLayout) -> bool:

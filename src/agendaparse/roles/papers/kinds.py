@@ -10,18 +10,15 @@ from math import exp
 from typing import cast
 
 from agendaparse.document import PageLayout
-from agendaparse.document.texts import blocks_in, opening_texts
-from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
-from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.models.section import SectionKind
+from agendaparse.roles.papers.agenda_pages import is_agenda
 from agendaparse.roles.papers.features import features
-from agendaparse.roles.papers.first_pages import TITLE_BLOCKS, heads_minutes
-from agendaparse.roles.papers.minutes_pages import are_minutes, has_narrative
+from agendaparse.roles.papers.minutes_pages import are_minutes
 
 MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
 MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`
-SUMMONS_PAGES = 3  # within which the agenda follows its summons
 FIRST_ONLY_KIND = "supplement_letter"  # a letter inside a pack is not its covering letter
 
 
@@ -85,21 +82,8 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
         start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
         from_agenda = kinds_of(pages[start:], first=first, title=title)[:2] if start else best
         best = from_agenda if from_agenda[0][0] == "front_sheet" else best
-    if first and best[0][0] not in ("front_sheet", FIRST_ONLY_KIND) and _is_summons_with_agenda(pages):
+    if first and best[0][0] not in ("front_sheet", FIRST_ONLY_KIND) and is_agenda(pages):
         return {"front_sheet": 1.0}  # long questions make an agenda read like a report, and terse items like minutes
     if best[0][1] < MIN_OVER_OTHER and best[-1][0] == "other":
         best = best[1:]
     return dict(best if best[-1][1] >= MIN_RUNNER_UP else best[:1])
-
-
-def _is_summons_with_agenda(pages: Sequence[PageLayout]) -> bool:
-    """Whether the pages call a meeting or list who is expected, and then have "Agenda" above a list from 1."""
-    blocks = [block for page in pages[:SUMMONS_PAGES] for block in blocks_in(page.items)]
-    heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
-    if heading is None or next(filter(None, (block.numeral for block in blocks[heading:])), None) != "1":
-        return False
-    above = [block.text for block in blocks[:heading]]
-    calls_meeting = any(has_cue(text, "summons") or " will be held " in text for text in above)
-    if any(map(starts_present_list, above)):
-        return not has_narrative(pages) and not any(map(heads_minutes, above[:TITLE_BLOCKS]))  # those expected
-    return calls_meeting

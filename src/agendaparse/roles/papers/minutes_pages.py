@@ -47,10 +47,9 @@ def are_minutes(pages: Sequence[PageLayout]) -> bool:
     )
 
 
-def has_narrative(pages: Sequence[PageLayout]) -> bool:
-    """Whether the first pages tell what was said, moved or decided."""
-    texts = (text for page in pages[:MAX_PAGES_BEFORE_RECORD] for text in opening_texts(page))
-    return any(cue in _RECORD_CUES or cue == "narrative" for text in texts for cue in cues_in(text))
+def is_narrative(text: str) -> bool:
+    """Whether a text tells what was said, moved or decided."""
+    return any(cue in _RECORD_CUES or cue in ("narrative", "apologies recorded") for cue in cues_in(text))
 
 
 def claims_to_be_minutes(pages: Sequence[PageLayout], title: str | None) -> bool:

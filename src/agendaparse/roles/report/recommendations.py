@@ -104,9 +104,8 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
             ("That the Leader approves ...") is addressed to them.
     """
     own = [section for section in sections if section.kind == "recommendations"]
-    drafts = [
-        draft for section in [one for one in own if not _is_status(one)] or own for draft in _split_by_body(section)
-    ]
+    worded = [section for section in own if not _is_status(section)]
+    drafts = [draft for section in worded or own for draft in _split_by_body(section)]
     found: list[RecommendationText] = []
     for draft in drafts:
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
