@@ -32,4 +32,5 @@ def test_a_paper_titled_with_its_meeting_is_a_report_inside_a_pack() -> None:
 
 def test_a_log_of_actions_is_not_minutes() -> None:
     paper = paper_of("# Matters arising\n| Action | By whom |\n| Paint the pier | Ann Ash |", "minutes")
+    paper.pages[0].number = 5
     assert resolve_kinds([paper_of("# Agenda"), paper], context())[1].kind == "other"

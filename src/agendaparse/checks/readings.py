@@ -34,8 +34,11 @@ def check_outline(choice: Choice[Sized] | None, paper: Paper, ctx: Context) -> l
 
 
 def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `title-block-uncertain` if a reading with another title, committee or date scored nearly as well."""
-    if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
+    """Report `title-block-uncertain` if a reading with another title, committee or date scored higher.
+
+    A tie is no warning, because the borders and tags behind the reading that was used then decide.
+    """
+    if choice.runner_up is None or choice.margin is None or choice.margin >= 0:
         return []
     values = zip(("title", "committee", "date"), choice.best.value.values, choice.runner_up.value.values, strict=True)
     rivals = [f"{field} “{other}”" for field, used, other in values if other and other != used]

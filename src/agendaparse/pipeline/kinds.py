@@ -76,8 +76,8 @@ class KindEvidence:
             yield Reading(BY_STRUCTURE, "report", self._support("report"))  # a decision record has a plan's labels
         elif _may_be_report(paper) and (self.is_report or is_briefing(paper.pages)):
             yield Reading(BY_STRUCTURE, "report", max(self._support("report"), BASE_SUPPORT))
-        elif paper.kind == "minutes" and not claims_to_be_minutes(paper.pages, paper.title):
-            yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)  # such as a log of actions
+        elif paper.kind == "minutes" and _may_be_log(paper):
+            yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
 
     @cached_property
     def has_plan(self) -> bool:
@@ -98,8 +98,7 @@ class KindEvidence:
     @property
     def is_data_tables(self) -> bool:
         """Whether the paper is mostly tables that only a report would hold. RAG tables are records of their own."""
-        items = self.paper.items
-        if 2 * sum(len(item.text) for item in items if isinstance(item, Table)) < sum(len(item.text) for item in items):
+        if not _is_mostly_tables(self.paper):
             return False
         return not self._ctx.guarded(has_rag_table, self.paper) and bool(self._report and self._report.tables)
 
@@ -178,6 +177,16 @@ def _is_same_paper(one: Paper, other: Paper) -> bool:
 
 def _is_uncertain(paper: Paper) -> bool:
     return len(paper.kind_probabilities) > 1 and paper.kind in paper.kind_probabilities and paper.parent is None
+
+
+def _is_mostly_tables(paper: Paper) -> bool:
+    in_tables = sum(len(item.text) for item in paper.items if isinstance(item, Table))
+    return 2 * in_tables >= sum(len(item.text) for item in paper.items)
+
+
+def _may_be_log(paper: Paper) -> bool:
+    """Whether a paper inside a pack may only be worded like minutes, as a table of actions is."""
+    return paper.first_page > 1 and _is_mostly_tables(paper) and not claims_to_be_minutes(paper.pages, paper.title)
 
 
 def _may_be_report(paper: Paper) -> bool:

@@ -12,6 +12,7 @@ from agendaparse.layout.furniture.strips import MarginStrip
 
 TAB_EDGE_SHARE = 0.96  # of the page width: a tab is to the right of it, outside any margin
 MIN_PAPERS = 3  # that must have a tab, or the same start of their head
+MIN_STEP_SHARE = 0.75  # of the tabs are below the one before; the others start again at the top
 MIN_PREFIX_WORDS = 3
 
 _TAB = regex.compile(r"\d{1,2}(?:\.\d{1,2})?[a-z]?")
@@ -20,12 +21,9 @@ _TAB = regex.compile(r"\d{1,2}(?:\.\d{1,2})?[a-z]?")
 def take_tabs(pages: Sequence[Page]) -> Iterator[Furniture]:
     """Remove and return the item numbers on tabs, which move down the edge of the page from one item to the next."""
     tabs = [(page, run) for page in pages if (run := _tab_of(page)) is not None]
-    moves = {
-        run.text.strip()
-        for (_, before), (_, run) in pairwise(tabs)
-        if before.text != run.text and abs(before.box.top - run.box.top) > run.box.height / 2
-    }
-    for page, run in tabs if len(moves) >= MIN_PAPERS else ():
+    changes = [(before.box, run.box) for (_, before), (_, run) in pairwise(tabs) if before.text != run.text]
+    steps_down = sum(box.top > before.mid_y for before, box in changes)
+    for page, run in tabs if steps_down >= max(MIN_PAPERS, MIN_STEP_SHARE * len(changes)) else ():
         page.runs = [other for other in page.runs if other is not run]
         yield Furniture("item_stamp", run.text.strip(), page.number, run.box, run.rotation, run.text.strip())
 
@@ -33,7 +31,8 @@ def take_tabs(pages: Sequence[Page]) -> Iterator[Furniture]:
 def _tab_of(page: Page) -> Run | None:
     edge = TAB_EDGE_SHARE * page.width
     outside = [run for run in page.runs if run.box.x1 > edge and run.text.strip()]
-    return outside[0] if len(outside) == 1 and _TAB.fullmatch(outside[0].text.strip()) else None
+    is_tab = len(outside) == 1 and outside[0].rotation == 0 and _TAB.fullmatch(outside[0].text.strip())
+    return outside[0] if is_tab else None
 
 
 def paper_heads(strips: Sequence[MarginStrip], found: Mapping[int, Sequence[Furniture]]) -> Iterator[MarginStrip]:

@@ -106,7 +106,8 @@ def has_report_title_block(page: PageLayout) -> bool:
 @cached_on_page
 def has_plan_title(page: PageLayout) -> bool:
     """Whether the page is titled as a work plan and lists business, in a table or under meeting dates."""
-    if not any(map(names_plan, opening_texts(page)[:2])):
+    in_table = bool(page.items) and isinstance(page.items[0], Table)  # where a later cell is an entry of a plan
+    if not any(map(names_plan, opening_texts(page)[: 1 if in_table else 2])):
         return False
     dated = [item for item in page.items[:HEAD_BLOCKS] if isinstance(item, Block) and is_meeting_date(item.text)]
     return len(dated) > 1 or any(isinstance(item, Table) for item in page.items[:4])
