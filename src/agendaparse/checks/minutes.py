@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import pairwise
+from itertools import combinations, pairwise
 from typing import NamedTuple
 
 from agendaparse.checks.completeness.printed import Blocks, lines_of, with_blocks
 from agendaparse.checks.votes import check_votes
 from agendaparse.diagnostics import Severity
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import parse_int
@@ -83,22 +84,20 @@ def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
 
 def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
     """Report people who are recorded as both present and absent."""
-    entries = minutes.attendance
-    for index, entry in enumerate(entries):
-        for other in entries[index + 1 :]:
-            if (
-                {entry.status, other.status} & _PRESENT
-                and {entry.status, other.status} & _ABSENT
-                and _same(entry, other)
-            ):
-                yield Diagnostic(
-                    code="attendance-conflict",
-                    message=(
-                        f"{_name(entry)} is printed as {_status(entry)} and {_name(other)} as {_status(other)}; "
-                        "both are kept."
-                    ),
-                    where=(*entry.where, *other.where),
-                )
+    namesakes: dict[str, list[Attendance]] = {}
+    for entry in minutes.attendance:
+        namesakes.setdefault(surname(entry.person.name), []).append(entry)
+    for entry, other in (pair for entries in namesakes.values() for pair in combinations(entries, 2)):
+        statuses = {entry.status, other.status}
+        if statuses & _PRESENT and statuses & _ABSENT and _same(entry, other):
+            yield Diagnostic(
+                code="attendance-conflict",
+                message=(
+                    f"{_name(entry)} is printed as {_status(entry)} and {_name(other)} as {_status(other)}; "
+                    "both are kept."
+                ),
+                where=(*entry.where, *other.where),
+            )
 
 
 def _stem_and_count(number: str | None) -> tuple[str, int] | None:

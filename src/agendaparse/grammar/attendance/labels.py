@@ -29,24 +29,26 @@ AttendanceKind = Literal[
 
 _ABSENCE_WORDS: dict[str, AttendanceKind] = {
     "apology": "apologies", "apologies": "apologies", "regrets": "apologies", "ymddiheuriadau": "apologies",
+    "excused": "apologies",
     "absent": "absent", "absence": "absent", "absences": "absent", "absentees": "absent", "absennol": "absent",
 }  # fmt: skip
-"""Words of absence; the first one counts: "Apologies for absence", "Absent without apologies"."""
+"""Words of absence."""
 
 _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
-    ("virtual", "virtual virtually remote remotely online zoom teams video bell"),
+    ("virtual", "virtual virtually remote remotely online zoom teams video electronically bell"),
     ("parties", "applicant applicants objector objectors parties speakers"),
-    ("public", "public press residents parishioners"),
+    ("public", "public press media residents parishioners"),
     ("substitutes", "substitute substitutes substitutions subs reserves reserve alternates eilyddion"),
     (
         "officer",
         "officer officers directors official officials staff employees clerk taker taken secretary swyddogion clerc",
     ),
+    ("officer", "secretariat recorder"),
     ("also_present", "also others guest guests invitees visitors observer observers observing speaker hefyd"),
-    ("also_present", "witnesses contributors visiting external presenters invitation"),
+    ("also_present", "witnesses contributors visiting external presenters invitation invited"),
     ("present", "member members councillor representatives governors trustees aelodau optees cooptees holders"),
     ("present", " ".join(MEMBER_TITLES.values()).lower()),
-    ("present", "present sederunt presennol bresennol attendees attended"),
+    ("present", "present sederunt presennol bresennol attendees attended participants commissioners"),
     ("present", "chair chairman chairwoman chairperson convener convenor presiding presided cadeirydd gadair"),
     ("present", "cathaoirleach chathaoirleach"),
     ("attending", "attendance attending mynychu together"),
@@ -68,11 +70,11 @@ _VERBS = frozenset("were was from by gan".split())
 _JOINING = _VERBS | frozenset(
     """the of to for in at on and with a as who had been have has is are there those following persons people this not
     meeting person room chamber received accepted given recorded tendered sent submitted gave without non voting elected
-    co opted independent lay appointed statutory nominated registered interested invited other partner school schools
+    co opted independent lay appointed statutory nominated registered interested other partner school schools
     committee council board panel cabinet forum authority commission sub trust parish town community county district
     borough city unitary ward responsible finance financial rfo minute minutes vice deputy via link ms microsoft gallery
     yn am y o office bearers tenant tenants leaseholder leaseholders support supporting joining joined ex
-    officio leas executive portfolio expert advisory hybrid physically""".split()
+    officio leas executive portfolio expert advisory hybrid physically leave approved recording""".split()
 )
 """Other words that a label may contain."""
 _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official secretary".split())
@@ -99,6 +101,7 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         "also_present",  # "Staff, partners and others in attendance:"
         regex.compile(r"\p{Lu}\p{Ll}+,\s[\p{L} ]{3,40}\s(?i:others?\s(?:in\sattendance|present))\s*(?::[-–—]*|$)"),
     ),
+    ("apologies", regex.compile(r"on\s+leave(?:\s+of\s+absence)?\s*(?::[-–—]*|$)", regex.IGNORECASE)),
     ("attending", regex.compile(r"wrth\s+law\s*(?::[-–—]*|$)", regex.IGNORECASE)),
     (
         "parties",  # at a hearing
@@ -221,6 +224,12 @@ def is_label(text: str) -> bool:
     return label is not None and label[1] >= len(text.rstrip())
 
 
+def has_only_label_words(text: str) -> bool:
+    """Whether a text can be one line of a label that wraps: "OTHER", "Members in"."""
+    words = _LETTERS.findall(text.lower()) if len(text) <= MAX_LABEL_LENGTH else []
+    return bool(words) and _VOCABULARY.issuperset(words)
+
+
 def names_a_status(label: str) -> bool:
     """Whether a label says that people were there or were not, and not only what they are."""
     return _has_word(label) or LABEL_WORDS.match_added(label) is not None
@@ -300,9 +309,12 @@ def _leading_label_words(text: str) -> list[tuple[str, int]]:
 
 def _kind(words: Sequence[str]) -> AttendanceKind | None:
     """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
-    absence = next((_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS), None)
-    if absence is not None or "not" in words:
-        return absence or ("absent" if not _STATUS_WORDS.isdisjoint(words) else None)
+    absence = {_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS}
+    if absence:  # "Absent with apologies", "Leave of absence", but "Absent without apologies"
+        is_excused = ("apologies" in absence or "leave" in words) and "without" not in words
+        return "apologies" if is_excused else "absent"
+    if "not" in words:
+        return "absent" if not _STATUS_WORDS.isdisjoint(words) else None
     if "attendance" in words and "in" not in words:
         words = [*words, "present"]  # "Attendance:" heads those who were there
     kinds = {_KINDS[word] for word in words if word in _KINDS}

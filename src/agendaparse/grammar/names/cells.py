@@ -48,7 +48,7 @@ _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
 _TITLE_AT_END = regex.compile(
     rf"""(?x) \b (?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt) $
-    | \b (?:Mrs?|Ms|Dr|Cllrs?) \. $
+    | \b (?:Mrs?|Ms|Dr|Cllrs?|Crs?) \. $
     | (?: \b(?:{OFFICE}|{HONORIFIC})\.? | [,;&] | \band ) \s (?:\p{{Lu}}\.\s?){{1,3}} $     # initials: "and Mrs. R."
     """
 )

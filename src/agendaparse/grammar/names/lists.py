@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
@@ -33,6 +34,7 @@ _DESCRIPTION_BEFORE = regex.compile(  # "local resident Ann Ash"
 )
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
+_LOOK_AHEAD = 40  # segments
 _MAX_POST_PART = 60  # characters in a part of a job title after a comma
 
 
@@ -300,9 +302,8 @@ class _ListParser:
 
     def _surnames_follow(self, segment: NameSegment) -> bool:
         """Whether the office continues past an honorific, as in "Councillors Ash, Mrs Elm, Fir and Oak"."""
-        following = itertools.takewhile(
-            lambda one: one.separator in (",", "and"), (one for one in self.segments if one.start > segment.start)
-        )
+        at = bisect_right(self.segments, segment.start, key=lambda one: one.start)
+        following = itertools.takewhile(lambda one: one.separator in (",", "and"), self.segments[at : at + _LOOK_AHEAD])
         return any(one.kind == "other" and _surname(self.text, one) is not None for one in following)
 
     def _add(self, person: PersonText, evident: bool, segment: NameSegment) -> None:

@@ -85,7 +85,8 @@ MEMBERS: WordList[str] = WordList("members")
 _OFFICE_KIND = rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/)(?=counc|cl|coun\.))?"
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
 _NO_OFFICE = rf"(?![\p{{L}}.]|\s+(?i:{CLLR})\b)"  # "The Lord Mayor, Councillor Ash" without its comma
-OFFICE = rf"(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
+_NO_INITIALS = r"(?!(?-i:CRS?|crs?)\b)"  # "CR Ash" is no councillor
+OFFICE = rf"{_NO_INITIALS}(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
 # "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
 _PARISH = r"(?!PC\b(?<=(?:\p{Lu}\p{Ll}+|\bthe)[ ]PC))"
 _COUNTY = r"(?!Sir\b(?<=\b(?:[Cc]yngor|[Yy])[ ]Sir))"  # "Cyngor Sir Ashby", "Neuadd y Sir": no knight
@@ -233,15 +234,16 @@ def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[
 
 def _name_length(words: Sequence[str], *, titled: bool) -> int:
     """How many capitalised words belong to a name, before post-nominal letters, a common word or a full stop."""
+    is_formal = titled or _INITIALS_CLOSED.fullmatch(words[0]) is not None
     for index, word in enumerate(words):
         lower = word.lower().rstrip(".")
         if index and is_post_nominal(word) and (titled or index > 1):
             return index
-        if index and lower in ("cllr", "cllrs"):  # "As Cllr Ash was leaving"
+        if index and lower in ("cllr", "cllrs", "cr", "crs"):  # "As Cllr Ash was leaving"
             return index
         if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
             return index
-        is_surname = lower in SURNAMES_TOO or (titled and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
+        is_surname = lower in SURNAMES_TOO or (lower in RARE_SURNAMES and is_formal and index == len(words) - 1 < 2)
         if lower in NEVER_NAMES and not is_surname and len(lower) > 1:
             return index - 1 if _follows_council_name(words, index, titled=titled) else index
         if lower in JOB_WORDS and not is_surname:

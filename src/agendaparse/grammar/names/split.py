@@ -73,10 +73,11 @@ _LINE_ENDS_OPEN = regex.compile(r"(?:[,;&(]|\b(?:and|a|ac|for|of|the)|[-–—])
 
 def split_list(text: str) -> Iterator[tuple[int, int, str]]:
     """Split a list outside brackets. Yield the start and end of each part, and the separator before it."""
-    closed = [match.span() for match in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text))]
+    closed = (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text))
+    inside = {at for match in closed for at in range(match.start() + 1, match.end())}
     start, separator = 0, ""
     for match in _SEPARATOR.finditer(text):
-        if any(low < match.start() < high for low, high in closed):
+        if match.start() in inside:
             continue
         kind = match.group().strip()
         if kind == "," and (initials_after_surname(text, match.start()) or _field_follows(text, start, match)):

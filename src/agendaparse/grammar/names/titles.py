@@ -11,6 +11,7 @@ MEMBER_TITLES: dict[str, str] = {
     "Cllr": "Cllrs",
     "Alderman": "Aldermen",
     "Bailie": "Bailies",
+    "Councilmember": "Councilmembers",
     "Cynghorydd": "Cynghorwyr",
     "Gynghorydd": "Gynghorwyr",  # after the Welsh soft mutation
 }
@@ -19,8 +20,8 @@ MEMBER_TITLES: dict[str, str] = {
 MEMBER_TITLE_WORDS = frozenset(title.lower() for title in (*MEMBER_TITLES, *MEMBER_TITLES.values()))
 """The same titles and plurals in lower case."""
 
-_SINGULAR = "|".join([*MEMBER_TITLES, r"Cyng\b"])
-_PLURAL = "|".join(MEMBER_TITLES.values())
+_SINGULAR = "|".join([*MEMBER_TITLES, r"Cyng\b", r"\b(?-i:Cr)\b"])  # "CR" is somebody's initials
+_PLURAL = "|".join([*MEMBER_TITLES.values(), r"\b(?-i:Crs)\b"])
 
 CLLR = f"(?:{_SINGULAR})"
 """The title of one member."""
@@ -34,5 +35,5 @@ ANY_CLLR = f"(?:{_PLURAL}|{_SINGULAR})"
 ANY_TITLE = f"(?:{_PLURAL}|{_SINGULAR}|Mrs|Mr|Ms|Miss|Dr)"
 """The title of one member or several, or a common honorific."""
 
-SHORT_TITLE = "(?:Cllrs|Cllr|Cyng|Gyng|Ald|Mrs|Mr|Ms|Dr)"
+SHORT_TITLE = "(?:Cllrs|Cllr|Crs|Cr|Cyng|Gyng|Ald|Mrs|Mr|Ms|Dr)"
 """An abbreviated title. A full stop after it does not end a sentence."""

@@ -8,7 +8,10 @@ OFFICES: dict[str, str] = {
     "coun.": "Coun.", "alderman": "Alderman", "ald.": "Ald.", "alderwoman": "Alderwoman", "mayor": "Mayor",
     "deputy mayor": "Deputy Mayor", "lord mayor": "Lord Mayor", "deputy lord mayor": "Deputy Lord Mayor",
     "provost": "Provost", "lord provost": "Lord Provost", "depute provost": "Depute Provost", "bailie": "Bailie",
-    "depute lord provost": "Depute Lord Provost",
+    "depute lord provost": "Depute Lord Provost", "acting mayor": "Acting Mayor", "vice mayor": "Vice Mayor",
+    "mayor pro tem": "Mayor Pro Tem", "deputy reeve": "Deputy Reeve", "cr": "Cr", "cr.": "Cr.",
+    "councilmember": "Councilmember", "council member": "Council Member", "councilman": "Councilman",
+    "councilwoman": "Councilwoman",
     "cynghorydd sir": "Cynghorydd Sir", "gynghorydd sir": "Gynghorydd Sir",
     "cynghorydd": "Cynghorydd", "gynghorydd": "Gynghorydd", "cyng.": "Cyng.", "cyng": "Cyng",
 }  # fmt: skip
@@ -17,6 +20,7 @@ OFFICES: dict[str, str] = {
 PLURAL_OFFICES: dict[str, str] = {
     "cllrs": "Cllr", "cllrs.": "Cllr.", "clrs": "Clr", "cclrs": "CClr", "ccllrs": "CCllr",
     "councillors": "Councillor", "councilors": "Councilor", "aldermen": "Alderman", "bailies": "Bailie",
+    "crs": "Cr", "crs.": "Cr.", "councilmembers": "Councilmember", "council members": "Council Member",
     "cynghorwyr": "Cynghorydd", "gynghorwyr": "Cynghorydd",
 }  # fmt: skip
 """Offices printed once for many names, and their singular."""
@@ -25,7 +29,7 @@ CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd|ch?athaoirleach)"
 """Who presides, as a pattern."""
 
 OFFICE_KINDS: tuple[str, ...] = (
-    "county borough", "county", "district", "borough", "city", "town", "parish", "ward", "community",
+    "county borough", "county", "district", "borough", "city", "town", "parish", "ward", "community", "regional",
 )  # fmt: skip
 """Words that may come before "Councillor" as part of the office."""
 
@@ -96,7 +100,7 @@ JOB_WORDS: frozenset[str] = frozenset(
     headteacher practitioner editor journalist reporter partner trustee mace-bearer pcso member
     clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif weithredwr cyfreithiwr
     co-chair deputies whip tutor nurse archivist rfo
-    speaker attendant sheriff invitee""".split()
+    speaker attendant sheriff invitee attorney recorder ceo cao cfo""".split()
 )
 """Words of which a job title contains at least one, in lower case."""
 

@@ -17,6 +17,8 @@ from agendaparse.grammar.attendance.declarations import (
     read_listed_interest,
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.roles.minutes.flatten.paper import blocks_of_table
@@ -43,6 +45,12 @@ class DeclaredInterest:
     interests: list[str] = field(default_factory=list)
     sources: list[Block | Cell] = field(default_factory=list)
 
+    def add(self, interest: str | None, sources: Sequence[Block | Cell]) -> None:
+        """Record another declaration by the same person or group."""
+        if interest and interest not in self.interests:
+            self.interests.append(interest)
+        self.sources.extend([source for source in sources if source not in self.sources])
+
 
 def label_declarations(title: str | None, body: Sequence[Block], names: Sequence[PersonText]) -> list[DeclaredInterest]:
     """Find the declarations in an item, one for each person.
@@ -57,8 +65,15 @@ def label_declarations(title: str | None, body: Sequence[Block], names: Sequence
         found = _in_declarations_item(body, names, names_suffice=APOLOGIES_TITLE.search(title) is None)
     else:
         found = (one for block in body if block.table is None for one in _in_block(block, names, strict=True))
+    by_surname: dict[str, list[DeclaredInterest]] = {}
     for declaration, sources in found:
-        _merge(declared, declaration, sources)
+        namesakes = by_surname.setdefault(surname(declaration.person.name) if declaration.person else "", [])
+        own = next((one for one in namesakes if _is_same_declarer(one, declaration)), None)
+        if own is None:
+            own = DeclaredInterest(declaration.person, declaration.who)
+            namesakes.append(own)
+            declared.append(own)
+        own.add(declaration.interest, sources)
     return declared
 
 
@@ -70,6 +85,8 @@ def _in_declarations_item(
     for at, block in enumerate(_with_members_joined(body)):
         if block.table is not None:
             yield from _in_table(block.table, names)
+            continue
+        if parse_side(block.text) is not None:  # the voters on a motion
             continue
         listed = only_people(block.text.removesuffix(" and").rstrip(";,")) if shared or at == 0 else []
         if shared is None:
@@ -95,8 +112,9 @@ def _with_members_joined(body: Sequence[Block]) -> Iterator[Block]:
             block = replace(block, text=f"{block.label} - {block.text}")
         text = block.text
         is_interest = block.bullet or _DASH.match(text) or _ITEM_REFERENCE.match(text) or NAMED_INTEREST.search(text)
-        if above is not None and is_interest and is_person_name(above.text) and not only_people(text):
-            joined = f"{above.text} - {_DASH.sub('', text, count=1) if _DASH.match(text) else text}"
+        name = above.text.rstrip(": ") if above is not None else ""
+        if above is not None and is_interest and is_person_name(name) and not only_people(text):
+            joined = f"{name} - {_DASH.sub('', text, count=1) if _DASH.match(text) else text}"
             yield replace(block, text=joined, sources=above.sources + block.sources)
         else:
             yield block
@@ -131,17 +149,6 @@ def _members_in_cell(text: str) -> list[PersonText]:
     if people := parse_people(text):
         return people
     return [replace(person, office=None) for person in parse_people(f"Councillors: {text}")]
-
-
-def _merge(declared: list[DeclaredInterest], found: DeclarationText, sources: Sequence[Block | Cell]) -> None:
-    """Add a declaration to the earlier one by the same person or group, or else as a new one."""
-    own = next((one for one in declared if _is_same_declarer(one, found)), None)
-    if own is None:
-        own = DeclaredInterest(found.person, found.who)
-        declared.append(own)
-    if found.interest and found.interest not in own.interests:
-        own.interests.append(found.interest)
-    own.sources.extend([source for source in sources if source not in own.sources])
 
 
 def _is_same_declarer(known: DeclaredInterest, found: DeclarationText) -> bool:

@@ -21,6 +21,7 @@ _OPENED_MEETING = regex.compile(
                  (?:\s+of\s+the\s+(?:council|committee|meeting))?
     ) [,)]? \s+ (?:then\s+)? (?:\p{{Ll}}{{3,}}ed|spoke|began|said|gave|took) \b"""
 )
+_MENTIONS_CHAIR = regex.compile(CHAIR, regex.IGNORECASE)
 _MAYOR = regex.compile(
     r"""(?ix) (?:the\s+)? (?:(?:(?:his|her)\s+worship|right\s+\p{L}+|worshipful),?\s+)? (?:the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
@@ -45,13 +46,13 @@ def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
     if _has_chair(roster):
         return
     for block in blocks:
-        match = _OPENED_MEETING.search(block.text)
+        match = _OPENED_MEETING.search(block.text) if _MENTIONS_CHAIR.search(block.text) else None
         people = find_known(match["who"], roster.people, find_people(match["who"])) if match is not None else []
         if len(people) != 1:
             continue
         at = roster.find(people[0])
         if at is None and roster.entries:  # the list names those present besides the chair
-            roster.entries.insert(0, Attendee(people[0], "present", "chair", sources=list(block.sources)))
+            roster.put_first(Attendee(people[0], "present", "chair", sources=list(block.sources)))
             return
         if at is not None and roster.entries[at].status == "present":
             roster.entries[at].role = "chair"

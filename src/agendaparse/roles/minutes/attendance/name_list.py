@@ -77,7 +77,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
     for (person, lines), status in zip(found, _statuses(found, kind, all_members=names.all_members), strict=True):
         if status is None:
             continue
-        own = [line for line in lines if person.raw in line.text]
+        own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
         sources = [source for line in own or lines for source in line.block.sources]
         if status in ("apologies", "absent"):
             read_substitute_note(person, roster, sources)

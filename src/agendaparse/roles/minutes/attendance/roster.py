@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
+from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.known import find_known, find_same
 from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.models import AttendanceStatus
@@ -58,6 +59,7 @@ class Roster:
     choice: Choice[object] | None = field(default=None, compare=False, repr=False)
     unaccounted: list[str] = field(default_factory=list)
     failure: Exception | None = None
+    _by_surname: dict[str, list[int]] = field(default_factory=dict, init=False, compare=False, repr=False)
 
     @property
     def people(self) -> list[PersonText]:
@@ -67,9 +69,22 @@ class Roster:
             for one in self.entries
         ]
 
-    def find(self, person: PersonText) -> int | None:
-        """The index of a person's entry; None if there is none or several could be meant."""
-        return find_same(person, [one.person for one in self.entries])
+    def find(self, person: PersonText, status: AttendanceStatus | None = None) -> int | None:
+        """The index of a person's entry, of any status or of one; None if there is none or several could be meant."""
+        namesakes = self._by_surname.get(surname(person.name), ())
+        indexes = [at for at in namesakes if status in (None, self.entries[at].status)]
+        found = find_same(person, [self.entries[at].person for at in indexes])
+        return None if found is None else indexes[found]
+
+    def put_first(self, new: Attendee) -> None:
+        """Add a person who is in no list before all others."""
+        others, self.entries, self._by_surname = self.entries, [], {}
+        for one in (new, *others):
+            self._append(one)
+
+    def _append(self, new: Attendee) -> None:
+        self._by_surname.setdefault(surname(new.person.name), []).append(len(self.entries))
+        self.entries.append(new)
 
     def add(self, new: Attendee, *, list_start: int | None = None) -> None:
         """Add a statement, merged with an earlier one about the same person if the two agree.
@@ -83,13 +98,12 @@ class Roster:
             new.person = keyed[0]  # "Cllr Mrs AE joined the meeting"
         at = self.find(new.person)
         if at is None or self._is_namesake(new, at, list_start):
-            self.entries.append(new)
+            self._append(new)
             return
         known = self.entries[at]
         if _contradict(known.status, new.status) and not known.starred:
-            same_status = [one.person for one in self.entries if one.status == new.status]
-            if find_same(new.person, same_status) is None:
-                self.entries.append(new)
+            if self.find(new.person, new.status) is None:
+                self._append(new)
             return
         if (known.status, new.status) in _MORE_SPECIFIC or (known.starred and new.status == "apologies"):
             known.status = new.status
@@ -112,7 +126,7 @@ class Roster:
         at = self.find(person)
         if at is None:
             status = status_of(person, "present", among_councillors=True)
-            self.entries.append(Attendee(person, status, None, person.position, absent, sources))
+            self._append(Attendee(person, status, None, person.position, absent, sources))
         elif absent is not None:
             self.entries[at].substituting_for, self.entries[at].absent_sources = absent, sources
 
