@@ -48,16 +48,21 @@ def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) ->
 
 
 def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `attendance-unaccounted` if the attendance list has name-like words that belong to no attendee."""
-    words = outline.attendance.unaccounted
-    if not words:
-        return []
-    shown = ", ".join(words[:NAMES_SHOWN]) + (" …" if len(words) > NAMES_SHOWN else "")
+    """Report names in the attendance lists that belong to no attendee, and lists and statuses that are uncertain."""
+    roster = outline.attendance
+    unaccounted = [name for name in roster.unaccounted if name not in roster.rejected]
+    findings = (
+        ("attendance-unaccounted", "These words in the attendance list belong to no attendee", "words", unaccounted),
+        ("attendance-uncertain", "A list does not appear to be of people and was left out", "words", roster.rejected),
+        ("attendance-uncertain", "Another status is about as likely for", "people", roster.disputed),
+    )
     return [
         Diagnostic(
-            code="attendance-unaccounted",
-            message=f"These words in the attendance list belong to no attendee: {shown}",
+            code=code,
+            message=f"{finding}: {', '.join(names[:NAMES_SHOWN])}{' …' * (len(names) > NAMES_SHOWN)}",
             where=(ctx.cite_box(paper.first_page),),
-            counts={"words": len(words)},
+            counts={unit: len(names)},
         )
+        for code, finding, unit, names in findings
+        if names
     ]

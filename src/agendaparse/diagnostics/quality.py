@@ -40,6 +40,12 @@ ENTRIES = (
         "Compare `attendance` with the list on the page.",
     ),
     CatalogueEntry(
+        "attendance-uncertain",
+        "warning",
+        "Two readings of the attendance list give somebody different statuses, or a list was left out as implausible.",
+        "Compare `attendance` with the list on the page. Its text is in `Section.blocks`.",
+    ),
+    CatalogueEntry(
         "decision-unclaimed",
         "warning",
         "A minute or report has the wording of a decision or recommendation that was not extracted.",

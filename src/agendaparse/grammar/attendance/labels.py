@@ -88,7 +88,8 @@ _WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
 _LABEL_END = regex.compile(
     rf"""(?x) (?: \s* \( (?!{ANY_TITLE}\.?\s\p{{Lu}}) (?P<note>[^()]{{1,40}}) \)
           (?=\s*(?:[:;–—-]|$)) )?                                            # "Present (remotely):"
-    \s* (?P<mark> [:;]\s*[-–—]* | [-–—]+(?=\s|$) | \d{{1,3}}$ | \.?$ | ) \s*"""
+    \s* (?P<mark> [:;]\s*(?:\d{{1,3}}\s(?=[-–]\s))?[-–—]*                   # "Present: 5 - Ann Ash, ..."
+                | [-–—]+(?=\s|$) | \d{{1,3}}$ | \.?$ | ) \s*"""
 )
 _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
     ("also_present", regex.compile(r"under\s+standing\s+orders?[\s\d.]*(?::[-–—]*|$)", regex.IGNORECASE)),
@@ -110,6 +111,10 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         ),
     ),
     ("present", regex.compile(r"P R E S E N T\s*(?::[-–—]*|$)", regex.IGNORECASE)),
+    (
+        "attending",  # "Administration present:"; the posts of the people show what they are
+        regex.compile(r"\p{Lu}\p{L}{3,}+\s(?i:present|in\sattendance)\s*:[-–—]*"),
+    ),
     (
         "officer",  # "School Governor Services Clerk:"
         regex.compile(

@@ -190,7 +190,7 @@ DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
 """The title of an item in which interests are declared."""
 
 APOLOGIES_TITLE: regex.Pattern[str] = regex.compile(
-    r"apolog|absence|substitut|\battend(?:ance|ing|ees)\b|\bpresent\b|ymddiheur|presennol|roll\s+call|membership",
+    r"apolog|absence|regrets|substitut|\battend(?:ance|ing|ees)\b|\bpresent\b|ymddiheur|presennol|roll\s+call|membership",
     regex.IGNORECASE,
 )
 """The title of an item that records attendance."""

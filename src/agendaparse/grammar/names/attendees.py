@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import islice, pairwise, takewhile
@@ -77,6 +78,21 @@ def _without_firms(text: str, people: list[PersonText]) -> list[PersonText]:
 def is_formal(person: PersonText) -> bool:
     """Whether a name has an honorific or starts with an initial."""
     return person.honorific is not None or _INITIAL.fullmatch(person.name.partition(" ")[0]) is not None
+
+
+def is_confirmed(person: PersonText) -> bool:
+    """Whether a title, an initial, a role, a post or a party shows that some words are a name."""
+    return bool(person.office or person.role or person.position or person.party) or is_formal(person)
+
+
+def is_plausible_list(people: Sequence[PersonText], strays: int) -> bool:
+    """Whether some names are a list of people, and not capitalised words picked out of headings or running text.
+
+    Args:
+        people: The names.
+        strays: The number of lines among them that name nobody.
+    """
+    return 2 * sum(map(is_confirmed, people)) >= len(people) or strays <= sum(" " in one.name for one in people)
 
 
 def _is_name_alone(person: PersonText) -> bool:

@@ -28,9 +28,11 @@ _KEY_AND_POST = regex.compile(  # "(AA) Clerk"
     r"\(\p{Lu}[\p{L}.]{0,5}\)\s+(?i:clerk|rfo|chair\w*|vice[\s-]chair\w*|secretary|treasurer|conven[eo]r)\b.{0,40}$"
 )
 _ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
+_INITIAL = regex.compile(r"\p{Lu}\.")
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")
 _MAX_NAME_LENGTH = 60  # characters in an organisation's name
 _VOWELS = frozenset("AEIOUY")
+_ENDS_ORGANISATION = frozenset("association club company foundation limited llp ltd plc society trust".split())
 _SMALL_WORDS = ("", "and", "of", "for", "the", "on", "in")
 
 
@@ -44,7 +46,8 @@ def name_after_title(segment: str) -> int:
         last = words[at - 1].lower().strip(".,")
         title = " ".join(words[:at])
         role = parse_role(title) is not None  # "Vice chair Olu Moss"
-        if role or last in JOB_WORDS or last.partition("-")[0] in JOB_WORDS:
+        has_initial = last in NEVER_NAMES and _INITIAL.fullmatch(words[at]) is not None  # "Head of Finance A. Ash"
+        if role or has_initial or last in JOB_WORDS or last.partition("-")[0] in JOB_WORDS:
             return len(title) + 1 if (role or is_job_title(title)) and name_shaped(" ".join(words[at:])) else 0
     return 0
 
@@ -55,7 +58,7 @@ def separate_post(line: str) -> str:
     For example "Adam Birch Secretary" and "Olu Moss Member of the Public". Use it only under an attendance label.
     """
     name, colon, post = line.partition(":")
-    if colon and TITLED_NAME.fullmatch(name.strip()) and " " in name.strip():  # "Councillor Ann Ash: Hazelmoor Trust"
+    if colon and "\t" not in name and TITLED_NAME.fullmatch(name.strip()):  # "Councillor Ann Ash: Hazelmoor Trust"
         return f"{name.strip()}\t{post.strip()}"
     words = line.split() if _ONE_POST.search(line) is None else []
     for at in range(2, min(5, len(words))):
@@ -78,6 +81,8 @@ def _starts_post(words: Sequence[str], in_capitals: bool) -> bool:
     word, lower = words[0], words[0].strip("().").lower()
     if not word[0].isupper():
         return _KEY_AND_POST.match(" ".join(words)) is not None
+    if lower in _ENDS_ORGANISATION:  # "Hazel Moor Trust", but "Ann Ash Trust Secretary"
+        return any(one.lower() in JOB_WORDS for one in words[1:3])
     if lower in SURNAMES_TOO:
         return lower in JOB_WORDS or "".join(words[1:2]).strip("(),.").lower() in JOB_WORDS
     if lower in JOB_WORDS or lower in NEVER_NAMES or parse_role(lower) is not None or "&" in word:

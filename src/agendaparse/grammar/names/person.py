@@ -85,7 +85,7 @@ MEMBERS: WordList[str] = WordList("members")
 _OFFICE_KIND = rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/)(?=counc|cl|coun\.))?"
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
 _NO_OFFICE = rf"(?![\p{{L}}.]|\s+(?i:{CLLR})\b)"  # "The Lord Mayor, Councillor Ash" without its comma
-_NO_INITIALS = r"(?!(?-i:CRS?|crs?)\b)"  # "CR Ash" is no councillor
+_NO_INITIALS = r"(?!(?-i:CRS?|crs?|Cr(?<=Wg\sCr))\b)"  # "CR Ash" and "Wg Cr Ash" are no councillors
 OFFICE = rf"{_NO_INITIALS}(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
 # "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
 _PARISH = r"(?!PC\b(?<=(?:\p{Lu}\p{Ll}+|\bthe)[ ]PC))"

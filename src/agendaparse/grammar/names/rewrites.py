@@ -7,10 +7,17 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import clean_title, is_capitalised_surname
-from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, is_post_nominal, name_shaped
+from agendaparse.grammar.names.person import (
+    HONORIFIC,
+    TITLED_NAME,
+    is_job_title,
+    is_post_nominal,
+    name_shaped,
+    parse_role,
+)
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.names.words import CHAIR, PARTIES
 from agendaparse.grammar.text import contains_any
 
 Replacement = str | Callable[[regex.Match[str]], str]
@@ -40,6 +47,10 @@ def _is_acronym(letters: str, name: str) -> bool:
     return len(letters) == 3 and not is_post_nominal(letters) and name.istitle() and name_shaped(name)
 
 
+def _is_nickname(word: str, surname: str) -> bool:
+    return name_shaped(f"{word} {surname}") and word.lower() not in PARTIES and parse_role(word) is None
+
+
 ROLE_BEFORE_NAME = regex.compile(rf"\((?i:(?:(?:vice|deputy)[ -]?)?{CHAIR})\)(?=\s\p{{Lu}})")
 """The role in "(Chair) Ann Ash"."""
 
@@ -59,6 +70,19 @@ _REWRITES = (
         rf"""(?=\p{{Lu}}{{1,2}}[ .]) (?<= (?: ^ | [,;:] | \s& | \b(?:and|{CLLRS}\.?|M(?:r|rs|s|iss)\.?) ) [ ]* )
         {_INITIALS_AND_SURNAME.pattern} (?:[ ]{_INITIALS_AND_SURNAME.pattern})+""",
         lambda names: ", ".join(_INITIALS_AND_SURNAME.findall(names.group())),
+    ),
+    _rewrite(  # "Cllr Robert (Bob) Ash"
+        '(|"|“',
+        rf"""(?<= \b (?:{CLLR}|M(?:r|rs|s|iss)) \.? [ ] \p{{Lu}}\p{{Ll}}+ )
+        [ ] [("“] (?P<nickname>\p{{Lu}}\p{{Ll}}+) [)"”]
+        [ ] (?P<surname>{_WORD}++) (?= \.?$ | [,;] | [ ](?:\(|and\b) )""",
+        _only_if(lambda one: _is_nickname(one["nickname"], one["surname"]), r" \g<surname> (\g<nickname>)"),
+    ),
+    _rewrite(  # "Director - Mr A Ash Head of Parks - Ms B Elm"
+        " - | – ",
+        rf"""[ ] (?= \p{{Lu}}[^-–,;()\n]{{3,60}} (?:[ ][-–]|,) [ ] {HONORIFIC}[ ] )
+        (?<= [ ][-–][ ] {HONORIFIC} [ ] {_WORD}*\.? [ ] {_WORD}+ [ ] )""",
+        "\n",
     ),
     _rewrite(  # "Councillors A and B Ash"
         "and|&",
@@ -142,9 +166,11 @@ _REWRITES = (
 )
 
 
-_POST_AND_HOLDER = regex.compile(  # "Director, Parks and Leisure (Ms A Ash),"
-    rf"""(?x) (?P<post> \p{{Lu}} (?:[^();:]|\((?!{HONORIFIC}\s)[^()]{{2,40}}\)(?=\s\()){{2,160}}? ) ,? \s*
-    \( (?P<name>[^(),;]{{4,50}}) \) (?: \s*[,;]?\s+(?:and\s+)?(?:the\s+)? | \.?$ )"""
+_IN_LONG_POST = regex.compile(r"[,:&]|\s[-–]\s|\sand\s")  # at which a list would be split
+_POST_AND_HOLDER = regex.compile(  # "Director, Parks and Leisure (Ms A Ash) (Item 4),"
+    rf"""(?x) (?P<post> \p{{Lu}} (?:[^();]|\((?!{HONORIFIC}\s)[^()]{{2,40}}\)(?=\s\()){{2,160}}? ) ,? \s*
+    \( (?P<name>[^(),;]{{4,50}}) \) (?: \s \( (?i:(?:for\s)?items?|part|from|until|via) \b [^()]* \) )?
+    (?: \s*[,;]?\s+(?:and\s+)?(?:the\s+)? | \.?$ )"""
 )
 
 
@@ -154,20 +180,25 @@ def _with_names_first(text: str) -> str:
     entries: list[regex.Match[str]] = []
     while (entry := _POST_AND_HOLDER.match(joined, entries[-1].end() if entries else 0)) and _names_holder(entry):
         entries.append(entry)
-    if not entries or entries[-1].end() < len(joined) or not any("," in one["post"] for one in entries):
+    if not entries or entries[-1].end() < len(joined) or not any(_IN_LONG_POST.search(one["post"]) for one in entries):
         return text
     return "\n".join(f"{one['name']}\t{clean_title(one['post'])}" for one in entries)
 
 
 def _names_holder(entry: regex.Match[str]) -> bool:
-    is_name = TITLED_NAME.fullmatch(entry["name"]) is not None or name_shaped(entry["name"])
-    first_part = entry["post"].partition(",")[0]
-    return is_name and is_job_title(first_part) and TITLED_NAME.search(entry["post"]) is None
+    """Whether a bracket holds a name, and the words before it are a post. Before "(Mr Ash)" any words are."""
+    titled, post = TITLED_NAME.fullmatch(entry["name"]), entry["post"]
+    first_part, colon, _ = post.partition(",")[0].partition(":")
+    if TITLED_NAME.search(post) is not None or (colon and not is_job_title(first_part)):  # a label is no post
+        return False
+    if titled is not None and not titled["office"]:
+        return not name_shaped(first_part)
+    return (titled is not None or name_shaped(entry["name"])) and is_job_title(first_part)
 
 
 def regularise(text: str) -> str:
     """Apply each rewrite to a list of people, in order."""
-    if "(" in text and "," in text:
+    if "(" in text:
         text = _with_names_first(text)
     for triggers, pattern, replacement in _REWRITES:
         if contains_any(text, triggers):

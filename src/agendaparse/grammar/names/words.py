@@ -100,7 +100,7 @@ JOB_WORDS: frozenset[str] = frozenset(
     headteacher practitioner editor journalist reporter partner trustee mace-bearer pcso member
     clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif weithredwr cyfreithiwr
     co-chair deputies whip tutor nurse archivist rfo
-    speaker attendant sheriff invitee attorney recorder ceo cao cfo""".split()
+    speaker attendant sheriff invitee reeve attorney recorder ceo cao cfo""".split()
 )
 """Words of which a job title contains at least one, in lower case."""
 
@@ -174,7 +174,7 @@ SURNAMES_TOO: frozenset[str] = frozenset(
     towers vale vicar ward way wells west wood woods close bank speaker bishop pope priest knight king
     chaplain nurse wharf mill mills port day week winter summer best major case law price field waters
     monday friday april june august young guest first fairweather bond cannon constable sergeant head warden clerk
-    provost""".split()
+    provost reeve""".split()
 )
 """Everyday words that are surnames too: a name may contain one when something else shows that it is a name."""
 

@@ -40,7 +40,8 @@ def _fit_rows(rows: Sequence[Sequence[Cell]], model: Sequence[Cell]) -> list[Cel
     """The cells in the columns of a model row; None if a cell with content has no column to itself."""
     cells: list[Cell] = []
     for index, row in enumerate(rows):
-        spans = [range(at, at + 1) if len(row) == len(model) else _span(cell, model) for at, cell in enumerate(row)]
+        in_step = len(row) == len(model) and all(_shared_columns(*pair) >= 0 for pair in zip(row, model, strict=True))
+        spans = [range(at, at + 1) if in_step else _span(cell, model) for at, cell in enumerate(row)]
         taken: set[int] = set()
         for cell, span in sorted(zip(row, spans, strict=True), key=lambda pair: not _has_content(pair[0])):
             if span and taken.isdisjoint(span):
@@ -62,10 +63,15 @@ def _span(cell: Cell, model: Sequence[Cell]) -> range:
 
 def _overlap(cell: Cell, column: Cell) -> float:
     """The share of a model cell's width that a cell covers: on the page if both are drawn, else in columns."""
-    shared = min(cell.column + cell.colspan, column.column + column.colspan) - max(cell.column, column.column)
+    shared = _shared_columns(cell, column)
     if shared > 0 and cell.box is not None and column.box is not None and cell.box.overlap_x(column.box) > 0:
         return cell.box.overlap_x(column.box) / column.box.width
     return max(shared, 0) / column.colspan
+
+
+def _shared_columns(a: Cell, b: Cell) -> int:
+    """How many columns two cells have in common; negative for the number between them."""
+    return min(a.column + a.colspan, b.column + b.colspan) - max(a.column, b.column)
 
 
 def _has_content(cell: Cell) -> bool:

@@ -13,7 +13,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, Box
 from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
+from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.members import (
     ends_list,
     has_initials,
@@ -42,6 +44,7 @@ MAX_STRAY_ROWS = 1  # consecutive rows without a name that do not end a section
 RIGHT_EDGE_TOLERANCE = 1.0  # points by which the cells of a right-aligned column may differ
 NAME_COLUMN_SHARE = 0.75  # of the cells of a later column that must be names
 MAX_GAP = 4.0  # line heights of empty space after which a name needs a title to belong to the list
+_ENDS_WITH_NUMBER = regex.compile(r"\s\d{1,3}$")
 
 
 class ListedMember(NamedTuple):
@@ -95,6 +98,7 @@ class _MembershipList:
     sections: list[_MembershipSection] = field(default_factory=list)
     active: list[_MembershipSection] = field(default_factory=list)
     headed: bool = False
+    strays: int = 0  # rows between those with names
     page: int = 0
 
     def section_at(self, segment: TextCell) -> _MembershipSection | None:
@@ -106,9 +110,17 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     lists = (one for _, part in groupby(lines, key=is_before_items) for one in _read_lists(rows_of_lines(list(part))))
     for found in sorted(lists, key=lambda one: not one.headed):
         members = _members(found)
-        if len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING):
+        is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
+        if is_long_enough and _is_plausible(found, members):
             return members
     return []
+
+
+def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:
+    """Whether a list is of people. Names without titles must fill most of the lines that they are taken from."""
+    rows = [row for section in found.sections for row in section.rows]
+    numbered = sum(_ENDS_WITH_NUMBER.search(row[-1].text) is not None for row in rows)  # as in a table of contents
+    return is_plausible_list([member.person for member in members], found.strays + 2 * numbered)
 
 
 def _read_lists(rows: Sequence[list[TextCell]]) -> list[_MembershipList]:
@@ -236,6 +248,7 @@ def _add_row(
     """Give a section its share of a row, or end the section if that names nobody."""
     ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
     if not ended and any(_is_listed(section, cell, below) for cell in cells):
+        found.strays += section.strays
         section.rows.append(cells)
         section.strays, section.trusted, found.page = 0, True, cells[0].page
         if section.fallback is not None:

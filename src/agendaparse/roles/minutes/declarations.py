@@ -16,8 +16,8 @@ from agendaparse.grammar.attendance.declarations import (
     only_people,
     read_listed_interest,
 )
-from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
 from agendaparse.grammar.names.titles import ANY_CLLR

@@ -65,7 +65,7 @@ def test_names_beside_names(rows: tuple[str, ...]) -> None:
 
 
 def test_an_unknown_label_ends_the_list_above_it() -> None:
-    found = attendance_of("Present:|Ann Ash|Member", "|Olu Birch|Member", "Invited:|Wei Lime|Member")
+    found = attendance_of("Present:|Ann Ash|Member", "|Olu Birch|Member", "Ramblers:|Wei Lime|Member")
     assert [one.person.name for one in found] == ["Ann Ash", "Olu Birch"]
 
 

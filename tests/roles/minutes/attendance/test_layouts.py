@@ -64,7 +64,7 @@ def test_names_without_a_status_are_kept_as_unaccounted():
     assert sorted(roster.unaccounted) == ["Ida Moss", "Mr K Lowe"]
 
 
-def test_a_reading_that_accounts_for_every_name_has_no_runner_up():
+def test_readings_that_agree_leave_no_doubt():
     roster = label_minutes(paper_from_diagram(CASES["lists side by side"].split("--> ")[0]).items).attendance
     assert (roster.choice.best.name, roster.choice.margin, roster.unaccounted) == ("rows", None, [])
 

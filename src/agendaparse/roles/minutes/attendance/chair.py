@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import find_people
+from agendaparse.grammar.names.person import OFFICE
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.roles.minutes.attendance.elections import Election
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
@@ -19,9 +20,11 @@ _OPENED_MEETING = regex.compile(
     rf"""(?ix) (?: (?<!vice[\s-]) \b {CHAIR} [\s,(:]+ {_WHO}                   # "The Chair, Cllr Ash, welcomed all"
                | {_WHO} \s* [,(] \s* (?:as\s+)? (?:the\s+)? {CHAIR}           # "Cllr Ash, as Chair, opened"
                  (?:\s+of\s+the\s+(?:council|committee|meeting))?
-    ) [,)]? \s+ (?:then\s+)? (?:\p{{Ll}}{{3,}}ed|spoke|began|said|gave|took) \b"""
+    ) [,)]? \s+ (?:then\s+)? (?:\p{{Ll}}{{3,}}ed|spoke|began|said|gave|took) \b
+    | \b (?={OFFICE}) (?P<who>[^,;:()]{{3,40}}?) \s+ called \s+ the \s+ (?:\w+\s+){{0,2}} meeting \s+ to \s+ order
+    | \b called \s+ to \s+ order \b [^;]{{0,30}}? \b by \s+ (?={OFFICE}) (?P<who>[^,;:()]{{3,30}})"""
 )
-_MENTIONS_CHAIR = regex.compile(CHAIR, regex.IGNORECASE)
+_MENTIONS_CHAIR = regex.compile(rf"{CHAIR}|to\s+order", regex.IGNORECASE)
 _MAYOR = regex.compile(
     r"""(?ix) (?:the\s+)? (?:(?:(?:his|her)\s+worship|right\s+\p{L}+|worshipful),?\s+)? (?:the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""

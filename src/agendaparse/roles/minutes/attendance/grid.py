@@ -24,19 +24,22 @@ from agendaparse.grammar.names.cells import (
     may_be_ward,
 )
 from agendaparse.grammar.names.job_titles import name_after_title
-from agendaparse.grammar.names.person import TITLED_NAME, is_job_title
+from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, name_shaped, parse_role
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.roles.minutes.attendance.list_lines import is_staff_label, is_unknown_label
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
+MIN_DESCRIBED = 3  # names with words after them, from which a block has a pattern
 SORTED_SHARE = 0.7  # share of neighbours in alphabetical order from which a list is sorted
 MIN_SORTED = 4  # names from which alphabetical order is evidence of the reading order
 WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")
-_MORE_PEOPLE = regex.compile(rf"[;(]|\b{ANY_TITLE}\b")
+_AFTER_NAME = regex.compile(r"(?:,|\s[-–—])\s(?![^()]*\))")
+_BETWEEN_NAMES = regex.compile(r",\s")
+_MORE_PEOPLE = regex.compile(rf"[;(]|\b{ANY_TITLE}\b|,$")
 _BUSINESS_HEADER = regex.compile(  # of the table that holds the minutes themselves
     r"(?:(?:item|action|point|what|who|when|minute|subject|no\.)s?[\s/]*){2,}", regex.IGNORECASE
 )
@@ -82,15 +85,18 @@ class AttendanceGrid:
     headings: list[str]
 
 
-def read_grid(rows: Sequence[ListRow]) -> AttendanceGrid:
-    """Read the rows of one section."""
+def read_grid(rows: Sequence[ListRow], *, gives_organisations: bool = False) -> AttendanceGrid:
+    """Read the rows of one section. `gives_organisations` says that the block puts organisations after names."""
     rows = _with_offices(list(takewhile(lambda row: not _BUSINESS_HEADER.fullmatch(row.text), rows)))
     headers = [span for span in rows[0].spans if is_column_header(span.text)] if rows else []
     rows, headings = _without_headings(rows)
     columns = _columns(rows)
     cells = _join_wrapped(rows, columns)
     described = _description_columns(cells, columns, headers)
-    return AttendanceGrid(_with_posts_after_commas(_in_reading_order(_attach_posts(cells, described))), headings)
+    names = _in_reading_order(_attach_posts(cells, described))
+    return AttendanceGrid(
+        _with_posts_split_off(names) if gives_organisations or _gives_posts(names) else names, headings
+    )
 
 
 def _with_offices(rows: Sequence[ListRow]) -> list[ListRow]:
@@ -246,12 +252,12 @@ def _description_columns(
     for at, column in enumerate(texts):
         if titled[at] or not column:
             continue
+        headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
         if any(before not in described and texts[before] for before in range(at)):
-            headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
             beside_titles = any(titled[before] and len(texts[before]) > 1 for before in range(at))
             describes = headed or beside_titles or _describes_names_before(column)
         else:
-            describes = _describes_names_after(column, texts)
+            describes = headed or _describes_names_after(column, texts)
         if describes:
             described.add(at)
     return described
@@ -307,8 +313,9 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
 
 
 def _is_linked(name: GridCell, cell: GridCell) -> bool:
-    """Whether a dash joins a cell to a titled name. After other text ("Leader - Ann Ash") the cell is the name."""
-    return cell.span.after_dash and is_titled(name.span.text)
+    """Whether a cell is linked to a full name. After other text ("Leader - Ann Ash") the cell is the name."""
+    text = name.span.text
+    return cell.span.describes and (is_titled(text) or (" " in text and is_one_person(text)))
 
 
 def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
@@ -322,19 +329,36 @@ def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
             above.append(cell.span, cell.last_row)
 
 
-def _with_posts_after_commas(cells: list[GridCell]) -> list[GridCell]:
-    """Where most lines are "Name, Post", read the other lines so too, even if their post looks like a name."""
+def gives_organisations(rows: Sequence[ListRow]) -> bool:
+    """Whether many lines of a block have the form "Ann Ash, Hazelmoor Trust"."""
+    after_names = [parts[1] for row in rows if (parts := _name_and_rest(row.spans[-1].text)) is not None]
+    known = sum(is_description(text) and not is_job_title(text) and not parse_role(text) for text in after_names)
+    return len(after_names) >= MIN_DESCRIBED and known >= DESCRIPTION_SHARE * len(after_names)
+
+
+def _gives_posts(cells: Sequence[GridCell]) -> bool:
+    """Whether most lines of a list have the form "Name, Post"."""
     texts = [cell.span.text for cell in cells]
     with_posts = sum(is_one_person(text) and _POST_SEPARATOR.search(text) is not None for text in texts)
     with_posts += sum(map(_has_post_and_organisation, texts)) if with_posts else 0
-    if 2 * with_posts < len(cells) or with_posts < 2:
-        return cells
+    return 2 * with_posts >= len(cells) and with_posts > 1
+
+
+def _with_posts_split_off(cells: list[GridCell]) -> list[GridCell]:
+    """Read what follows each name as its post or organisation, even if that looks like a name."""
     for cell in cells:
-        name, _, post = cell.span.text.partition(", ")
-        if " " in name and is_one_person(name) and is_prose(cell.span.text) and not _MORE_PEOPLE.search(post):
-            cell.posts.insert(0, replace(cell, span=replace(cell.span, text=post), posts=[]))
-            cell.span = replace(cell.span, text=name)
+        if is_prose(cell.span.text) and (parts := _name_and_rest(cell.span.text)) is not None:
+            cell.posts.insert(0, replace(cell, span=replace(cell.span, text=parts[1]), posts=[]))
+            cell.span = replace(cell.span, text=parts[0])
     return cells
+
+
+def _name_and_rest(text: str) -> tuple[str, str] | None:
+    """Split a line after the full name that it starts with, unless the rest is clearly more people."""
+    name, *rest = _AFTER_NAME.split(text, maxsplit=1)
+    if not rest or " " not in name or _MORE_PEOPLE.search(rest[0]) or not is_one_person(name):
+        return None
+    return None if sum(map(name_shaped, _BETWEEN_NAMES.split(rest[0]))) > 1 else (name, rest[0])
 
 
 def _has_post_and_organisation(text: str) -> bool:

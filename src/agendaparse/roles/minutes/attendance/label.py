@@ -37,7 +37,6 @@ from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.readings import choose_attendance
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
-from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
 from agendaparse.roles.minutes.attendance.status import status_of
 from agendaparse.roles.minutes.attendance.substitute_table import read_substitute_table
 
@@ -47,11 +46,13 @@ if TYPE_CHECKING:
 OPENING_ITEMS = 3  # the first items, in which the chair is named and untitled ones may record attendance
 TITLE_BLOCKS = 4  # the first blocks, which name the body that met
 MAX_TITLE_LENGTH = 120  # characters in the title of an item on attendance
-_ABSENCE = regex.compile(r"apolog|ymddiheur|absence", regex.IGNORECASE)
+_ABSENCE = regex.compile(r"apolog|ymddiheur|absence|regrets", regex.IGNORECASE)
 _PRESENCE = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|\broll\b", regex.IGNORECASE)
 _SUBSTITUTES = regex.compile(r"\breserves?\b|substitut|alternate|eilydd|membership|temporary\s+appoint", regex.I)
 _MINUTES = regex.compile(r"\bminutes\b|\bcofnodion\b", regex.IGNORECASE)
-_OPENING = regex.compile(r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair", regex.IGNORECASE)
+_OPENING = regex.compile(
+    r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair|to\s+order|quorum", regex.IGNORECASE
+)
 _RECORDS_ABSENCE = regex.compile(
     r"\bapolog(?:y|ies)\b.{0,60}\b(?:from|behalf)\b|\b(?:substitut(?:e|ed|ing)|deputising)\s+for\b", regex.IGNORECASE
 )
@@ -196,21 +197,20 @@ def _read_lists_in_item(
     roster: Roster,
     kind: AttendanceKind | None = None,
 ) -> None:
-    """Read the body of an item as an attendance block. Competing readings are made only if it has columns."""
-    tables = _tables_of(body, tables)
-    if _has_columns(body, tables, heading):
-        lines = choose_attendance(body, tables, kind).best.value.lines
+    """Read the body of an item as an attendance block."""
+    if _is_as_printed(body, heading):
+        best = choose_attendance(body, _tables_of(body, tables), kind, in_item=True).best.value
+        lines = best.lines
+        roster.disputed += best.roster.disputed
     else:
         lines = classify_lines(paragraph_lines(body))
     read_lists(lines, roster, kind)
 
 
-def _has_columns(body: Sequence[Block], tables: Sequence[Table], heading: OutlineItem) -> bool:
-    """Whether the body of an item has text side by side, and does not share a block with the heading."""
+def _is_as_printed(body: Sequence[Block], heading: OutlineItem) -> bool:
+    """Whether the body of an item shares no block with its heading, so that it can be read again from the page."""
     titles = {id(source) for source in sources_of(heading.sources)}
-    if any(id(source) in titles for source in sources_of(body)):
-        return False
-    return any(len(row.spans) > 1 for row in printed_rows(body) or cell_rows(body, tables))
+    return not any(id(source) in titles for source in sources_of(body))
 
 
 def _read_substitutes(heading: OutlineItem, tables: Sequence[Table], roster: Roster) -> None:

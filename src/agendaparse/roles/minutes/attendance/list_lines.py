@@ -12,9 +12,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import (
     AttendanceKind,
     attendance_label,
+    has_only_label_words,
     is_label,
     join_scattered_label,
     label_before_names,
+    names_a_status,
     split_at_labels,
 )
 from agendaparse.grammar.names.attendees import INITIALLED, people_listed
@@ -61,9 +63,13 @@ _QUALIFIED_APOLOGY = regex.compile(
 _ATTENDED_AS_VISITOR = regex.compile(
     r"\b(?:also\s+attended|attended\s+(?:the\s+meeting\s+)?as\s+(?:an\s+)?observers?)\b"
 )
-_AND_THE_FOLLOWING = regex.compile(  # "Mayor Ash in the Chair, and the following Councillors:"
-    rf"(?<!\s)[,;]?\s(?:and|together\swith)\sthe\s(?:following|undermentioned)\s(?=(?:{ANY_CLLR}|Members)\s?:)"
+_AND_THE_FOLLOWING = regex.compile(
+    rf"""(?x) (?<!\s) [,;]? \s (?:and|(?:together\s)?with) \s the \s (?:following|undermentioned) \s
+    (?= (?:{ANY_CLLR}|Members) \s? :                    # "Mayor Ash in the Chair, and the following Councillors:"
+      | (?:\p{{L}}+\s){{0,3}} (?:present|in\sattendance) : )    # "... with the following members present:"
+    """
 )
+_STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
@@ -71,7 +77,10 @@ _LAST_PHRASE = regex.compile(r"(?:^|[,;.]\s)(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\
 _MEMBER_WORDS = regex.compile(
     rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
-_NOT_ATTENDING = regex.compile(r"\b(?:contact|cop(?:y|ies)|circulat\w+|distribut\w+|late(?:ness)?)\b", regex.IGNORECASE)
+_NOT_ATTENDING = regex.compile(
+    r"""(?ix) \b (?: contact | cop(?:y|ies) | circulat\w+ | distribut\w+ | late(?:ness)?
+                   | move[dr] | propose[dr] | seconde[dr] ) \b"""
+)
 _VERB = regex.compile(
     r"""(?x) \b (?: apologi[sz]ed|asked|advised|agreed|confirmed|declared|explained|gave|had|has|is|are|may|noted|opened
                  | proposed|reported|said|started|thanked|took|was|were|welcomed|will|would
@@ -140,6 +149,8 @@ def _with_joined_labels(lines: Iterable[ListLine]) -> list[ListLine]:
         above = found[-1].text if found else ""
         if above.endswith(":") and is_staff_label(above) and is_one_person(line.text) and not is_label(above):
             found[-1] = replace(line, block=replace(line.block, text=f"{above} {line.text}"), is_entry=False)
+        elif _is_wrapped_label(above, line.text):
+            found[-1] = replace(found[-1], block=replace(line.block, text=f"{above} {line.text}"), is_entry=False)
         elif len(found) > 1 and _completes_label(found[-2].text, line.text):  # a label in the margin, around its names
             found[-2] = replace(found[-2], block=replace(found[-2].block, text=f"{found[-2].text} {line.text}"))
         elif (start := _wrapped_label_start(above, line.text)) is not None:
@@ -149,6 +160,15 @@ def _with_joined_labels(lines: Iterable[ListLine]) -> list[ListLine]:
         else:
             found.append(line)
     return found
+
+
+def _is_wrapped_label(above: str, below: str) -> bool:
+    """Whether a line is the start of a label, or only qualifies the label on the next line: "Also" / "Present:"."""
+    if not has_only_label_words(above) or names_a_status(above) or ":" in above or parse_role(above) is not None:
+        return False
+    if is_label(above):
+        return _STATUS_FIRST.match(below) is not None
+    return attendance_label(f"{above} {below}") is not None or has_only_label_words(below)
 
 
 def _completes_label(start: str, end: str) -> bool:
@@ -184,6 +204,12 @@ def names_councillors(text: str) -> bool:
     if _COUNCILLORS.match(text) is None:
         return False
     return sum(one.office is not None for one in people_listed(text)) >= MIN_COUNCILLORS
+
+
+def names_chair_and_members(text: str) -> bool:
+    """Whether a text starts with the chair and names enough others to need no label."""
+    people = people_listed(text)
+    return len(people) >= MIN_COUNCILLORS and people[0].role == "chair"
 
 
 def is_surname_alone(text: str) -> bool:

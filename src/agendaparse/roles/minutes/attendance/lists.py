@@ -12,7 +12,7 @@ from dataclasses import replace
 from agendaparse.document import RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
-from agendaparse.grammar.names.attendees import is_formal, people_listed
+from agendaparse.grammar.names.attendees import is_confirmed, people_listed
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import PersonText, is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
@@ -26,6 +26,7 @@ from agendaparse.roles.minutes.attendance.list_lines import (
     is_qualified_apology,
     is_surname_alone,
     is_unknown_label,
+    names_chair_and_members,
     names_councillors,
 )
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
@@ -49,6 +50,8 @@ _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNOREC
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
 _OUTSIDERS = regex.compile(r"guest|witness|external|other\s+bodies", regex.IGNORECASE)
 _EXECUTIVE = regex.compile(r"cabinet|executive|portfolio", regex.IGNORECASE)
+_MOVERS = regex.compile(r"[^/,]{3,50}/[^/,]{3,50}")
+_MOTION = regex.compile(r"(?:That|THAT)\b")
 _CO_OPTED = regex.compile(r"opt|independent|lay\b", regex.IGNORECASE)
 
 
@@ -98,6 +101,7 @@ class _ListReader:
     def _open(self, line: ListLine, kind: AttendanceKind, end: int) -> None:
         """Start the list of a label."""
         label = line.text[:end]
+        follows_present_label = self._list is not None and self._list.is_empty and self._list.kind == "present"
         if self._list is not None and self._list.is_empty:
             if self._list.kind != "attending":
                 self._heading = self._list.kind
@@ -113,6 +117,7 @@ class _ListReader:
             self._list.add(replace(line, block=replace(line.block, text=names)))
             if role is not None:
                 self._close()
+                self._list = NameList("present") if follows_present_label and kind == "present" else None
 
     def _kind_in_context(self, kind: AttendanceKind, label: str) -> AttendanceKind:
         """The status that a label gives, in view of the labels and people above it."""
@@ -130,6 +135,8 @@ class _ListReader:
             return self._heading  # "Apologies" / "Councillors: Ash and Elm"
         self._heading = None
         if self._only_chairs_so_far() and _OTHER_MEMBERS.match(label):
+            return "present"
+        if kind == "officer" and not self._roster.entries and label.lower().startswith("directors"):  # of a board
             return "present"
         if kind == "also_present" and _OFFICE_LABEL.match(label) and not present and "other" not in label.lower():
             return "present" if label.split()[0].lower() in ("county", "district", "borough", "city") else kind
@@ -156,7 +163,7 @@ class _ListReader:
     def _read_line(self, at: int) -> None:
         """Read a line without a label: more names, a sentence, or neither."""
         line = self._lines[at]
-        if NOBODY.match(line.text) and not line.is_entry:  # "None." under "Apologies"
+        if (NOBODY.match(line.text) and not line.is_entry) or self._names_movers(at):  # "None." under "Apologies"
             self._close()
             return
         if self._list is None and line.is_names and self._starts_unlabelled_list(at):
@@ -169,6 +176,11 @@ class _ListReader:
             return
         self._add_or_close(self._list, at)
 
+    def _names_movers(self, at: int) -> bool:
+        """Whether a line names the mover and seconder of the motion below it: "Cllrs Ash / Elm", "That ..."."""
+        line, *below = self._lines[at : at + 2]
+        return _MOVERS.fullmatch(line.text) is not None and any(_MOTION.match(one.text) for one in below)
+
     def _add_or_close(self, current: NameList, at: int) -> None:
         """Add a line to the open list, or close the list if the line is a heading."""
         line = self._lines[at]
@@ -178,6 +190,8 @@ class _ListReader:
             current.add(line)
         elif current.lines and line.block.emphasised and not parse_people(line.text):
             self._close()
+        elif current.lines:
+            current.skipped += 1
 
     def _read_sentences(self, line: ListLine) -> bool:
         """Read a line as sentences on attendance, if it is one and not an entry of the open list."""
@@ -228,7 +242,8 @@ class _ListReader:
         """Whether members are listed with no label: marked, headed by their chair, or titled as councillors."""
         if self._roster.entries and not self._only_chairs_so_far():
             return False
-        if self._lines[at].status == "present" or self._is_chair_above_list(at):
+        line = self._lines[at]
+        if line.status == "present" or names_chair_and_members(line.text) or self._is_chair_above_list(at):
             return True
         lines = self._lines[at : at + MIN_COUNCILLORS]
         one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
@@ -282,7 +297,7 @@ def _is_new_heading(line: ListLine, above: ListLine) -> bool:
     """Whether a line of several phrases is emphasised, unlike the names above it, and has no title or post."""
     if not line.block.emphasised or above.block.emphasised or "," in line.text:
         return False
-    return not any(one.office or is_formal(one) or one.position or one.role for one in people_listed(line.text))
+    return not any(map(is_confirmed, people_listed(line.text)))
 
 
 def _is_untitled_name(text: str) -> bool:
@@ -290,4 +305,4 @@ def _is_untitled_name(text: str) -> bool:
     people = people_listed(text)
     if not people:
         return " " not in text
-    return len(people) == 1 and not (people[0].office or is_formal(people[0]) or people[0].position or people[0].role)
+    return len(people) == 1 and not is_confirmed(people[0])

@@ -25,11 +25,11 @@ _USUAL: MarkKey = {
 }
 _MEANING = r"""
     (?: (?P<apologies> apolog(?:y|ies) (?:\s+(?:for\s+absence|received|submitted|given|sent))*
-                     | absent\s+with\s+apologies )
+                     | absent\s+with\s+apologies | excused | regrets | (?:on\s+)?leave(?:\s+of\s+absence)? )
       | (?P<absent> absent | absence | not\s+present | did\s+not\s+attend )
       | (?P<virtual> (?:(?:present|attended|attending|in\s+attendance)\s+)? (?:virtual(?:ly)?|remote(?:ly)?|online)
                      (?:\s+attendance)? )
-      | (?P<present> present | attended | (?:in\s+)?attendance | substitute ) (?:\s+in\s+person)?
+      | (?P<present> present | attended | (?:in\s+)?attendance | substitute | late ) (?:\s+in\s+person)?
     ) (?:\s+(?:at|from)\s+(?:the|this)\s+meeting)?
 """
 _STATUS_CELL = regex.compile(
@@ -139,8 +139,13 @@ def _header_of(span: ListSpan, headers: Iterable[ListSpan]) -> ListSpan | None:
 
 def _mark_in(span: ListSpan, key: MarkKey, headers: Sequence[ListSpan], *, in_words: bool) -> str:
     """The mark that a span consists of, or "" if it is other text."""
-    if _is_tick(span) and (header := _header_of(span, headers)) is not None:
+    header = _header_of(span, headers)
+    if header is not None and _is_tick(span):
         return header.text
+    if header is not None and len(headers) == 1 and marked_status(header.text, key) == "present":
+        in_words = True  # the column of a register that has no other
+        if span.text in ("No", "N"):
+            return "Absent"
     is_mark = span.text in key or _SYMBOL_ALONE.fullmatch(span.text) or (in_words and _STATUS_CELL.fullmatch(span.text))
     return span.text if is_mark else ""
 

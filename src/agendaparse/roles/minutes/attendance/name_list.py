@@ -7,9 +7,9 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, people_listed, split_long_name
+from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, people_listed, split_long_name
 from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
-from agendaparse.grammar.names.parse import PersonText, is_job_title
+from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people
 from agendaparse.grammar.names.person import TITLED_NAME, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine, is_staff_label
@@ -19,6 +19,8 @@ from agendaparse.roles.minutes.attendance.status import is_employee, post_of, st
 
 MEMBERS_PER_OFFICE = 3  # if at least one in so many has an office, the office shows who the members are
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
+_SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s\([^()]*\))?+")
+_SURNAMES = regex.compile(rf"{_SURNAME.pattern}(?:(?:,?\s(?:and|&)|[,;])\s{_SURNAME.pattern})*+\.?")
 _CLERK_LABEL = regex.compile(r"(?:the\s+)?(?P<title>[\p{L} ]*clerk|clerc)\b", regex.IGNORECASE)
 
 
@@ -34,6 +36,8 @@ class NameList:
         all_members: Whether the label says that everybody in the list is a member.
         has_subheadings: Whether labels of places or bodies divide the list.
         interrupted: Whether a sentence came between its lines.
+        skipped: The number of lines since its last one that named nobody.
+        strays: The number of such lines between its lines.
         is_empty: Whether no line was ever added.
         lines: The lines that are not yet in the roster.
     """
@@ -45,13 +49,15 @@ class NameList:
     all_members: bool = False
     has_subheadings: bool = False
     interrupted: bool = False
+    skipped: int = 0
+    strays: int = 0
     is_empty: bool = True
     lines: list[ListLine] = field(default_factory=list)
 
     def add(self, line: ListLine) -> None:
         """Append a line of names."""
         self.lines.append(line)
-        self.is_empty = False
+        self.is_empty, self.strays, self.skipped = False, self.strays + self.skipped, 0
 
     @property
     def is_unfinished(self) -> bool:
@@ -67,11 +73,13 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         roster: Receives the people.
         has_present_label: Whether another label of the block says "Present", so that "In attendance" means others.
     """
-    found = _without_stray_words(_with_run_ons_split(list(_people_in(names))))
+    found = _without_stray_words(_with_run_ons_split(list(_people_in(names, roster))))
     people = [person for person, _ in found]
+    unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
+    if not is_plausible_list(people, names.strays + len(unused)):
+        roster.rejected += [person.name for person in people]
+        return
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
-    if kind == "officer" and has_present_label and _is_membership(people, roster):
-        found = _with_councillors_present(found)
     clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
     list_start = len(roster.entries)
     for (person, lines), status in zip(found, _statuses(found, kind, all_members=names.all_members), strict=True):
@@ -83,7 +91,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
             read_substitute_note(person, roster, sources)
         position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
         role = _role_at_meeting(person, status, kind) or names.role
-        attendee = Attendee(person, status, role, position, person.substituting_for, sources)
+        attendee = Attendee(person, status, role, position, person.substituting_for, sources, listed_as=kind)
         attendee.starred = any(line.text.endswith("*") for line in own)
         roster.add(attendee, list_start=list_start)
         names.role = None
@@ -93,21 +101,18 @@ ListedPerson = tuple[PersonText, Sequence[ListLine]]
 """A person and the lines they were read from."""
 
 
-def _with_councillors_present(found: Sequence[ListedPerson]) -> list[ListedPerson]:
-    return [(one, [replace(lines[0], status="present"), *lines[1:]] if one.office else lines) for one, lines in found]
-
-
 def _role_at_meeting(person: PersonText, status: AttendanceStatus, kind: AttendanceKind) -> str | None:
     """A person's role as chair or vice-chair. A visitor with a post chairs another body."""
     is_visitor = person.position and status != "present" and kind in ("officer", "also_present")
     return person.role if person.role in ("chair", "vice_chair") and not is_visitor else None
 
 
-def _people_in(names: NameList) -> Iterator[ListedPerson]:
+def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
     """Read each entry by itself and the other lines as running text. A plural office applies to the entries below."""
     for lines in _groups(names.lines):
         if not lines[0].is_entry:
-            yield from ((person, lines) for person in people_listed(_running_text(names.office, lines)))
+            text = _running_text(names.office, lines)
+            yield from ((person, lines) for person in people_listed(text) or _surnames(text, names, roster))
             continue
         text = "\t".join(line.text for line in lines)
         titled = TITLED_NAME.match(text)
@@ -116,6 +121,15 @@ def _people_in(names: NameList) -> Iterator[ListedPerson]:
         for person in read_entry(text):
             inherits = names.office and not person.office and not is_employee(person)
             yield replace(person, office=singular_office(names.office or "")) if inherits else person, lines
+
+
+def _surnames(text: str, names: NameList, roster: Roster) -> list[PersonText]:
+    """Read surnames without an office, "Ash, Elm (Chair) and Fir", in minutes that name nobody in any other way."""
+    if not names.label or not _SURNAMES.fullmatch(text) or any(" " in one.person.raw for one in roster.entries[1:]):
+        return []
+    people = parse_people(f"Councillors: {text}")
+    is_list = len(people) == len(_SURNAME.findall(text)) and len(people) + len(roster.entries) >= MIN_COUNCILLORS
+    return [replace(one, office=None) for one in people] if is_list else []
 
 
 def _with_run_ons_split(found: list[ListedPerson]) -> list[ListedPerson]:
@@ -167,11 +181,6 @@ def _running_text(office: str | None, lines: Sequence[ListLine]) -> str:
         is_open = text.endswith(":") or _ENDS_WITH_SEPARATOR.search(text[-6:])
         text += (" " if is_open else "\n" if text else "") + line.text
     return text
-
-
-def _is_membership(people: Sequence[PersonText], roster: Roster) -> bool:
-    """Whether a list starts with the councillors who met. A converter may put all labels before all names."""
-    return not roster.entries and bool(people) and people[0].office is not None and people[0].role == "chair"
 
 
 def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present_label: bool) -> AttendanceKind:

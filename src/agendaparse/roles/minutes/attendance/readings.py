@@ -1,7 +1,8 @@
 """Competing readings of the attendance block, each scored as a whole.
 
-Three readings turn the block into lines for `read_lists`: by the paragraphs that layout found, by the printed rows and
-columns, and by table cells. The one that accounts best for the names wins.
+Each reading turns the block into lines for `read_lists`. Three take the text as it is: by the printed rows and columns,
+by table cells, and by the paragraphs that layout found. The others regroup the rows first (`regroup`). All are scored
+(`score`), and a close rival that gives somebody another status is reported.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_a
 from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.person import OFFICE_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
-from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
+from agendaparse.roles.minutes.attendance.grid import GridCell, gives_organisations, read_grid
 from agendaparse.roles.minutes.attendance.list_lines import ListLine, classify_lines, is_qualified_apology
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.marks import (
@@ -30,13 +31,24 @@ from agendaparse.roles.minutes.attendance.marks import (
     take_key,
 )
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
+from agendaparse.roles.minutes.attendance.regroup import as_pairs, as_running_text, with_labels_unstacked
 from agendaparse.roles.minutes.attendance.roster import Roster
-from agendaparse.roles.minutes.attendance.score import is_conclusive, score_reading, unaccounted_names
+from agendaparse.roles.minutes.attendance.score import (
+    OtherWords,
+    disputed_names,
+    score_reading,
+    statuses_in,
+    unaccounted_names,
+)
 from agendaparse.roles.minutes.attendance.sections import ListSection, sections_of
 from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan, cell_rows, printed_rows
 from agendaparse.roles.readings import Choice, Reading, choose
 
 MAX_BLOCKS = 250  # a longer preamble is running text whose headings were not found; only its paragraphs are read
+MIN_LIST_BLOCKS = 4  # a shorter item without columns is a few sentences; only its paragraphs are read
+REGROUPING_LEAD = 0.5  # in score, which is about 1 for each person
+CLOSE_MARGIN = 0.5  # the same
+_REGROUPINGS = {"running text": as_running_text, "pairs": as_pairs, "stacked labels": with_labels_unstacked}
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
 _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
 _RUN_ON = regex.compile(
@@ -53,7 +65,7 @@ class AttendanceReading:
     """One interpretation of the attendance block.
 
     Attributes:
-        name: "rows", "cells" or "paragraphs".
+        name: "rows", "cells", "paragraphs", or how the rows were regrouped.
         lines: The labels, names and sentences in reading order.
         non_names: Texts that the layout shows to be headings or posts.
         roster: The people that the lines give.
@@ -66,43 +78,75 @@ class AttendanceReading:
 
 
 def choose_attendance(
-    blocks: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None
+    blocks: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None, *, in_item: bool = False
 ) -> Choice[AttendanceReading]:
-    """Read an attendance block in competing ways, and score how well each accounts for the names.
-
-    A reading that accounts for every name needs no competitor, so the later ones are not made.
+    """Read an attendance block in competing ways, and score the names and statuses that each gives.
 
     Args:
         blocks: The text before the first item, or the body of an item.
         tables: The tables that the blocks may come from.
         kind: The status of the names before the first label, if a heading gives it.
+        in_item: Whether the blocks are the body of an item. Without columns, its paragraphs are the default.
     """
+    proposed = list(_proposals(blocks, tables, in_item=in_item))
+    non_names = {text for reading in proposed for text in reading.non_names}
     readings: list[AttendanceReading] = []
-    for reading in _candidates(blocks, tables):
-        read_lists(reading.lines, reading.roster, kind)
-        reading.roster.unaccounted = unaccounted_names(reading.lines, reading.roster, reading.non_names)
-        readings.append(reading)
-        if is_conclusive(reading.roster):
-            break
-    non_names = {text for reading in readings for text in reading.non_names}
-    return choose(Reading(one.name, one, score_reading(one.lines, one.roster, non_names)) for one in readings)
+    for reading in proposed:
+        if all(_wording(reading) != _wording(other) for other in readings):
+            read_lists(reading.lines, reading.roster, kind)
+            readings.append(reading)
+    others = OtherWords(non_names, "\n".join(one.position or "" for read in readings for one in read.roster.entries))
+    choice = choose(
+        (Reading(one.name, one, score_reading(one.lines, one.roster, others)) for one in readings),
+        lead=lambda reading: REGROUPING_LEAD * (reading.name in _REGROUPINGS),
+        key=lambda reading: statuses_in(reading.roster),
+    )
+    best = choice.best.value
+    close = (one.value.roster for one in choice.readings if choice.best.score - one.score < CLOSE_MARGIN)
+    best.roster.disputed = disputed_names(best.roster, close)
+    best.roster.unaccounted = unaccounted_names(best.lines, best.roster, non_names)
+    return choice
 
 
-def _candidates(blocks: Sequence[Block], tables: Sequence[Table]) -> Iterator[AttendanceReading]:
-    if len(blocks) <= MAX_BLOCKS:
-        if printed := printed_rows(blocks):
-            yield _grid_reading("rows", printed)
-        if tables or not printed:
-            yield _grid_reading("cells", cell_rows(blocks, tables))
-    yield AttendanceReading("paragraphs", classify_lines(paragraph_lines(blocks)))
+def _wording(reading: AttendanceReading) -> list[tuple[str, bool, AttendanceKind | None]]:
+    return [(line.text, line.is_entry, line.status) for line in reading.lines]
 
 
-def _grid_reading(name: str, rows: Sequence[ListRow]) -> AttendanceReading:
+def _proposals(blocks: Sequence[Block], tables: Sequence[Table], *, in_item: bool) -> Iterator[AttendanceReading]:
+    paragraphs = AttendanceReading("paragraphs", classify_lines(paragraph_lines(blocks)))
+    grids = _grids(blocks, tables) if len(blocks) <= MAX_BLOCKS else {}
+    is_prose_item = in_item and all(len(row.spans) == 1 for rows in grids.values() for row in rows)
+    if is_prose_item:
+        yield paragraphs
+    if not is_prose_item or len(blocks) >= MIN_LIST_BLOCKS:
+        for name, rows in grids.items():
+            yield from _grid_readings(name, rows)
+    if not is_prose_item:
+        yield paragraphs
+
+
+def _grids(blocks: Sequence[Block], tables: Sequence[Table]) -> dict[str, list[ListRow]]:
+    printed = printed_rows(blocks)
+    grids = {"rows": printed, "cells": cell_rows(blocks, tables) if tables or not printed else []}
+    return {name: rows for name, rows in grids.items() if rows}
+
+
+def _grid_readings(name: str, rows: Sequence[ListRow]) -> Iterator[AttendanceReading]:
+    """The reading of some rows as they are, and one for each way of regrouping them that changes something."""
     key, rows = take_key(rows)
+    sections = sections_of(attach_marks(_without_title(rows), key))
+    yield _grid_reading(name, sections, key)
+    for other_name, regroup in _REGROUPINGS.items() if not key else ():
+        if (regrouped := regroup(sections)) != sections:
+            yield _grid_reading(other_name, regrouped, key)
+
+
+def _grid_reading(name: str, sections: Sequence[ListSection], key: MarkKey) -> AttendanceReading:
     reading = AttendanceReading(name, [])
     lines: list[ListLine] = []
-    for section in sections_of(attach_marks(_without_title(rows), key)):
-        grid = read_grid(_with_marks_split(section, key))
+    by_organisation = gives_organisations([row for section in sections if section.label for row in section.rows])
+    for section in sections:
+        grid = read_grid(_with_marks_split(section, key), gives_organisations=by_organisation)
         reading.non_names.update(grid.headings)
         reading.non_names.update(_bold_among_plain(grid.cells))
         reading.non_names.update(_posts_and_organisations(grid.cells))

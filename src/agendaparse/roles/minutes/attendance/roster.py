@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
+from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.known import find_known, find_same
 from agendaparse.grammar.names.parse import PersonText, same_person
@@ -31,6 +32,7 @@ class Attendee:
         substituting_for: The member they replaced, or None.
         sources: The blocks that name them.
         absent_sources: The blocks that name the member replaced, if these are others.
+        listed_as: What the label above the name announces, or None.
         starred: Whether a star refers to a note below: "Ann Ash*" / "* Apologies were received".
     """
 
@@ -41,6 +43,7 @@ class Attendee:
     substituting_for: PersonText | None = None
     sources: list[Block] = field(default_factory=list)
     absent_sources: list[Block] = field(default_factory=list)
+    listed_as: AttendanceKind | None = None
     starred: bool = False
 
 
@@ -52,12 +55,16 @@ class Roster:
         entries: The people in printed order. Contradictory statements about one person are two entries.
         choice: The readings of the attendance block that were compared, or None.
         unaccounted: Name-like words in the attendance block that are no attendee's name, post or note.
+        disputed: The people to whom an almost equally good reading gives another status.
+        rejected: The name-like words under a label that are too unlikely to be a list of people.
         failure: The exception that stopped the labelling, or None.
     """
 
     entries: list[Attendee] = field(default_factory=list)
     choice: Choice[object] | None = field(default=None, compare=False, repr=False)
     unaccounted: list[str] = field(default_factory=list)
+    disputed: list[str] = field(default_factory=list)
+    rejected: list[str] = field(default_factory=list)
     failure: Exception | None = None
     _by_surname: dict[str, list[int]] = field(default_factory=dict, init=False, compare=False, repr=False)
 

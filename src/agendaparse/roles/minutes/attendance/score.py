@@ -1,80 +1,116 @@
-"""How well a roster accounts for the names in an attendance block."""
+"""How well a roster accounts for the names and labels in an attendance block, and how plausible its statuses are."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence, Set
+from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import has_only_label_words, names_a_status
+from agendaparse.grammar.names.attendees import is_confirmed
 from agendaparse.grammar.names.cells import is_name_cell, is_titled
 from agendaparse.grammar.names.parse import PersonText, find_people, starts_with_person
-from agendaparse.grammar.names.person import name_shaped, parse_role
+from agendaparse.grammar.names.person import is_job_title, name_shaped, parse_role
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.words import HONORIFICS
+from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.list_lines import ListLine, has_verb
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 
 PERSON = 1.0
 NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
+PART_OF_POST = 0.0  # a bare name that another reading has inside a post
 FRAGMENT = -0.25  # a single word in a list of full names: half of a name that was split
 RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
 MARK = 1.0  # a mark beside a name was understood
 ROLE = 0.25  # the chair or vice-chair was found
 NAME_AS_POST = -0.25  # a job title that looks like another person's name
-NOBODY_PRESENT = -3.0  # there is a label for those present, but everybody is absent
-MIN_PEOPLE = 3  # fewer may be the remains of a list that was misread
+NOBODY_PRESENT = -3.0  # there is a label for those present, but nobody has that status
+BROKEN_LABEL = -0.75  # a line of a label's words that is no label: the rest of that label is misread
+REPEATED_LABEL = -0.75  # a second "Present" after another label's names is the end of a longer label
+EMPTY_LABEL = -0.5  # one label of a status directly follows another
+MISPLACED_MEMBER = -0.25  # a councillor among the officers or the public
+CONTRADICTION = -1.5  # one person is both present and absent
 FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
 _PARTS = regex.compile(r"\s*(?:[,;:\t\n]|\band\b|&)\s*")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
 
-def score_reading(lines: Sequence[ListLine], roster: Roster, non_names: Set[str]) -> float:
-    """Score the people that a reading found.
+class OtherWords(NamedTuple):
+    """What the readings of one block take not to be names.
 
-    Args:
-        lines: Its lines.
-        roster: The people.
-        non_names: Texts that some reading of the same block found to be headings of groups or posts.
+    Attributes:
+        certain: Headings and posts that the layout shows to be such.
+        posts: The posts of all attendees, one to a line.
     """
-    statuses = {one.status for one in roster.entries}
-    all_away = bool(statuses) and statuses <= {"absent", "apologies"}
-    contradicted = all_away and any(one.label is not None and one.label[0] == "present" for one in lines)
-    marks = sum(one.status is not None for one in lines)
-    return MARK * marks + NOBODY_PRESENT * contradicted + sum(_scores(roster, non_names))
+
+    certain: Set[str]
+    posts: str
 
 
-def _scores(roster: Roster, non_names: Set[str]) -> Iterator[float]:
+def score_reading(lines: Sequence[ListLine], roster: Roster, others: OtherWords) -> float:
+    """Score the people that a reading found in its lines, and their statuses."""
     names = [one.person.name for one in roster.entries]
     full_names = sum(" " in name for name in names) >= FULL_NAME_SHARE * len(names)
-    return (_score(one, non_names, full_names=full_names) for one in roster.entries)
+    people = sum(_score(one, others, full_names=full_names) for one in roster.entries)
+    return people + MARK * sum(one.status is not None for one in lines) + _status_score(lines, roster)
 
 
-def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> float:
+def _status_score(lines: Sequence[ListLine], roster: Roster) -> float:
+    """The penalty for signs that people are under the wrong label."""
+    labels = [line.text[: line.label[1]] for line in lines if line.label is not None and line.label[0] == "present"]
+    stating = [label.strip(" :-–").lower() for label in labels if names_a_status(label)]
+    statuses = statuses_in(roster)
+    nobody_present = bool(labels and statuses) and not any("present" in own for own in statuses.values())
+    broken = sum(line.label is None and not line.is_names and has_only_label_words(line.text) for line in lines)
+    return (
+        NOBODY_PRESENT * nobody_present
+        + BROKEN_LABEL * broken
+        + EMPTY_LABEL * sum(_is_status_alone(above) and _is_status_alone(line) for above, line in pairwise(lines))
+        + REPEATED_LABEL * stating[1:].count("present")
+        + CONTRADICTION * sum(len(own) > 1 for name, own in statuses.items() if " " in name)
+    )
+
+
+def _is_status_alone(line: ListLine) -> bool:
+    return line.label is not None and line.label[1] >= len(line.text) and names_a_status(line.text)
+
+
+def statuses_in(roster: Roster) -> dict[str, set[AttendanceStatus]]:
+    """The statuses of each name. Officers count as also present, because few papers keep the two apart."""
+    statuses: dict[str, set[AttendanceStatus]] = {}
+    for one in roster.entries:
+        statuses.setdefault(one.person.name, set()).add("also_present" if one.status == "officer" else one.status)
+    return statuses
+
+
+def disputed_names(roster: Roster, rivals: Iterable[Roster]) -> list[str]:
+    """The people of a roster to whom a rival gives only other statuses."""
+    own, others = statuses_in(roster), [statuses_in(rival) for rival in rivals]
+    return [name for name in own if any(name in one and own[name].isdisjoint(one[name]) for one in others)]
+
+
+def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float:
     person = attendee.person
-    if any(text.startswith(person.name) for text in non_names) and not is_titled(person.raw):
+    if any(text.startswith(person.name) for text in others.certain) and not is_titled(person.raw):
         return NON_NAME
+    if not is_confirmed(person) and person.name in others.posts:
+        return PART_OF_POST
     words = [
         word
         for word in person.name.removeprefix(person.honorific or "").replace("-", " ").split()
         if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
     ]
-    if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
+    if full_names and " " not in person.name and not (person.position or person.office or is_titled(person.raw)):
         return FRAGMENT
     return (
         PERSON
         + RUN_TOGETHER * (sum(word[0].isupper() for word in words) > 3)
         + ROLE * (attendee.role is not None)
+        + MISPLACED_MEMBER * (person.office is not None and attendee.listed_as in ("officer", "public"))
         + NAME_AS_POST * bool(attendee.position and is_titled(attendee.position))
     )
-
-
-def is_conclusive(roster: Roster) -> bool:
-    """Whether a reading found people, left no name over, and has no names that appear to be split or merged."""
-    if len(roster.entries) < MIN_PEOPLE or roster.unaccounted:
-        return False
-    texts = [text for one in roster.entries for text in (*one.person.notes, *(one.position or "").split("\t"))]
-    if any(name_shaped(_BRACKETS.sub("", text).strip()) for text in texts):
-        return False
-    return all(score >= PERSON for score in _scores(roster, frozenset()))
 
 
 def unaccounted_names(lines: Iterable[ListLine], roster: Roster, non_names: Set[str]) -> list[str]:
@@ -109,5 +145,5 @@ def _texts_of(attendee: Attendee) -> Iterator[str]:
 def _name_like(text: str) -> Iterator[str]:
     yield from (person.name for person in find_people(text))
     for part in _PARTS.split(_BRACKETS.sub("", text)):
-        if name_shaped(part) and not starts_with_person(part) and is_name_cell(part):
+        if name_shaped(part) and is_name_cell(part) and not (starts_with_person(part) or is_job_title(part)):
             yield part.strip(" .")

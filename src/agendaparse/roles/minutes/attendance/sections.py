@@ -175,7 +175,7 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
     text, lines = first.text, 1
     for count, row in enumerate(rows[1:], start=2):
         span = row.spans[0] if row.spans else None
-        if span is None or (row.spaced and not _ENDS_UNFINISHED.search(text)) or not span.aligned_with(first):
+        if span is None or not span.aligned_with(first) or (row.spaced and not _bridges_gap(text, span)):
             break
         if max(len(span.text), len(first.text)) > MAX_LABEL_LINE:
             break
@@ -186,6 +186,11 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
         text = f"{text} {span.text}"
         lines = count if is_label(text) else lines
     return lines
+
+
+def _bridges_gap(above: str, below: ListSpan) -> bool:
+    """Whether a label continues over a gap: it is unfinished, or a table has a row for each of its lines."""
+    return bool(_ENDS_UNFINISHED.search(above) or (below.complete and _STATUS_ALONE.fullmatch(below.text.rstrip(":"))))
 
 
 def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:

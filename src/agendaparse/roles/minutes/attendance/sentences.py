@@ -18,9 +18,9 @@ from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.status import status_by_note, status_of
 
 MENTIONS_ATTENDANCE = regex.compile(
-    rf"""(?ix) apolog | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone | \balso\b
-    | attend | absent | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair | observer
-    | \breserve | \balternate | \b(?:was|were)\s+(?:not\s+)?present\b | \bjoined\s+the\s+meeting\b
+    rf"""(?ix) apolog | regrets | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone
+    | \balso\b | attend | absent | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair
+    | observer | \breserve | \balternate | \b(?:was|were)\s+(?:not\s+)?present\b | \bjoined\s+the\s+meeting\b
     | leave\s+of\s+absence | \sfor\s+{CLLR}"""
 )
 NOBODY = regex.compile(r"\b(?:none|no\s+apologies|there\s+were\s+no|nil|dim)\b", regex.IGNORECASE)
@@ -38,8 +38,10 @@ _ABSENT = regex.compile(
     | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
 )
 _APOLOGY = regex.compile(
-    r"\b(?:apolog(?:y|ies|i[sz]ed\s+for)|ymddiheuriad(?:au)?|unable\s+to\s+attend|leave\s+of\s+absence)\b", regex.I
+    r"""(?ix) \b (?: apolog(?:y|ies|i[sz]ed\s+for) | ymddiheuriad(?:au)? | unable\s+to\s+attend | leave\s+of\s+absence
+                   | regrets (?=\s+(?:from|were)\b|\W*$) ) \b"""
 )
+_LEAVE = regex.compile(r"\bleave\s+of\s+absence\b", regex.IGNORECASE)
 _NOT_ABSENCE = regex.compile(
     r"""(?ix) apolog\w+ \s+ for \s+ (?: late | arriv | (?:(?:hav|need)ing\s+to\s+)? leav | (?:an\s+)? early
                                    | the \s+ (?:error|delay|mistake) )
@@ -61,11 +63,11 @@ _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm att
     rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
 )
 _FROM = regex.compile(
-    r"""(?ix) (?: (?:apolog(?:y|ies)|ymddiheuriad(?:au)?) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
+    r"""(?ix) (?: (?:apolog(?:y|ies)|regrets|ymddiheuriad(?:au)?) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
     (?: \bfrom\b (?!\s+the\s+meeting) | \bby\b | \bon\s+behalf\s+of\b | \bin\s+respect\s+of\b
       | \bfor\b (?!\s+(?:absence|non|inability|the\s+meeting|this\s+meeting)) | : | \bgan\b | \boddi\s+wrth\b
     ) \s* (?:the\s+absence\s+of\s+)?
-    | \b leave \s+ of \s+ absence \s+ (?:was\s+)? granted \s+ to \s+"""
+    | \b leave \s+ of \s+ absence \s+ (?:(?:was|be)\s+)? granted \s+ to \s+"""
 )
 _REASON = regex.compile(
     r"\s*,?\s+(?:who\s+(?:was|were|is|are|had|has)|due\s+to|because|owing\s+to|as\s+(?:he|she|they)\s)\b"
@@ -75,7 +77,9 @@ _REASON = regex.compile(
 _OWN_VERB = regex.compile(  # of a person who is the subject of a new clause
     r"\s+(?:then\s+)?(?:would|will|took|chaired|presided|presented|arrived|welcomed|(?:had\s+)?(?:advised|indicated))\b"
 )
-_SENT_APOLOGIES = regex.compile(r"\s(?:had\s+)?(?:sent|gave|tendered|submitted)\s+(?:his|her|their)\s+apologies\b")
+_SENT_APOLOGIES = regex.compile(
+    r"\s(?:had\s+)?(?:also\s+)?(?:sent|gave|given|tendered|submitted)\s+(?:his|her|their)\s+(?:apologies|regrets)\b"
+)
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|apologi[sz]ed|was|were)\b")
 _ALSO_PRESENT = regex.compile(
@@ -189,7 +193,10 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
     verb = remotely or _ABSENT.search(sentence)
     kind: AttendanceKind = "virtual" if remotely else "absent"
     if verb is None and apologises:
-        return "apologies", list(_apologies_from(sentence))
+        people = list(_apologies_from(sentence))
+        if _LEAVE.search(sentence) and "apolog" not in sentence.lower():  # for those present it is for another day
+            people = [one for one in people if roster.find(one, "present") is None]
+        return "apologies", people
     if verb is None:
         verb = _ALSO_PRESENT.search(sentence)
         members_known = any(one.status == "present" for one in roster.entries)
@@ -203,7 +210,7 @@ def _apologies_from(sentence: str) -> Iterator[PersonText]:
         if _NOT_ABSENCE.search(_BRACKETS.sub("", clause)):
             continue
         if (sent := _SENT_APOLOGIES.search(clause)) is not None:
-            yield from parse_people(clause[: sent.start()], listed=True)
+            yield from parse_people(clause[: sent.start()].rpartition(" that ")[2], listed=True)
         start = _FROM.search(clause.strip())
         if start is not None:
             names = clause.strip()[start.end() :].lstrip(" /:-")

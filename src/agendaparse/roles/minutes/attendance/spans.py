@@ -43,7 +43,7 @@ class ListSpan:
         bold: Whether all of it is bold or underlined.
         complete: Whether it is a whole paragraph, so that no later span continues it.
         mark: The attendance mark printed in a cell beside it ("P", "✓"), if any.
-        after_dash: Whether a dash links it to the span on its left, which it therefore describes.
+        describes: Whether a dash or the pattern of the list links it to the span on its left.
     """
 
     text: str
@@ -53,7 +53,7 @@ class ListSpan:
     bold: bool = False
     complete: bool = False
     mark: str = ""
-    after_dash: bool = False
+    describes: bool = False
 
     @property
     def box(self) -> Box:
@@ -194,6 +194,6 @@ def _without_fillers(spans: Sequence[ListSpan]) -> list[ListSpan]:
             span = replace(span, text=_ROW_NUMBER.sub("", text).lstrip("-–—•· "))
             is_linked = at > 0 and not dashes[0] and (dashes[at] or spans[at - 1].text in ("-", "–", "—"))
             if is_linked and found and not found[-1].text.endswith(":"):
-                span = replace(span, left=span.left + DASH_WIDTH * dashes[at], after_dash=True)
+                span = replace(span, left=span.left + DASH_WIDTH * dashes[at], describes=True)
             found.append(span)
     return found

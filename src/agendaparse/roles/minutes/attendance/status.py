@@ -24,6 +24,7 @@ _UNPAID_POST = regex.compile(
 _PAID_POST = regex.compile(
     r"""(?ix) \b (?: clerk | officer | director | manager | head\s+of | solicitor | secretary | administrator
       | assistant | executive | advis[eo]r | engineer | accountant | treasurer | planner | analyst | co-?ordinator
+      | attorney | ceo | cao | cfo
       | counsel | commissioner | surveyor | lawyer | auditor | consultant | minute\s+taker | rfo
       | clerc | swyddog | weithredwr | cyfarwyddwr | pennaeth | rheolwr | cyfreithiwr
       | warden | caretaker | lead | team\s+leader | specialist | business\s+partner | service\s+head
@@ -34,7 +35,9 @@ _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGN
 _HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasurer)\b.{0,12}", regex.IGNORECASE)
 _ELECTED_POST = regex.compile(r"\b(?:councillor|cabinet\s+member|portfolio\s+holder)\b", regex.IGNORECASE)
 _LATE = regex.compile(r"\blate(?:ness)?\b|\bleav\w+\s+early\b|\bearly\s+departure\b", regex.IGNORECASE)
-_ABSENCE_NOTE = regex.compile(r"(?P<apologies>apolog\w+(?:\s+(?:received|given|sent|for\s+absence))*)|absent", regex.I)
+_ABSENCE_NOTE = regex.compile(
+    r"(?P<apologies>apolog\w+(?:\s+(?:received|given|sent|for\s+absence))*|excused|regrets)|absent", regex.IGNORECASE
+)
 
 
 def is_employee(person: PersonText) -> bool:
@@ -85,7 +88,7 @@ def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceSt
     for note in (*person.notes, person.position or ""):
         if status == "apologies" and _LATE.search(note):
             return None
-        if status == "absent" and note.lower().startswith("apolog"):
+        if status == "absent" and note.lower().startswith(("apolog", "excused", "regrets")):
             return "apologies"
         if status == "present" and note.lower() in ("observer", "observing"):
             return "also_present"

@@ -1,0 +1,106 @@
+"""Other ways to group the rows of an attendance block, for text whose columns or paragraphs were lost in conversion.
+
+Each function returns the sections regrouped, or equal sections if it does not apply. The result competes as a reading.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import takewhile, zip_longest
+
+from agendaparse.grammar.attendance.labels import attendance_label, names_a_status
+from agendaparse.grammar.names.cells import is_description, is_one_person, is_titled
+from agendaparse.roles.minutes.attendance.list_lines import has_verb
+from agendaparse.roles.minutes.attendance.sections import ListSection
+from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
+
+MIN_PAIRS = 2  # under one label
+
+
+def as_running_text(sections: Sequence[ListSection]) -> list[ListSection]:
+    """Join the lines of each list into paragraphs, wherever in a name or a post they were broken."""
+    return [replace(one, rows=_paragraphs(one.rows)) if one.label is not None else one for one in sections]
+
+
+def _paragraphs(rows: Sequence[ListRow]) -> list[ListRow]:
+    found: list[ListRow] = []
+    last_line = ""
+    for row, below in zip_longest(rows, rows[1:]):
+        is_last = below is None or _starts_paragraph(below)
+        if found and len(found[-1].spans) == len(row.spans) == 1 and _runs_on(last_line, row, is_last=is_last):
+            found[-1] = ListRow([found[-1].spans[0].joined(row.spans[0])], found[-1].spaced)
+        else:
+            found.append(row)
+        last_line = row.text
+    return found
+
+
+def _starts_paragraph(row: ListRow) -> bool:
+    """Whether a gap is printed above a row. Without geometry each line may have become a paragraph."""
+    return row.spaced and not row.spans[0].complete
+
+
+def _runs_on(above: str, row: ListRow, *, is_last: bool) -> bool:
+    """Whether a row can continue the line above it."""
+    text = row.text
+    if _starts_paragraph(row) or has_verb(above) or has_verb(text):
+        return False
+    if text.startswith(("(", ",")) or above.count("(") > above.count(")") or ")" in text.partition("(")[0]:
+        return True
+    if above.endswith((")", ".", ";")) or is_titled(text) or (is_one_person(above) and " " in above and " " in text):
+        return False
+    return " " in text or is_last or " " not in above  # otherwise a single word starts the next paragraph
+
+
+def as_pairs(sections: Sequence[ListSection]) -> list[ListSection]:
+    """Put alternate lines side by side, where a table of names and organisations became one line for each cell."""
+    if any(len(row.spans) > 1 for section in sections for row in section.rows):
+        return list(sections)
+    pairs = [_leading_pairs(section.rows) for section in sections]
+    described = [is_description(post.text) for own in pairs for _, post in own]
+    if sum(described) < max(MIN_PAIRS, len(described) / 2):
+        return list(sections)
+    return [
+        replace(section, rows=[*map(_side_by_side, own), *section.rows[2 * len(own) :]])
+        for section, own in zip(sections, pairs, strict=True)
+    ]
+
+
+def _leading_pairs(rows: Sequence[ListRow]) -> list[tuple[ListSpan, ListSpan]]:
+    """The rows at the start of a list that alternate between one person and other words."""
+    spans = [row.spans[0] for row in rows]
+    pairs = list(takewhile(_is_pair, zip(spans[::2], spans[1::2], strict=False)))
+    return pairs if len(pairs) >= MIN_PAIRS else []
+
+
+def _is_pair(pair: tuple[ListSpan, ListSpan]) -> bool:
+    name, post = pair
+    is_full_name = " " in name.text and is_one_person(name.text)
+    return is_full_name and post.text[0].isupper() and not (is_titled(post.text) or has_verb(post.text))
+
+
+def _side_by_side(pair: tuple[ListSpan, ListSpan]) -> ListRow:
+    name, post = pair
+    left = name.right + COLUMN_TOLERANCE
+    return ListRow([name, replace(post, left=left, right=left + post.right - post.left, describes=True)], spaced=True)
+
+
+def with_labels_unstacked(sections: Sequence[ListSection]) -> list[ListSection]:
+    """Give each label its own paragraph, where a column of labels came before the column of names."""
+    start = next((at for at, section in enumerate(sections) if _is_empty_list_of_those_present(section)), len(sections))
+    end = next((at for at in range(start, len(sections)) if sections[at].rows), start)
+    stacked = sections[start : end + 1]
+    if len(stacked) < 2 or not all(one.label is not None and names_a_status(one.label.text) for one in stacked):
+        return list(sections)
+    paragraphs = _paragraphs(stacked[-1].rows)
+    shares = [*([row] for row in paragraphs[: len(stacked) - 1]), paragraphs[len(stacked) - 1 :]]
+    if len(paragraphs) < len(stacked):
+        return list(sections)
+    unstacked = (replace(one, rows=rows, starts_beside_label=False) for one, rows in zip(stacked, shares, strict=True))
+    return [*sections[:start], *unstacked, *sections[end + 1 :]]
+
+
+def _is_empty_list_of_those_present(section: ListSection) -> bool:
+    label = attendance_label(section.label.text) if section.label is not None and not section.rows else None
+    return label is not None and label[0] == "present"
