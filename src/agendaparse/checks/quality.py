@@ -13,7 +13,7 @@ _MOST_SERIOUS = (
     "nothing-recognised", "heading-unclaimed", "table-unclaimed", "field-missing", "decision-unclaimed",
     "value-implausible", "attendance-unaccounted", "vote-unclaimed", "application-unclaimed", "motion-unclaimed",
     "declaration-unclaimed", "outline-uncertain", "section-uncertain", "minute-number-gap", "vote-count-mismatch",
-    "rag-summary-mismatch",
+    "rag-summary-mismatch", "attendance-uncertain",
 )  # fmt: skip
 
 

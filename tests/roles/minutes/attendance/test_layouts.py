@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from agendaparse.checks.readings import check_attendance
+from agendaparse.extractors.context import Context
 from agendaparse.roles.minutes import label_minutes
 from tests.roles.minutes.attendance.build import expected, minutes_from_diagram, paper_from_diagram, summary
 
@@ -64,9 +66,10 @@ def test_names_without_a_status_are_kept_as_unaccounted():
     assert sorted(roster.unaccounted) == ["Ida Moss", "Mr K Lowe"]
 
 
-def test_readings_that_agree_leave_no_doubt():
+def test_a_clear_winner_leaves_no_doubt():
     roster = label_minutes(paper_from_diagram(CASES["lists side by side"].split("--> ")[0]).items).attendance
-    assert (roster.choice.best.name, roster.choice.margin, roster.unaccounted) == ("rows", None, [])
+    assert (roster.choice.best.name, roster.disputed, roster.unaccounted) == ("rows", [], [])
+    assert roster.choice.margin > 1
 
 
 def test_a_label_that_wraps_in_running_text_is_no_part_of_the_post_before_it():
@@ -81,3 +84,15 @@ Public: Ida Moss.
 def test_a_role_or_initials_after_a_name_are_not_unaccounted():
     diagram = "Present   Ann Ash          AA     Bo Elm    BE\n          Cy Fir (HDC) CF         Di Oak    DO\n"
     assert label_minutes(paper_from_diagram(diagram).items).attendance.unaccounted == []
+
+
+def test_close_readings_that_disagree_on_a_status_are_reported():
+    diagram = """Present:     Ann Ash (Chair)                  Guests: Zofia Nowak
+             Bo Elm
+             Cy Fir
+"""
+    paper = paper_from_diagram(diagram)
+    outline = label_minutes(paper.items)
+    assert [one.status for one in outline.attendance.entries] == ["present", "present", "present", "also_present"]
+    (warning,) = check_attendance(outline, paper, Context())
+    assert (warning.code, warning.counts) == ("attendance-uncertain", {"people": 2})

@@ -8,6 +8,7 @@ from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
+from agendaparse.grammar.names.cells import is_column_header
 from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan
 
 MarkKey = Mapping[str, AttendanceKind]
@@ -117,6 +118,7 @@ def attach_marks(rows: Sequence[ListRow], key: MarkKey) -> list[ListRow]:
         if statuses and below is not None and _ticks_under(statuses, below):
             headers = statuses
             found.append(ListRow([replace(statuses[0], text="Present:", left=0.0, right=0.0)], row.spaced))
+            found.append(ListRow([span for span in row.spans if is_column_header(span.text)]))
         elif len(row.spans) == 1:
             found.append(row)
         else:

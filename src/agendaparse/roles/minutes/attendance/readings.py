@@ -95,7 +95,7 @@ def choose_attendance(
         if all(_wording(reading) != _wording(other) for other in readings):
             read_lists(reading.lines, reading.roster, kind)
             readings.append(reading)
-    others = OtherWords(non_names, "\n".join(one.position or "" for read in readings for one in read.roster.entries))
+    others = OtherWords.of(non_names, readings[0].roster)
     choice = choose(
         (Reading(one.name, one, score_reading(one.lines, one.roster, others)) for one in readings),
         lead=lambda reading: REGROUPING_LEAD * (reading.name in _REGROUPINGS),

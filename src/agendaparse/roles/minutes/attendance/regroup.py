@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import takewhile, zip_longest
 
-from agendaparse.grammar.attendance.labels import attendance_label, names_a_status
+from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
 from agendaparse.grammar.names.cells import is_description, is_one_person, is_titled
 from agendaparse.roles.minutes.attendance.list_lines import has_verb
 from agendaparse.roles.minutes.attendance.sections import ListSection
@@ -88,19 +88,23 @@ def _side_by_side(pair: tuple[ListSpan, ListSpan]) -> ListRow:
 
 def with_labels_unstacked(sections: Sequence[ListSection]) -> list[ListSection]:
     """Give each label its own paragraph, where a column of labels came before the column of names."""
-    start = next((at for at, section in enumerate(sections) if _is_empty_list_of_those_present(section)), len(sections))
+    start = next(
+        (at for at, section in enumerate(sections) if not section.rows and _kind_of(section) == "present"),
+        len(sections),
+    )
     end = next((at for at in range(start, len(sections)) if sections[at].rows), start)
     stacked = sections[start : end + 1]
-    if len(stacked) < 2 or not all(one.label is not None and names_a_status(one.label.text) for one in stacked):
+    if len(stacked) < 2 or any(_kind_of(one) == "present" for one in stacked[1:]):
         return list(sections)
-    paragraphs = _paragraphs(stacked[-1].rows)
-    shares = [*([row] for row in paragraphs[: len(stacked) - 1]), paragraphs[len(stacked) - 1 :]]
+    rows = stacked[-1].rows
+    paragraphs = rows if len(rows) == len(stacked) else _paragraphs(rows)
     if len(paragraphs) < len(stacked):
         return list(sections)
-    unstacked = (replace(one, rows=rows, starts_beside_label=False) for one, rows in zip(stacked, shares, strict=True))
+    shares = [*([row] for row in paragraphs[: len(stacked) - 1]), paragraphs[len(stacked) - 1 :]]
+    unstacked = (replace(one, rows=own, starts_beside_label=False) for one, own in zip(stacked, shares, strict=True))
     return [*sections[:start], *unstacked, *sections[end + 1 :]]
 
 
-def _is_empty_list_of_those_present(section: ListSection) -> bool:
-    label = attendance_label(section.label.text) if section.label is not None and not section.rows else None
-    return label is not None and label[0] == "present"
+def _kind_of(section: ListSection) -> AttendanceKind | None:
+    label = attendance_label(section.label.text) if section.label is not None else None
+    return label[0] if label is not None else None

@@ -20,7 +20,7 @@ from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 
 PERSON = 1.0
 NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
-PART_OF_POST = 0.0  # a bare name that another reading has inside a post
+PART_OF_POST = 0.0  # a bare name that starts with a word of somebody's post, or with their initials
 FRAGMENT = -0.25  # a single word in a list of full names: half of a name that was split
 RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
 MARK = 1.0  # a mark beside a name was understood
@@ -42,11 +42,21 @@ class OtherWords(NamedTuple):
 
     Attributes:
         certain: Headings and posts that the layout shows to be such.
-        posts: The posts of all attendees, one to a line.
+        in_posts: The words of the attendees' posts.
+        initials: The initials printed beside their names.
     """
 
     certain: Set[str]
-    posts: str
+    in_posts: Set[str]
+    initials: Set[str]
+
+    @classmethod
+    def of(cls, certain: Set[str], default: Roster) -> OtherWords:
+        """Collect the words. The roster is that of the default reading, which follows the page most closely."""
+        attendees = default.entries
+        in_posts = {word for one in attendees for word in (one.position or "").split()}
+        initials = {note for one in attendees for note in one.person.notes if is_key(note, one.person.name)}
+        return cls(certain, in_posts, initials)
 
 
 def score_reading(lines: Sequence[ListLine], roster: Roster, others: OtherWords) -> float:
@@ -95,14 +105,15 @@ def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float
     person = attendee.person
     if any(text.startswith(person.name) for text in others.certain) and not is_titled(person.raw):
         return NON_NAME
-    if not is_confirmed(person) and person.name in others.posts:
+    first_word = person.name.partition(" ")[0]
+    if first_word in others.initials or (first_word in others.in_posts and not is_confirmed(person)):
         return PART_OF_POST
     words = [
         word
         for word in person.name.removeprefix(person.honorific or "").replace("-", " ").split()
         if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
     ]
-    if full_names and " " not in person.name and not (person.position or person.office or is_titled(person.raw)):
+    if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
         return FRAGMENT
     return (
         PERSON
