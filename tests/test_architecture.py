@@ -38,7 +38,7 @@ def test_there_is_no_import_cycle() -> None:
 STAGES = ["grammar", "document", "readers", "layout", "roles", "split", "extractors", "checks"]
 STYLE_ATTRIBUTES = {
     "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "bold_spans", "emphasis", "emphasised",
-    "size", "number_left", "left", "top", "first_line_box",
+    "size", "number_left", "left", "top", "first_line_box", "drawings", "fill",
 }  # fmt: skip
 
 PACKS = Path(__file__).parents[1] / "fixtures" / "packs"
