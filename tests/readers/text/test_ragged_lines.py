@@ -28,7 +28,7 @@ def test_only_early_breaks_make_a_text_ragged():
         "· / Fees rise in May. | · / Dues fall.",
         "That the Pier / Committee: | a.   Let / the kiosk | Carried",
         "In / Attendance | Harbour / Master",
-        "Type of paper: | Routine | Written by: | Ann Ash",
+        "Type of paper: / Routine | Written by: / Ann Ash",
         "The plan titled “Safer / Moorings” was received.",
         "6.   Petition / - Mill Lane",
     ],

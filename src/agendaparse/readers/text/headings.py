@@ -9,9 +9,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
 from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import JOINING_WORDS
 from agendaparse.grammar.text_widths import printed_length
@@ -76,7 +79,8 @@ def _heads_next_line(label: Label | None, is_usual: bool, next_line: str, spare:
         return True
     if text[:1].islower() or printed_length(f" {text.split(' ', 1)[0]}") >= spare:  # a wrapped line
         return False
-    return label is not None or is_usual or len(text.split()) >= MIN_WORDS
+    is_business = names_nobody(text) or not parts_of(text).isdisjoint((Part.CUE, Part.MOVER, Part.SLASH))
+    return label is not None or is_usual or is_business or len(text.split()) >= MIN_WORDS
 
 
 def _is_parent(label: Label, below: Label) -> bool:
@@ -118,10 +122,12 @@ def _split_label(line: str) -> tuple[Label | None, str]:
 def _may_be_heading(label: Label | None, words: str) -> bool:
     if not words[:1].isupper() or len(words.split()) > MAX_WORDS or _COLUMN_GAP.search(words):
         return False
+    if label is None and is_job_title(words.partition(", ")[2]):  # "Ann Ash, Harbour Manager"
+        return False
     if label is not None and (label.kind not in ("number", "decimal", "reference", "letter") or label.style == "("):
         return False
     if words.endswith(".") and read_heading(words[:-1]) is not None:  # a usual heading with a full stop
         return True
     if label is not None:
-        words = words.removesuffix(":")
+        words = words.removesuffix(":").replace(": ", " ")
     return not _UNFINISHED.search(words) and _NOT_A_TITLE.match(words) is None

@@ -70,6 +70,11 @@ def _is_field(line: str) -> bool:
     return field is not None and len(field.group().split()) <= MAX_FIELD_WORDS
 
 
+def _is_bare_field(text: str) -> bool:
+    """Whether a text is only the label of a field with one value, unlike "Present:" or "The Committee:"."""
+    return _is_field(text) and text.count(":") == 1 and not is_label(text) and not _STARTS_LINE.match(text)
+
+
 class _Habits:
     """What a text shows about its own lines: the margin, the words that go together, and the lines that recur."""
 
@@ -93,6 +98,8 @@ class _Habits:
         if self._starts_item(line):
             return line[0] in DASH_BULLETS and paragraph[0][0] not in DASH_BULLETS and above[-1].isalnum()
         verdict = judge_break(above, line)
+        if above.endswith(":") and len(paragraph) <= 2 and _is_bare_field(" ".join(paragraph)):
+            return not (_is_field(line) or _STARTS_LINE.match(line))  # the value of a field
         if verdict is Break.END:
             return ends_in_abbreviation(above) and self._is_full(above, line)
         is_open = _NEEDS_MORE.search(above) is not None or _is_open(" ".join(paragraph[-MAX_OPEN_LINES:]))
@@ -100,7 +107,9 @@ class _Habits:
             return True
         if _after_label(paragraph[0]).startswith(("That", "The ")) and self._completes_sentence(line, following):
             return True
-        wraps_field = " " not in following and _is_field(f"{line} {following}")
+        if line[0] == "&" or f"{above} {line}" in self._followers:  # the same line is unbroken elsewhere
+            return True
+        wraps_field = (" " not in following and _is_field(f"{line} {following}")) or is_label(f"{line} {following}")
         if _is_field(line) or wraps_field or is_label(line) or is_label(above):
             return False
         if (above.split()[-1], line.split()[0]) in self._word_pairs:
@@ -121,7 +130,7 @@ class _Habits:
     def _is_cut(self, paragraph: Sequence[str], line: str, following: str) -> bool:
         """Whether a line without closing punctuation is continued by one that starts with a capital or a digit."""
         above = paragraph[-1]
-        if _STARTS_LINE.match(line) or (line[0] == "(" and line[-1] == ")"):
+        if _STARTS_LINE.match(line) or (line[0] == "(" and (line[-1] == ")")):
             return False
         words = _after_label(above)
         is_stub = len(words.split()) <= MAX_STUB_WORDS
@@ -144,7 +153,7 @@ class _Habits:
         return (runs_on or ends_clause(line)) and not _STARTS_LINE.match(line)
 
     def _heads_text(self, line: str) -> bool:
-        return line in self._standalone and len(self._followers[line]) > 1
+        return line in self._standalone and len(self._followers.get(line, ())) > 1
 
 
 def _is_open(text: str) -> bool:

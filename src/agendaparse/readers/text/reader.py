@@ -62,9 +62,8 @@ def read_text(text: str) -> Document:
 def _with_layout_restored(text: str) -> str:
     """A text that lost its layout, with broken lines rejoined and lone labels beside their text."""
     if is_ragged(text):
-        text = "\f".join("\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
-        # With one empty line between all its lines, layout would take the text for double-spaced and join them.
-        return with_side_labels(text).replace("\n\n", "\n\n\n")
+        # With only one empty line between all its lines, layout would take the text for double-spaced and join them.
+        return "\f".join("\n\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
     if has_printed_lines(text):
         pages = map(printed_paragraphs, text.split("\f"))
         text = "\f".join("\n\n".join(join_lines(paragraph.lines) for paragraph in page) for page in pages)

@@ -36,5 +36,5 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
 
 def _continues(interrupted: Block, block: Block) -> bool:
     """Whether a block continues the sentence that a name at the margin interrupted."""
-    plain = block.label is None and block.table is None and not block.bullet
+    plain = block.label is None and block.table is None and not block.bullet and block.indent <= RIGHT_MARGIN_START
     return plain and judge_break(interrupted.text, block.text) >= Break.LOWER_CASE

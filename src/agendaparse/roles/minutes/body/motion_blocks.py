@@ -286,7 +286,8 @@ def _ends_wording(row: _Row) -> bool:
     if has_move(block.text) or block.has_role(RoleName.CLOSING) or is_footnote(block):
         return True
     is_note = is_afterword(block.text) and not block.text.lower().startswith("note")
-    is_section = block.capitals and block.text.endswith(":") and not is_operative(block.text)
+    caption, colon, _ = block.text.partition(":")
+    is_section = bool(colon) and caption.isupper() and " " in caption and not is_operative(block.text)
     return block.label is None and (is_narrative(block.text) or is_note or is_section or _has_decision_cue(block))
 
 
