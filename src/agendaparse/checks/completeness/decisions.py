@@ -22,6 +22,7 @@ _DECISION_CUE = regex.compile(
       \b(?:RESOLVED|DECIDED|ORDERED|PENDERFYNWYD)\b
     | ^(?:It\ was\ (?:\w+\ )?)?(?:[Rr]esolved|AGREED|RECOMMENDED)\b       # It was unanimously resolved
     | ^(?:Decisions?|DECISIONS?|Resolution|RESOLUTION|Agreed|Decided)(?:\ ?[:–-]|$)
+    | ^(?i:(?:council|committee)\ resolution)(?:\ \S*\d\S*)?$
     | ^(?:Noted|NOTED):$
     | ^The\ (?:\p{Lu}[\w-]+\ ){1,5}(?:resolved|decided|agreed)[\w ]{0,11}[:–]  # The Panel agreed to:
     """,
@@ -93,7 +94,8 @@ def _check_narrated_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
 
 
 def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    cues = _count_decisions(texts)
+    failed = sum(one.outcome == "lost" and "resolved" in (one.text or "").lower() for one in item.motions)
+    cues = _count_decisions(texts) - failed
     if cues > len(item.resolutions):
         yield unclaimed("decision-unclaimed", item, "a decision", cues, len(item.resolutions))
     elif stray := _stray_clauses(item, texts):

@@ -9,6 +9,7 @@ from itertools import pairwise
 from agendaparse.checks.completeness.findings import implausible, unclaimed
 from agendaparse.checks.completeness.printed import count_cues
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
@@ -85,6 +86,8 @@ def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterat
     seconded = sum(motion.seconder is not None for motion in item.motions)
     if (cues := count_cues(_NAMED_SECONDER, texts, ("seconde",))) > seconded:
         yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
+    elif (cues := sum(map(_is_declared, texts))) and not (item.motions or item.resolutions):
+        yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, 0)
     if undecided := [motion for motion in item.motions if motion.outcome is None]:
         decided = len(item.motions) - len(undecided)
         cues = count_cues(_OUTCOME, texts, ("carried", "lost", "defeated", "fell"))
@@ -100,6 +103,11 @@ def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterat
 def _sides(item: MinuteItem) -> list[VoteSide]:
     votes = (motion.vote for motion in item.motions if motion.vote is not None)
     return [side for vote in votes for side in (vote.ayes, vote.noes, vote.abstentions)]
+
+
+def _is_declared(text: str) -> bool:
+    """Whether a paragraph is only "Carried" or "Lost". A plain "Agreed" needs no motion."""
+    return contains_any(text.lower(), ("carried", "lost", "defeated")) and is_outcome_line(text)
 
 
 def _check_counts(item: MinuteItem, texts: Sequence[str]) -> Diagnostic | None:

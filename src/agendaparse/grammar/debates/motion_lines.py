@@ -57,12 +57,13 @@ _QUESTION = r"""
     (?:motion|amendment) (?:\s+to\s+the\s+(?:\w+\s+)?(?:motion|amendment))? (?:,?\s+as\s+amended)?"""
 _KEYWORD = r"""
     (?i:that|be\sit|whereas|and|moved|mover|propose[dr]|second(?:ed|er)?|resolved|resolution|carried|lost|defeated
-      |agreed|motion|all|unanimous(?:ly)?|vot(?:e|ing))\b"""
+      |agreed|motion|result|all|unanimous(?:ly)?|vot(?:e|ing))\b"""
 _NAME_WORD = rf"(?!{_KEYWORD})\p{{Lu}}(?:[\p{{L}}'’]|-(?=\p{{L}}))*+(?:(?<=\b\p{{L}}{{1,5}})\.(?=\s?\p{{Lu}}))?"
 _TOKEN = regex.compile(
     rf"""
     (?:[\s:;,.()\[\]–—&-]|\b(?i:and|it\s+was)\b)*+
-    (?: (?i: (?P<OUTCOME> (?:{_QUESTION},?\s+)? (?:was\s+)? (?:put\s+and\s+)? (?:declared\s+)? (?:unanimously\s+)?
+    (?: (?i: (?P<OUTCOME> (?:(?:result|outcome)\s*:\s*)? (?:{_QUESTION},?\s+)?
+               (?:was\s+)? (?:put\s+and\s+)? (?:declared\s+)? (?:unanimously\s+)?
                (?:(?:not\s+)?carried|lost|defeated|passed|failed|adopted|agreed|approved|withdrawn)\b
                (?:[\s,(]+(?:unanimous(?:ly)?|as\s+amended|by\s+(?:all|the\s+required|an?)(?:\s+[\w/-]+){{0,3}}))*
                (?:[\s(:]+\d{{1,2}}\s?(?:[/:–-]|to)\s?\d{{1,2}}\b)? )
@@ -76,18 +77,18 @@ _TOKEN = regex.compile(
                | proposed(?=\s*[:–-]|\s+{ANY_TITLE}\b|.{{2,60}}(?:/|\bsecond)) )        # not "Proposed Budget"
            | (?P<SECONDER> seconded\s+by | second(?:ed|er)\b | (?:second|2nd)(?=\s*:) )
            | (?P<CAPTION> {_QUESTION}\b (?:\s+(?-i:[A-H])\b(?!\.?\s?\p{{Lu}}))? )
-           | (?P<SERIAL> (?:(?:no\.?|number|\#)\s*)? (?-i:[A-Z]{{0,6}})[/.-]?\d[\w/.-]*+ ) )
+           | (?P<SERIAL> (?:minute\s+)?(?:(?:no\.?|number|\#)\s*)? (?-i:[A-Z]{{0,6}})[/.-]?\d[\w/.-]*+ ) )
       | (?P<SLASH> / )
       | (?P<NAME> (?:the\s)? {_NAME_WORD}
           (?: \s? \({_NAME_WORD}\) | (?:\s(?:(?:the|v[ao]n|de[lnr]?|d[aiu]|l[ae]|te|ap)\s){{0,2}}|(?<=\.)){_NAME_WORD}
           ){{0,7}} ) )""",
     regex.VERBOSE,
 )
-_END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b))")
+_END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b)|(?<=:\s)(?=To\s))")
 _TAIL_START = regex.compile(r"(?<=[.;”\"])\s+(?=\(?\p{Lu})|(?<=[\p{Ll}\d)])\s+(?=(?:CARRIED|LOST|DEFEATED)\b)")
 _OFFICE_ONLY = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?{OFFICE}")
 _OFFICE_BEFORE_NAME = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?(?:Acting\s+)?{OFFICE}\s+")
-_PLURAL_TITLE = regex.compile(r"(?i:(?<=^(?:councillor|cllr|cr))s)\b")
+_MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  # also plural, or in capitals
 
 
 @lru_cache(maxsize=2048)  # the outline and the debate ask for the same text
@@ -135,6 +136,6 @@ def person_named(name: str, attending: Sequence[PersonText]) -> PersonText:
     if (office := _OFFICE_ONLY.fullmatch(name)) is not None:
         return holder_of(office, attending)
     prefix = _OFFICE_BEFORE_NAME.match(name)
-    bare = _PLURAL_TITLE.sub("", name[prefix.end() :] if prefix else name)
+    bare = _MEMBER_TITLE.sub(lambda title: title[1].capitalize(), name[prefix.end() :] if prefix else name)
     people = parse_people(bare)
     return people[0] if len(people) == 1 else PersonText(name=bare, raw=name)

@@ -61,7 +61,7 @@ _PATTERNS: dict[MoveSyntax, str] = {
             (?:recommendations?(?:\s+\w{{1,4}})?|motion|amendment|proposal|report|item|resolution)\s+(?:was|were)\s+
           | ^(?:\w+\s+)?amendment\s*[:–-]?\s* )?
         \b(?: proposed|proposer|prop\.?|moved|mover|approved|nominated|cynigiwyd|cynigydd
-            | (?<=(?:motion|amendment)\s(?:was\s)?){_SUBMITTED} )\s*
+            | (?<=(?:motion|amendment)\s(?:was\s)?)(?:{_SUBMITTED}|made) | ^motion(?=\s+by\s[^.]{{3,40}}second\s) )\s*
         (?: [:\-–]\s* | (?P<object>(?:as|for)\s+[^\x00.;:]{{2,50}}?)\s+(?=by\b) )?
         (?:by\b\s*:?\s*|from\s+|gan\s+)?(?:y\s+)?\(?{_MOVER}{_APPOSITION}
         \s*[;,.)(\]/\-–]*{_LINK}[(\[]?\s*(?:ac\s+)?(?:second(?:ed|er)?|sec\.?|2nd(?:ed)?|eiliwyd|eilydd)

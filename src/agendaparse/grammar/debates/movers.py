@@ -43,7 +43,7 @@ _ANY_NAME = r"""
       | (?:\p{Lu}\.?\s?){0,3}(?<![\p{L}'’-])\p{Lu}[\p{L}'’-]{1,30}(?:\s\p{Lu}[\p{L}'’-]{1,30}){0,2} )"""
 _UNTITLED_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the position shows that these are people
     rf"""
-    \b(?i:proposed|proposer|moved|mover|prop|approved)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<mover>{_ANY_NAME})
+    \b(?i:proposed|proposer|moved|mover|prop|approved|motion(?:\swas)?(?:\smade)?(?=\sby))\b\.?(?:\sby)?\s*[:–-]?\s*(?P<mover>{_ANY_NAME})
     \s*[,;/.&–-]?\s*(?:and\s)?
     (?i:second(?:ed|er)?|sec)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<seconder>{_ANY_NAME})""",
     regex.VERBOSE,

@@ -54,7 +54,8 @@ _HEADING = regex.compile(
 )
 _AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the motion (2)."
     rf"""
-    \s(?:(?:all\s+)?vot(?:ed|ing)\s+|recorded\s+(?:his|her|their)\s+votes?\s+|(?=abstain)) {_SIDE}
+    \s(?:(?:all\s+)?vot(?:ed|ing)\s+|recorded\s+(?:his|her|their)\s+votes?\s+|(?=abstain|opposed\W*$))
+    {_SIDE}
     (?:\s+from\s+(?:voting|the\s+vote))? (?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?
     (?:\s*\((?P<count>{NUMBER})\))? [.;,)]*""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -95,7 +96,7 @@ _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the
     regex.VERBOSE,
 )
 _MARKED_SIDE = regex.compile(  # a cheap test for a heading that does not start its paragraph
-    r"(?i:\bvot|\babst|\b(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
+    r"(?i:\bvot|\babst|\bopposed\W*$|\b(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
 )
 HEADING_WINDOW = 40  # characters at the start of a paragraph in which the word for the side is expected
 
@@ -239,7 +240,7 @@ def _side_text(match: regex.Match[str], names: str) -> SideText:
 
 def _names_first(text: str) -> RollText | None:
     """Find sides whose names come first: "Councillors Ash and Elm voted in favour and Councillor Fir abstained"."""
-    if not contains_any(text, (" vot", "abstained")):
+    if not contains_any(text, (" vot", "abstained", "opposed")):
         return None
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:

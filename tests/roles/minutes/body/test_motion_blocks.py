@@ -3,7 +3,7 @@
 
 import pytest
 
-from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.build import minutes_of, table
 from tests.roles.minutes.debate.build import OPENING, summary
 
 LET = "That the pier be let."
@@ -34,6 +34,8 @@ def described(item):
         f"{LET} Councillor Ash/Councillor Elm. Carried",
         f"Motion No. C31-4 | Moved by Ash, Seconded by Elm | {LET} CARRIED",
         f"Moved: Ann Ash Seconded: Ben Elm {LET} CARRIED",
+        f"Motion: {LET} | Moved: Ann Ash Seconded: Ben Elm | Result: Carried",
+        f"Ash/Elm | {LET} | Councillor Fir opposed. | CARRIED",
         f"Ash/Elm CARRIED | {LET}",
         f"Ash/Elm | {LET} | Councillor Fir left the meeting. | CARRIED",
     ],
@@ -54,6 +56,7 @@ def test_the_parts_of_a_motion_are_read_in_any_order(text):
         f"RESOLVED on the motion of Councillors Ash and Elm {LET}",
         f"Resolution | Moved Councillor Ash, seconded Councillor Elm and resolved | {LET}",
         f"**RECOMMENDATION** | {LET} | Moved: | Ann Ash | Seconded: | Ben Elm | Carried",
+        f"{LET} | Resolved minute number 31/MDC/012 | Councillor Ash / Councillor Elm. Carried",
         f"Officer's Recommendation | That the pier be sold. | Council resolution | Ash/Elm | {LET} | Carried",
         f"Proposed by Councillor Ash | Seconded by Councillor Elm | AND AGREED | “{LET}”",
     ],
@@ -82,6 +85,9 @@ def test_under_a_cue_the_wording_is_a_resolution_too(text):
         (f"{LET} | Ash/Elm | Carried | That the kiosk be sold. | Fir/Oak | Lost", "original Ash carried; original Fir lost", []),
         (f"Ash/Elm | {LET} | The substantive motion was then put. | SUBSTANTIVE MOTION | Ash/Elm | {LET} | CARRIED", "original Ash; substantive Ash carried", []),
         (f"Council resolution | Ash/Elm | {LET} | Closing prayer by the Vicar of Marlbeck.", "original Ash carried", [LET]),
+        ("Resolution | Moved Councillor Ash, seconded Councillor Elm that it be let. | Carried", "original Ash carried", ["that it be let."]),
+        ("Motion by Ash, second by Elm, to let the pier. Motion carried 5-0.", "original Ash carried 5-0", []),
+        ("**RESOLVED:** | Harbours/Roads", "", []),
         (f"Harbours/Roads | {LET} | Members agreed with the report.", "", []),
     ],
 )  # fmt: skip
@@ -102,3 +108,15 @@ def test_the_wording_runs_to_the_vote():
 def test_the_count_repairs_a_list_of_voters(names):
     (motion,) = item_of(f"Ash/Elm | {LET} | VOTING IN FAVOUR: {names} (3) | VOTING AGAINST: (0) | CARRIED").motions
     assert [one.name.split()[-1] for one in motion.vote.ayes.people] == ["Ash", "Elm", "Fir"]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["Council resolution", f"Councillors Ash / Elm\n{LET}\nCarried"]],
+        [["Moved by", "Councillor Ash"], ["Seconded by", "Councillor Elm"], [LET, ""], ["Result", "Carried"]],
+    ],
+)
+def test_a_table_may_lay_out_a_motion(rows):
+    item = minutes_of(OPENING, "Officers spoke. " * 40, table(*rows), "**2. ROADS**\nNothing.").items[0]
+    assert described(item) == [("original Ash carried", "Elm", LET)]

@@ -123,7 +123,7 @@ def find_decisions(
         before = body[: motion.start] if motion is not None else body
         while index < len(before):
             here = [] if index in quoted else _decisions_at(before, index, starts)
-            found += [decision for decision in here if not _LEAD_IN_ONLY.fullmatch(decision.text)]
+            found += [decision for decision in here if _has_wording(decision.text)]
             index = here[-1].end if here else index + 1
         if motion is not None:
             found += filter(None, [_decision_of(motion)])
@@ -132,6 +132,12 @@ def find_decisions(
     for decision in found:
         decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
     return found
+
+
+def _has_wording(text: str) -> bool:
+    """Return whether a text can be a decision: it is more than a lead-in, a number, or a motion's movers."""
+    is_label = not parts_of(text).isdisjoint((Part.MOVER, Part.SECONDER, Part.SLASH, Part.CUE))
+    return not is_label and any(map(str.isalpha, text)) and _LEAD_IN_ONLY.fullmatch(text) is None
 
 
 def _decision_of(motion: MotionBlock) -> Decision | None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, RoleName
+from agendaparse.document import Block, RoleName, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import (
     Part,
@@ -17,6 +17,7 @@ from agendaparse.grammar.debates.motion_lines import (
     is_outcome_line,
     kind_of_caption,
     parse_motion_line,
+    parts_of,
     person_named,
     tail_start,
 )
@@ -33,6 +34,7 @@ from agendaparse.roles.minutes.body.continuation import Continuation, starts_lis
 from agendaparse.roles.minutes.body.quotations import starts_quotation
 
 MAX_BLOCKS_ABOVE = 40  # between a caption and the movers below its wording
+MAX_FRAME_COLUMNS = 3  # a wider table with movers is a register of motions
 MAX_LEAD_IN_CHARS = 100  # of a line that names the body before a list: "The Harbour Committee:"
 
 _CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
@@ -41,7 +43,9 @@ _OUTCOME_WORDS = ("Carried", "CARRIED", "Lost", "LOST", "Defeated", "DEFEATED")
 _PREAMBLE = regex.compile(
     r"[“\"]?(?:and\s+)?(?:whereas|now,?\s+therefore|(?:therefore,?\s+)?be\s+it)\b", regex.IGNORECASE
 )
-_VOTE_CAPTION = regex.compile(r"(?:\W*\w+\W+){0,2}(?:vote|voting|division)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE)
+_VOTE_CAPTION = regex.compile(  # "Recorded vote:", "The vote was"
+    r"(?:\W*\w+\W+){0,2}(?:vote|voting|division|result)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE
+)
 
 
 @dataclass(slots=True)
@@ -90,7 +94,7 @@ class _Row:
 
 def find_motion_blocks(body: Sequence[Block], attending: Sequence[PersonText]) -> list[MotionBlock]:
     """Return the motions of a minute that are set out as blocks, in printed order."""
-    rows = [row for index, block in enumerate(body) for row in _rows_of(index, block, attending)]
+    rows = [row for index in range(len(body)) for row in _rows_of(body, index, attending)]
     found: list[MotionBlock] = []
     at = free = 0  # `free` is the first row that no earlier motion has taken
     while at < len(rows):
@@ -106,10 +110,19 @@ def find_motion_blocks(body: Sequence[Block], attending: Sequence[PersonText]) -
     return found
 
 
-def _rows_of(index: int, block: Block, attending: Sequence[PersonText]) -> Iterator[_Row]:
+def frames_motion(table: Table) -> bool:
+    """Return whether a table only lays out a motion: it is narrow, and has a line with the movers or with a cue."""
+    if table.width > MAX_FRAME_COLUMNS:
+        return False
+    found = {part for cell in table.cells for block in cell.blocks for part in parts_of(block.text)}
+    return {Part.MOVER, Part.SECONDER} <= found or {Part.CUE, Part.SLASH, Part.OUTCOME} <= found
+
+
+def _rows_of(body: Sequence[Block], index: int, attending: Sequence[PersonText]) -> Iterator[_Row]:
+    block = body[index]
     line = parse_motion_line(block.text) if block.table is None else None
     if line is not None and block.text[line.end : line.end + 1].islower() and has_move(block.text):
-        line = None  # a sentence
+        line = line if index and Part.CUE in parts_of(body[index - 1].text) else None  # a sentence, unless it is cued
     if line is not None and _is_plausible(line.tokens, attending, alone=line.end == len(block.text)):
         yield _Row(index, block, line.tokens)
         if line.end == len(block.text):
@@ -191,7 +204,8 @@ def _motion(rows: Sequence[_Row], head: _Head, free: int, attending: Sequence[Pe
     motion = MotionBlock(rows[head.start].index, rows[head.end - 1].index + 1, is_moved=head.is_moved)
     motion.head = list({row.index: row.block for row in rows[head.start : head.end]}.values())
     end, closed = _wording_below(rows, head.end)
-    above = _wording_above(rows, free, head.start) if motion.is_moved and not head.first(*_CAPTIONS) else head.start
+    may_be_above = motion.is_moved and (end == head.end or not head.first(*_CAPTIONS))
+    above = _wording_above(rows, free, head.start) if may_be_above else head.start
     tokens = list(head.tokens)
     if end > head.end and (above == head.start or (closed and not head.first(Part.OUTCOME))):
         motion.wording, motion.is_closed = [row.block for row in rows[head.end : end]], closed
@@ -210,6 +224,8 @@ def _motion(rows: Sequence[_Row], head: _Head, free: int, attending: Sequence[Pe
         person_named(name, attending) if (name := head.names.get(label)) else None
         for label in (Part.MOVER, Part.SECONDER)
     )
+    if head.names.get(Part.MOVER) == head.names.get(Part.SECONDER):  # a misprint, which the checks report
+        motion.seconder = None
     return motion if _is_set_out(motion, rows[head.start : head.end], attending) else None
 
 

@@ -14,6 +14,7 @@ from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_nu
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 from agendaparse.roles.body_emphasis import clear_body_emphasis
 from agendaparse.roles.minutes.blocks import pair, table_block, unlabel_title, working_copy
+from agendaparse.roles.minutes.body.motion_blocks import frames_motion
 from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
@@ -81,7 +82,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield from columns.read(item)
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
-        elif borderless or item.width == 1 or id(item) in layouts or id(item) in frames:
+        elif borderless or item.width == 1 or id(item) in layouts or id(item) in frames or frames_motion(item):
             yield from blocks_of_table(item, layouts.get(id(item)))
         else:
             yield table_block(item)
