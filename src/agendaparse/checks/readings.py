@@ -13,7 +13,9 @@ from agendaparse.split import Paper
 if TYPE_CHECKING:
     from agendaparse.roles.minutes import Outline
     from agendaparse.roles.report.title_block.readings import ReportHead
-NARROW_MARGIN = 0.1  # a lead in outline score; ten numbered bold headings score about 7
+
+NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
+NARROW_TITLE_MARGIN = 0.1  # the same for title blocks, where a main field scores 2
 NAMES_SHOWN = 6
 
 
