@@ -109,7 +109,7 @@ _PAGE_TITLE = regex.compile(
 )
 _NO_NAME = regex.compile(
     rf"""
-      [:;!?@£] | \.\s | \d{{3,}} | \bagenda\s+for\b
+      [:;!?@£] | \.\s | \d{{3,}} | \bagenda\s+for\b | \bcouncil\s+(?:chambers?|offices?)\b
     | \b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -249,7 +249,7 @@ def _whole_text_name(text: str) -> str | None:
 
 _BEFORE_NAME = regex.compile(
     r"""
-    .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons                      # Inaugural Meeting of Ambry Council
+    .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons|chambers?|offices    # Inaugural Meeting of Ambry Council
            |committee|panel|board|body|cabinet|forum|clerk|members?|chair\p{L}*)\b   # Health Panel of Ambry Council
     (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
     """,

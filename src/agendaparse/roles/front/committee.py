@@ -34,6 +34,7 @@ from agendaparse.roles.front.council import NamedBody, bilingual_name_lines, is_
 from agendaparse.roles.front.known_bodies import find_known_committee
 from agendaparse.roles.front.lines import FrontMatter
 from agendaparse.roles.front.statements import statements_of
+from agendaparse.roles.front.venue import lines_under_label
 
 # The evidence for a name, by where it is printed.
 COUNCIL_SUMMONED = 9.0
@@ -170,7 +171,7 @@ def _is_english(council: NamedBody | None) -> bool:
 def _in_headings(front: FrontMatter, council: NamedBody | None) -> Iterator[_CommitteeCandidate]:
     own = fold(council.name) if council is not None else ""
     name_lines = [line for line in council.lines if fold(line.text.strip(" .,:")) in own] if council else []
-    skipped = {id(line) for line in (*name_lines, *bilingual_name_lines(front))}
+    skipped = {id(line) for line in (*name_lines, *bilingual_name_lines(front), *lines_under_label(front))}
     lines = [line for line in front.before_items if id(line) not in skipped and not is_link(line)]
     english = _is_english(council)
     largest = max(map(_size, lines), default=0.0)

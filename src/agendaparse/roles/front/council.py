@@ -22,6 +22,7 @@ from agendaparse.grammar.vocabulary import active
 from agendaparse.roles.front.known_bodies import find_known_council
 from agendaparse.roles.front.lines import FrontMatter
 from agendaparse.roles.front.statements import statements_of
+from agendaparse.roles.front.venue import lines_under_label
 
 CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
 MAX_TITLE_CHARS = 400
@@ -134,7 +135,8 @@ def _names_in_titles(front: FrontMatter) -> Iterator[NamedBody]:
 
 def _is_only_in_venue(name: str, venue: str | None, front: FrontMatter) -> bool:
     heading = " ".join(line.text for line in (*front.head_lines, *front.before_items))
-    return fold(name) in fold(venue or "") and fold(heading).count(fold(name)) == 1
+    address = " ".join([venue or "", *(line.text for line in lines_under_label(front))])
+    return fold(name) in fold(address) and fold(heading).count(fold(name)) == 1
 
 
 def _respaced(body: NamedBody, front: FrontMatter) -> NamedBody:

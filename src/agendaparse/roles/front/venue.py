@@ -103,6 +103,18 @@ def venue_of(front: FrontMatter, mentions: Sequence[MeetingDate]) -> tuple[str, 
     return next(_venues(front, mentions), None)
 
 
+def lines_under_label(front: FrontMatter) -> list[Block]:
+    """The lines that start the address after a label that is alone. A body named in them only owns the room."""
+    lines = front.before_items
+    starts = [i + 1 for i, line in enumerate(lines) if line.text.rstrip(": ").lower() in ("venue", "location", "place")]
+    return [
+        line
+        for start in starts
+        for index, line in enumerate(lines[start : start + 2])
+        if index == 0 or lines[start].word_count == 1  # a line of one word was broken
+    ]
+
+
 def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
     """The candidates, best first: after a label, in the sentence with the date, near the date, in any sentence."""
     yield from filter(None, (_labelled(front, line) for line in front.before_items))
