@@ -39,7 +39,7 @@ NOT_A_PLACE: frozenset[str] = frozenset(
     """a an the of at by for from in on to and or this that each any all every full its their our your my meeting
     meetings agenda minutes summons members member councillors councillor leader chairman chair clerk advisory
     district county borough town parish city community annual special extraordinary ordinary next between with
-    when where as is was were will see new principal local arts sports youth representing budget""".split()
+    when where as is was were will see new principal local arts sports youth representing budget venue""".split()
 )
 """Words that do not begin the name of a council, in lower case."""
 
