@@ -8,6 +8,7 @@ import agendaparse
 from agendaparse.document import Block, Cell, PageLayout, Table
 from agendaparse.extractors import extract_blocks
 from agendaparse.extractors.context import Context
+from agendaparse.extractors.section_text import joins_among
 from agendaparse.split import Paper
 
 LONG = "The gutters of the pavilion were cleared in the spring. " * 4
@@ -39,6 +40,17 @@ def test_a_file_in_which_nothing_is_recognised_keeps_its_text(form, source):
 def test_a_number_in_a_block_of_its_own_joins_its_text():
     (block,) = blocks_of(Block("list_item", "", "4.1", pages=(1,)), Block(text="It rained.", pages=(1,)))
     assert (block.kind, block.label, block.text, block.where[0].page) == ("list_item", "4.1", "It rained.", 1)
+
+
+@pytest.mark.parametrize(
+    ("joined", "expected"),
+    [("Harbour Fees", [("212.", "Harbour Fees")]), ("Harbour", [(None, "212."), (None, "Harbour Fees")])],
+)
+def test_blocks_that_labelling_joined_are_one_unless_text_would_be_lost(joined, expected):
+    printed = [Block(text="212.", pages=(1,)), Block(text="Harbour Fees", pages=(1,))]
+    joins = joins_among([Block(text=joined, label="212.", sources=tuple(printed))])
+    blocks = extract_blocks(Paper("minutes", None, None, [PageLayout(1, 595, 842)], printed), Context(), joins)
+    assert [(block.label, block.text) for block in blocks] == expected
 
 
 def test_a_box_around_text_is_not_a_table():

@@ -152,6 +152,20 @@ class TestJoining:
             "Cllr Inch declared an interest in item 19.03.5 as a member of the club."
         ]
 
+    @pytest.mark.parametrize(
+        ("above", "below", "count"),
+        [
+            ("The clerk wrote about the tall hedge at", "14 Orchard Way and had no reply.", 1),
+            ("A street lamp is out of order outside", "7a Mill Lane.", 1),
+            ("2 The clerk wrote about the old hedge at", "14 Orchard Way and had no reply.", 1),
+            ("2 Matters that the clerk has to report on", "3 Village Hall", 2),
+            ("The council will mend the fence; and", "3 Paint the gate.", 2),
+            ("The clerk had nothing further to report", "5 Village Hall", 2),
+        ],
+    )
+    def test_a_house_number_is_not_a_label(self, above: str, below: str, count: int) -> None:
+        assert len(texts(*lines(above, below))) == count
+
 
 class TestLabels:
     """Labels that hang left of their text."""

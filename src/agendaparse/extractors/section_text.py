@@ -1,17 +1,18 @@
 """The full text of a section, as headings, paragraphs, list items and tables in reading order.
 
-This runs on every page, so it uses only what the layout stage found and matches no wording.
+The blocks are those of the layout stage, joined where labelling found that several are one heading or paragraph.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.context import Context
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables import join_cut_rows
 from agendaparse.roles.printed_tables import read_header, visible_text
@@ -21,14 +22,31 @@ MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions te
 MIN_PROSE_CHARS = 300  # a cell of several paragraphs is running text from this length on
 MIN_PROSE_SHARE = 0.7  # of the characters of a table, in the column that holds the running text
 MAX_REPEATED_CHARS = 30  # of a header cell that is repeated over each column it spans
+MAX_SIDE_CHARS = 40  # of the heading of one side of a recorded vote
 _RECORDS_IN_TABLES = ("minutes", "front_sheet", "supplement_letter")  # kinds often set in a table with a header row
 
 
-def extract_blocks(paper: Paper, ctx: Context) -> tuple[models.SectionBlock, ...]:
-    """Return all text of a paper. Page furniture was removed by the layout stage."""
-    items = _without_frames(paper.items, headed_frames=paper.kind in _RECORDS_IN_TABLES)
+def joins_among(copies: Iterable[Block]) -> dict[int, Block]:
+    """Map the id of each block that labelling joined with others to the joined copy, if that has all their text."""
+    joins = (copy for copy in copies if len(copy.sources) > 1 and _characters([copy]) == _characters(copy.sources))
+    return {id(source): copy for copy in joins for source in copy.sources}
+
+
+def extract_blocks(
+    paper: Paper, ctx: Context, joins: Mapping[int, Block] | None = None
+) -> tuple[models.SectionBlock, ...]:
+    """Return all text of a paper. Page furniture was removed by the layout stage.
+
+    Args:
+        paper: The paper.
+        ctx: Makes the citations.
+        joins: The result of `joins_among`.
+    """
+    items = list(_without_frames(paper.items, headed_frames=paper.kind in _RECORDS_IN_TABLES))
+    joined = _join_labels(_apply_joins(items, joins or {}))
     blocks = (
-        _table_block(item, ctx) if isinstance(item, Table) else _text_block(item, ctx) for item in _join_labels(items)
+        _table_block(item, ctx) if isinstance(item, Table) else _text_block(item, ctx)
+        for item in (_join_voters(joined) if paper.kind == "minutes" else joined)
     )
     return tuple(block for block in blocks if block is not None)
 
@@ -75,13 +93,60 @@ def _label_and_text(block: Block) -> str:
     return f"{block.label or ''} {block.text}".strip()
 
 
+def _characters(blocks: Iterable[Block]) -> list[str]:
+    return sorted("".join(" ".join(map(_label_and_text, blocks)).split()))
+
+
+def _apply_joins(items: Sequence[Item], joins: Mapping[int, Block]) -> Iterator[Item]:
+    """Replace joined blocks by one, at the position of the longest. A join with a cell of a data table is not made."""
+    present = set(map(id, items))
+    for item in items:
+        copy = joins.get(id(item))
+        if copy is None or not all(id(source) in present and joins[id(source)] is copy for source in copy.sources):
+            yield item
+        elif item is max(copy.sources, key=lambda source: len(source.text)):
+            yield _merged(item, copy.sources, copy.label, copy.text.strip())
+
+
+def _merged(main: Block, blocks: Sequence[Block], label: str | None, text: str) -> Block:
+    """One block in the style of `main` that covers the lines of `blocks`."""
+    return replace(
+        main,
+        kind="list_item" if label and main.kind == "paragraph" else main.kind,
+        label=label,
+        text=text,
+        lines=[line for block in blocks for line in block.lines],
+        pages=tuple(dict.fromkeys(page for block in blocks for page in block.pages)),
+    )
+
+
+def _join_voters(items: Iterable[Item]) -> list[Item]:
+    """Join each side of a recorded vote ("For (12)") with the names under it."""
+    found: list[Item] = []
+    for item in items:
+        above = found[-1] if found else None
+        if isinstance(above, Block) and isinstance(item, Block) and _lists_voters(above, item):
+            found[-1] = _merged(item, [above, item], above.label, f"{above.text} {item.text}")
+        else:
+            found.append(item)
+    return found
+
+
+def _lists_voters(above: Block, block: Block) -> bool:
+    from agendaparse.grammar.debates.roll_calls import parse_side  # only minutes need the grammar of debates
+
+    if len(above.text) > MAX_SIDE_CHARS or block.kind != "paragraph" or block.label is not None:
+        return False
+    side = parse_side(above.text)
+    return side is not None and not side.names and side.count != 0 and starts_with_person(block.text)
+
+
 def _join_labels(items: Iterable[Item]) -> Iterator[Item]:
     """Give a number or bullet that is a block of its own to the unlabelled block after it."""
     label: Block | None = None
     for item in items:
         if label is not None and isinstance(item, Block) and item.label is None and item.pages[0] == label.pages[0]:
-            kind = "list_item" if item.kind == "paragraph" else item.kind
-            item = replace(item, kind=kind, label=label.label, lines=[*label.lines, *item.lines])
+            item = _merged(item, [label, item], label.label, item.text)
         elif label is not None:
             yield label
         label = item if isinstance(item, Block) and item.label and not item.text else None

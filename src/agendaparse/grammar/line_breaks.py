@@ -21,6 +21,9 @@ _NEEDS_NEXT_WORD = regex.compile(
         )$""",
     regex.VERBOSE,
 )
+_BEFORE_ADDRESS = regex.compile(r"(?:\b(?:outside|opposite|behind|beside|adjoining|near|between|known as)|\p{L},)$")
+_ENDS_LIST_ITEM = regex.compile(r"[,;] (?:and|or)$")
+_HOUSE_NUMBER = regex.compile(r"\d{1,3}\p{L}?")
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 
 
@@ -51,6 +54,14 @@ def judge_break(above: str, below: str) -> Break:
 def needs_next_word(text: str) -> bool:
     """Return whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
     return _NEEDS_NEXT_WORD.search(text, max(len(text) - OPEN_END_CHARS, 0)) is not None
+
+
+def is_house_number(above: str, number: str) -> bool:
+    """Return whether a bare number continues the line above, as in "the hedge at / 14 Orchard Way"."""
+    end = above[-OPEN_END_CHARS:]
+    if not _HOUSE_NUMBER.fullmatch(number) or _ENDS_LIST_ITEM.search(end):
+        return False
+    return needs_next_word(end) or _BEFORE_ADDRESS.search(end) is not None
 
 
 def starts_with_year(text: str) -> bool:

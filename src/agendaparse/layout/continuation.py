@@ -10,9 +10,9 @@ import re
 from collections.abc import Sequence
 
 from agendaparse.document import Run, Segment
-from agendaparse.grammar.line_breaks import Break, judge_break, needs_next_word
+from agendaparse.grammar.line_breaks import Break, is_house_number, judge_break, needs_next_word
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.numbers.labels import DASH_BULLETS
+from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
 from agendaparse.layout.breaks import next_word_fitted
@@ -202,6 +202,8 @@ def _is_mid_sentence(label: str, rest: str, paragraph: OpenParagraph) -> bool:
     """Whether what looks like a label is part of a sentence: "in item / 19.03.5 as a member"."""
     if label in DASH_BULLETS:
         return _is_mid_sentence_dash(rest, paragraph)
+    if rest and is_house_number(paragraph.segments[-1].text, label):
+        return not is_next_label(split_label((paragraph.label or paragraph.segments[0]).text)[0], label)
     after_word = paragraph.segments[-1].text[-1:].isalnum()
     return after_word and label[0].isdecimal() and rest[:1].islower() and not paragraph.is_numbered
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agendaparse import models
-from agendaparse.document import Box, Document
+from agendaparse.document import Block, Box, Document
 from agendaparse.extractors import (
     extract_agenda,
     extract_blocks,
@@ -17,6 +17,7 @@ from agendaparse.extractors import (
 )
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.resolve import resolve_meeting, resolve_minutes, resolve_tables
+from agendaparse.extractors.section_text import joins_among
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
@@ -41,6 +42,7 @@ def extract_pack(
     # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
     rag_tables = ctx.guarded(label_rag_tables, papers) if "rag_tables" in parts else None
     work_plans = ctx.guarded(label_work_plans, papers) if "work_plans" in parts else None
+    joins = joins_among(labelled.text_blocks())
     return models.AgendaPack(
         source=_source(document),
         meeting=meeting if "meeting" in parts else None,
@@ -50,7 +52,7 @@ def extract_pack(
         rag_tables=resolve_tables(extract_rag_tables(rag_tables or (), ctx), reports),
         reports=reports if "reports" in parts else (),
         work_plans=extract_work_plans(work_plans or (), ctx),
-        sections=tuple(_section(paper, ctx) for paper in papers if "sections" in parts),
+        sections=tuple(_section(paper, joins, ctx) for paper in papers if "sections" in parts),
     )
 
 
@@ -103,7 +105,7 @@ def _source(document: Document) -> models.Source:
     )
 
 
-def _section(paper: Paper, ctx: Context) -> models.Section:
+def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.Section:
     boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages)
     return models.Section(
         kind=paper.kind,
@@ -111,6 +113,6 @@ def _section(paper: Paper, ctx: Context) -> models.Section:
         agenda_item=paper.agenda_item,
         first_page=paper.first_page if ctx.paged else None,
         last_page=paper.last_page if ctx.paged else None,
-        blocks=ctx.guarded(extract_blocks, paper, ctx) or (),
+        blocks=ctx.guarded(extract_blocks, paper, ctx, joins) or (),
         where=tuple(dict.fromkeys(ctx.cite_box(number, box) for number, box in boxes)),
     )

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
+from agendaparse.document import Block, RoleName
 from agendaparse.extractors.context import Context
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
@@ -74,6 +75,14 @@ class LabelledPack:
         for report in self.reports:
             yield report.part, "title block", report.structure.title_choice
             yield report.part, "outline", report.structure.outline_choice
+
+    def text_blocks(self) -> Iterator[Block]:
+        """The labelled copies that the full text follows. A mover and a seconder keep their separate lines."""
+        yield from (entry for entry in self.agenda.entries if entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM))
+        for _, outline in self.minutes:
+            yield from (block for block in outline.blocks if not block.has_role(RoleName.MOTION))
+        for report in self.reports:
+            yield from report.structure.blocks
 
     def source_roles(self, *, reports: bool = True) -> SourceRoles:
         """The roles of layout's blocks; `reports` says whether to include those of reports, which are the most."""

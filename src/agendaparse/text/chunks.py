@@ -29,6 +29,11 @@ class _Span(NamedTuple):
     headings: tuple[str, ...]
     is_heading: bool
 
+    @property
+    def introduces(self) -> bool:
+        """Whether it belongs with the text after it: a heading, or "RESOLVED that:"."""
+        return self.is_heading or self.text.endswith((":", ":-"))
+
 
 def chunks_of(
     pack: AgendaPack, max_chars: int = MAX_CHARS, passages: Iterable[Passage] | None = None
@@ -103,17 +108,17 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
 
 
 def _group_spans(spans: Iterable[_Span], max_chars: int) -> Iterator[list[_Span]]:
-    """Fill chunks with spans. A heading is kept with the text after it whenever both fit."""
+    """Fill chunks with spans. A heading or an introduction is kept with the text after it whenever both fit."""
     group: list[_Span] = []
     length = 0
     for span in spans:
         new_topic = span.is_heading and group and not group[-1].is_heading and length >= MIN_FILL * max_chars
         if group and (new_topic or length + len(span.text) > max_chars):
-            headings = list(takewhile(lambda one: one.is_heading, reversed(group)))[::-1]
-            if _length(headings) + len(span.text) > max_chars:
-                headings = []
-            yield group[: len(group) - len(headings)]
-            group, length = headings, _length(headings)
+            carried = list(takewhile(lambda one: one.introduces, reversed(group)))[::-1]
+            if len(carried) == len(group) or _length(carried) + len(span.text) > max_chars:
+                carried = []
+            yield group[: len(group) - len(carried)]
+            group, length = carried, _length(carried)
         group.append(span)
         length += _length([span])
     if group:
