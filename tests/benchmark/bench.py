@@ -3,6 +3,7 @@
     python -m tests.benchmark.bench                       everything, in about three minutes
     python -m tests.benchmark.bench --against HEAD~5      and the same for a commit or another source tree
     python -m tests.benchmark.bench city --instructions   one workload, in instructions counted by valgrind
+    python -m tests.benchmark.bench --peers               compare with the converters to Markdown that are installed
 
 Each run is a new process that has not seen the files. It reads each one with PDFium and with `parse` in turn, so load
 on the machine affects both alike. The figures are medians of the ratios within a run.
@@ -11,6 +12,8 @@ on the machine affects both alike. The figures are medians of the ratios within 
 from __future__ import annotations
 
 import argparse
+import importlib.metadata
+import importlib.util
 import json
 import os
 import resource
@@ -33,6 +36,7 @@ from tests.conftest import ROOT
 BUILD = ROOT / "build" / "bench"
 DOC = ROOT / "docs" / "performance.md"
 DOC_START, DOC_END = "<!-- bench -->\n", "<!-- /bench -->\n"
+PEERS_START, PEERS_END = "<!-- peers -->\n", "<!-- /peers -->\n"
 COMMAND = "commands"  # the word that selects start-up, the folder of short papers and memory
 START_UP_RUNS = 3  # for each run of the rest: it is short, and so noisier
 
@@ -110,6 +114,13 @@ def measure_parsing(tree: Tree, workloads: Sequence[Workload], *, pdfplumber: bo
     tree.runs["all"].append({key: sum(costs.get(key, 0) for costs in results.values()) for key in keys})
 
 
+def measure_peer(tree: Tree, workloads: Sequence[Workload], peer: str) -> dict[str, Costs]:
+    """The costs of our Markdown and of a peer's by workload, in a process that no other peer is loaded into."""
+    groups = {one.name: {"files": list(map(str, one.files)), "tasks": ["markdown", peer]} for one in workloads}
+    results = tree.measure(warm_up=list(map(str, WARM_UP)), groups=groups)
+    return results | {"all": {task: sum(costs[task] for costs in results.values()) for task in ("markdown", peer)}}
+
+
 def measure_commands(trees: Sequence[Tree], short: Workload, long_pack: Path, folder: Path, runs: int) -> None:
     papers = folder / "short"
     papers.mkdir()
@@ -166,6 +177,17 @@ def parsing_tables(trees: Sequence[Tree], workloads: Sequence[Workload]) -> Iter
     yield table(["stage ÷ PDFium", *measure.STAGES, "other"], map(stages, pages))
 
 
+def peer_table(results: dict[str, dict[str, Costs]], workloads: Sequence[Workload]) -> str:
+    """The cost of each peer as a multiple of ours, from the results of `measure_peer` by peer."""
+    pages = {one.name: one.pages for one in workloads}
+    pages["all"] = sum(pages.values())
+    rows = (
+        [name, count, *(f"{costs[name][peer] / costs[name]['markdown']:.2f} ×" for peer, costs in results.items())]
+        for name, count in pages.items()
+    )
+    return table(["files", "pages", *(f"{peer} {importlib.metadata.version(peer)} ÷ ours" for peer in results)], rows)
+
+
 def _two_decimals(figure: float) -> str:
     """Format a figure. It is about 0 for a feature that a version does not have."""
     return f"{figure:.2f}" if figure > 0.001 else "-"
@@ -200,8 +222,26 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--against", metavar="VERSION", action="append", default=[], help="a commit or a source tree")
     parser.add_argument("--instructions", action="store_true", help="count instructions, once; 50 times slower")
     parser.add_argument("--no-pdfplumber", action="store_true", help="skip pdfplumber, which takes half of the time")
+    parser.add_argument("--peers", action="store_true", help=f"only compare with {', '.join(measure.PEERS)}")
     parser.add_argument("--write", action="store_true", help="replace the tables in docs/performance.md")
     return parser.parse_args()
+
+
+def report(text: str, start: str, end: str, *, write: bool) -> None:
+    """Print tables, and optionally put them between two markers of the page."""
+    print(text)
+    if write:
+        doc = DOC.read_text("utf-8")
+        DOC.write_text(f"{doc.partition(start)[0]}{start}\n{text}\n{end}{doc.partition(end)[2]}", "utf-8")
+
+
+def compare_with_peers(tree: Tree, workloads: Sequence[Workload]) -> str:
+    installed = [peer for peer in measure.PEERS if importlib.util.find_spec(peer)]
+    if not installed:
+        sys.exit("No peer is installed. Run: pip install 'markitdown[pdf]' pymupdf4llm pdf_oxide")
+    if not workloads:
+        sys.exit("No workload has one of these words in its name.")
+    return peer_table({peer: measure_peer(tree, workloads, peer) for peer in installed}, workloads)
 
 
 def main() -> None:
@@ -216,18 +256,16 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings(action="ignore"):
         everything, short = find_workloads(Path(folder))
         workloads = [one for one in everything if not options.words or any(word in one.name for word in options.words)]
+        if options.peers:
+            report(compare_with_peers(trees[0], workloads), PEERS_START, PEERS_END, write=options.write)
+            return
         for run in range(runs if workloads else 0):
             for tree in trees:
                 measure_parsing(tree, workloads, pdfplumber=run == 0 and tree is trees[0] and not options.no_pdfplumber)
         if not options.words or COMMAND in options.words:
             measure_commands(trees, short, everything[0].files[0], Path(folder), runs)
         text = "\n".join([*(parsing_tables(trees, workloads) if workloads else ()), command_table(trees, short)])
-    print(text)
-    if options.write:
-        doc = DOC.read_text("utf-8")
-        DOC.write_text(
-            f"{doc.partition(DOC_START)[0]}{DOC_START}\n{text}\n{DOC_END}{doc.partition(DOC_END)[2]}", "utf-8"
-        )
+    report(text, DOC_START, DOC_END, write=options.write)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ It imports nothing from the tests and works with any version of the package that
 
 from __future__ import annotations
 
+import importlib.util
 import inspect
 import json
 import os
@@ -14,17 +15,21 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Callable
+from functools import cache
+from itertools import product
 from pathlib import Path
+from types import ModuleType
 
 STAGES = {
     "read": ("read",),
-    "layout": ("lay_out", "lay_out_pack"),
+    "layout": ("lay_out_pack",),
     "split": ("index_agenda", "split", "resolve_kinds"),
     "label": ("label_pack",),
     "extract": ("extract_pack",),
     "check": ("checked",),
 }
-"""The functions of `agendaparse.api` that make up each stage."""
+"""The functions that make up each stage."""
+STAGE_MODULES = ("agendaparse.api", "agendaparse.pipeline.stages")  # which call them
 
 MARKER = "getppid"  # callgrind writes its counts whenever this function of libc is called
 Clock = Callable[[], float]
@@ -88,12 +93,55 @@ def parse_agenda(path: str) -> None:
         agendaparse.parse(path, ocr=False, parts=["agenda"])
 
 
-TASKS = {"pdfium": raw_text, "agenda": parse_agenda, "parse": parse, "pdfplumber": text_and_tables}
+def our_markdown(path: str) -> str:
+    import agendaparse
+
+    return agendaparse.parse(path, ocr=False).to_markdown()
+
+
+def markitdown_markdown(path: str) -> str:
+    return _markitdown().convert(path).markdown
+
+
+@cache
+def _markitdown():
+    from markitdown import MarkItDown
+
+    return MarkItDown()  # loads a model that detects file types
+
+
+def pymupdf4llm_markdown(path: str) -> str:
+    import pymupdf4llm
+
+    return pymupdf4llm.to_markdown(path, use_ocr=False)
+
+
+def pdf_oxide_markdown(path: str) -> str:
+    from pdf_oxide import PdfDocument
+
+    return PdfDocument(path).to_markdown_all()
+
+
+PEERS = {"markitdown": markitdown_markdown, "pymupdf4llm": pymupdf4llm_markdown, "pdf_oxide": pdf_oxide_markdown}
+"""Converters from PDF to Markdown, by the name of their module and distribution."""
+
+TASKS = {
+    "pdfium": raw_text,
+    "agenda": parse_agenda,
+    "parse": parse,
+    "pdfplumber": text_and_tables,
+    "markdown": our_markdown,
+    **PEERS,
+}
+
+
+def stage_modules() -> list[ModuleType]:
+    """Those of `STAGE_MODULES` that this version has."""
+    return [importlib.import_module(name) for name in STAGE_MODULES if importlib.util.find_spec(name)]
 
 
 def time_stages(clock: Clock, costs: Counter[str]) -> None:
     """Wrap the stages of the pipeline, so that each adds its cost to `costs`. An older version may lack some."""
-    from agendaparse import api
 
     def timed(stage: str, function: Callable[..., object]) -> Callable[..., object]:
         def wrapper(*arguments: object, **options: object) -> object:
@@ -105,15 +153,16 @@ def time_stages(clock: Clock, costs: Counter[str]) -> None:
         return wrapper
 
     for stage, names in STAGES.items():
-        for name in names:
-            if hasattr(api, name):
-                setattr(api, name, timed(stage, getattr(api, name)))
+        for module, name in product(stage_modules(), names):
+            if hasattr(module, name):
+                setattr(module, name, timed(stage, getattr(module, name)))
 
 
 def measure_groups(clock: Clock, warm_up: list[str], groups: dict[str, dict[str, list[str]]]) -> dict[str, object]:
     """Run each group's tasks in turn on each of its files, after parsing other files to load the code."""
-    for path in warm_up:
-        parse(path)
+    converters = {task for group in groups.values() for task in group["tasks"]} & {"markdown", *PEERS}
+    for path, task in product(warm_up, sorted(converters) or ["parse"]):
+        TASKS[task](path)
     stage_costs: Counter[str] = Counter()
     time_stages(clock, stage_costs)
     results: dict[str, object] = {}

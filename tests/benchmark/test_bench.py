@@ -6,13 +6,13 @@ import json
 import subprocess
 import sys
 
-from agendaparse import api
 from tests.benchmark import bench, measure
 from tests.benchmark.workloads import ASSEMBLED, LONG_PACK_PAGES, SHORT_PAPER, Workload, find_workloads
 
 
 def test_every_stage_is_a_function_of_the_pipeline():
-    assert [name for names in measure.STAGES.values() for name in names if not hasattr(api, name)] == []
+    known = {name for module in measure.stage_modules() for name in vars(module)}
+    assert [name for names in measure.STAGES.values() for name in names if name not in known] == []
 
 
 def test_the_stages_are_parts_of_the_parse():
@@ -36,3 +36,9 @@ def test_a_ratio_is_the_median_of_the_ratios_within_runs():
     tree.runs["one"] = tree.runs["all"] = runs
     summary, _ = bench.parsing_tables([tree], [Workload("one", [SHORT_PAPER])])
     assert summary.splitlines()[2].endswith("| 4.0 × | 12.0 × |")
+
+
+def test_a_peer_is_given_as_a_multiple_of_our_cost():
+    costs = {"one": {"markdown": 4, "pdfplumber": 1}, "all": {"markdown": 4, "pdfplumber": 2}}
+    rows = bench.peer_table({"pdfplumber": costs}, [Workload("one", [SHORT_PAPER])]).splitlines()
+    assert [row.split(" | ")[-1] for row in rows[2:]] == ["0.25 × |", "0.50 × |"]
