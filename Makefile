@@ -26,7 +26,7 @@ tests: $(VENV)/installed-dev
 	$(BIN)/pytest -n auto --dist worksteal
 
 # The documentation and the API reference, in build/site. A warning fails the build.
-docs: $(VENV)/installed-dev
+docs: $(VENV)/installed-docs
 	$(BIN)/mkdocs build --strict
 
 # The wheel, installed alone in a clean environment, parses a fixture.
@@ -73,6 +73,10 @@ $(VENV)/installed: $(BUILT_FROM) | $(VENV)/bin/python
 	$(BIN)/pip install --quiet --editable .
 	touch $@
 
+$(VENV)/installed-docs: $(BUILT_FROM) | $(VENV)/bin/python
+	$(BIN)/pip install --quiet --editable '.[docs]'
+	touch $@ $(VENV)/installed
+
 $(VENV)/installed-dev: $(BUILT_FROM) | $(VENV)/bin/python
 	$(BIN)/pip install --quiet --editable '.[dev]'
-	touch $@ $(VENV)/installed
+	touch $@ $(VENV)/installed $(VENV)/installed-docs

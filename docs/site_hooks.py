@@ -49,6 +49,8 @@ def path_of(thing: type) -> str:
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
+    search_guide = files.src_uris["search.md"]
+    search_guide.dest_uri = "archive-search.html"  # the theme shows the site's search results in search.html
     home = README.read_text("utf8").replace("](docs/", "](").replace('="docs/', '="')
     files.append(File.generated(config, "index.md", content=home))
     for title, paths in reference_pages().items():
