@@ -32,6 +32,7 @@ nav:
       - known-limits.md
       - accuracy.md
       - performance.md
+      - benchmarks.md
       - formats.md
       - profiles.md
       - limits.md
@@ -55,6 +56,8 @@ hooks:
 theme:
   name: readthedocs
   highlightjs: false # it would be loaded from another site
+extra_css:
+  - site.css
 validation:
   anchors: warn
   omitted_files: warn # every page must be in the navigation
