@@ -28,3 +28,17 @@ def test_members_and_their_roles(name):
     diagram, people = CASES[name].split("--> ")
     found = [(member.role, member.person.name) for member in read_membership([front_sheet(diagram)], context())]
     assert sorted(found) == sorted((role, one) for role, names in expected(people).items() for one in names)
+
+
+@pytest.mark.parametrize(
+    ("diagram", "names"),
+    [
+        (
+            "Members:   Mayor Ann Ash (Chair)\n           Cr Bo Elm\n           Cr Cy Fir\n",
+            ["Ann Ash", "Bo Elm", "Cy Fir"],
+        ),
+        ("#Members\nHazel Museums, annual grant 4\nAlder Point, coastal works 6\n", []),
+    ],
+)
+def test_only_lists_of_people_are_members(diagram, names):
+    assert [member.person.name for member in read_membership([front_sheet(diagram)], context())] == names

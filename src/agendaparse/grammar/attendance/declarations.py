@@ -47,7 +47,9 @@ _NEXT_ACTION = regex.compile(  # what the member did next is not part of the int
     """
 )
 # "Having declared an interest, he left the room": the declaration is recorded elsewhere.
-_ALREADY = regex.compile(r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b", regex.IGNORECASE)
+_ALREADY = regex.compile(
+    r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b|\bafter\s+declaring\b", regex.I
+)
 NAMED_INTEREST: regex.Pattern[str] = regex.compile(rf"\b(?:interests?\b|(?-i:DPI)\b|{_WELSH_INTEREST})", regex.I)
 """The word "interest" in English or Welsh."""
 _NONE = regex.compile(
@@ -128,6 +130,7 @@ _NAME_AND_INTEREST = regex.compile(
     (?: [–—:] | -(?!\p{L}) | (?<=\s)-                                                # "Cllr Ash - item 7"
       | , (?= \s (?i:agenda\s+)?                                                     # "Cllr Ash, personal"
               (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable|as) \b )
+      | (?<=\p{L}\s) (?= (?:Agenda\s)?Item\s\d )                                     # "Cllr Ash Item 7"
       | (?<=\p{L}\s) (?= (?:in|on) \s (?i:(?:agenda\s)?item|minute|relation) \b | as\san?\s )  # "Cllr Ash in item 7"
       | (?P<of> \b (?: in\s+respect\s+of | regarding | (?<=\p{L}\.?\s)re | ynghylch | parthed ) \b )
     ) \s* (?P<what>.{4,}) $"""

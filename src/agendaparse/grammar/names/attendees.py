@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import islice, pairwise, takewhile
@@ -10,7 +10,7 @@ from itertools import islice, pairwise, takewhile
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
-from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.person import is_job_title, name_shaped
 from agendaparse.grammar.names.rewrites import regularise
 from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.words import CAPITALISED_PARTICLES, SECOND_SURNAMES
@@ -34,6 +34,7 @@ _DEPUTY = regex.compile(
 _SHARED_POST = regex.compile(r"\((?P<who>both|all)\s(?:(?:of|from)\s)?(?!Items?\b)(?P<post>\p{Lu}[^()]{2,80})\)$")
 _CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note
 _INITIAL = regex.compile(r"\p{Lu}\.?")
+_PAGE_NUMBER = regex.compile(r"\s\d{1,3}$(?<!(?i:ward|district|division|seat|place|zone|items?|minutes?)\s\d+)")
 MIN_FULL_NAMES = 3  # two-word names from which a list is taken to use first names and surnames
 
 
@@ -85,14 +86,19 @@ def is_confirmed(person: PersonText) -> bool:
     return bool(person.office or person.role or person.position or person.party) or is_formal(person)
 
 
-def is_plausible_list(people: Sequence[PersonText], strays: int) -> bool:
+def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays: int) -> bool:
     """Whether some names are a list of people, and not capitalised words picked out of headings or running text.
 
     Args:
         people: The names.
-        strays: The number of lines among them that name nobody.
+        lines: The lines that they were read from. One that ends with a page number counts against the list.
+        strays: The number of other lines among these, which name nobody.
     """
-    return 2 * sum(map(is_confirmed, people)) >= len(people) or strays <= sum(" " in one.name for one in people)
+    confirmed = sum(is_confirmed(replace(one, position=None)) or is_job_title(one.position or "") for one in people)
+    if 2 * confirmed >= len(people):
+        return True
+    entries_of_contents = sum(_PAGE_NUMBER.search(line) is not None for line in lines)
+    return strays + 2 * entries_of_contents <= sum(" " in one.name for one in people)
 
 
 def _is_name_alone(person: PersonText) -> bool:

@@ -8,7 +8,7 @@ from agendaparse.grammar.names.person import OFFICE_ALONE, TITLED_NAME, is_job_t
 from agendaparse.grammar.names.titles import ANY_TITLE
 
 MIN_NAMES = 3  # without commas; two may be one long name
-_BEFORE_POST = regex.compile(r"(\s[-–—]\s|,\s)(?![^()]*\))")
+_BEFORE_POST = regex.compile(r"(\s[-–—]\s|,\s)(?![^()]{0,200}+\))")
 _ENTRY = regex.compile(  # "Ann Ash", "Alderman Bo Elm OBE (Chair)"
     rf"""(?x) (?P<title> (?:{ANY_TITLE}|Deputy) \.?[ ] )?+
     (?P<name> \p{{Lu}}\p{{Ll}}[\p{{L}}'’\-]*+ [ ] \p{{Lu}}['’]?\p{{Lu}}?\p{{Ll}}[\p{{L}}'’\-]*+ )

@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, Box
 from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
 from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.members import (
@@ -44,7 +43,6 @@ MAX_STRAY_ROWS = 1  # consecutive rows without a name that do not end a section
 RIGHT_EDGE_TOLERANCE = 1.0  # points by which the cells of a right-aligned column may differ
 NAME_COLUMN_SHARE = 0.75  # of the cells of a later column that must be names
 MAX_GAP = 4.0  # line heights of empty space after which a name needs a title to belong to the list
-_ENDS_WITH_NUMBER = regex.compile(r"\s\d{1,3}$")
 
 
 class ListedMember(NamedTuple):
@@ -117,10 +115,8 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
 
 
 def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:
-    """Whether a list is of people. Names without titles must fill most of the lines that they are taken from."""
-    rows = [row for section in found.sections for row in section.rows]
-    numbered = sum(_ENDS_WITH_NUMBER.search(row[-1].text) is not None for row in rows)  # as in a table of contents
-    return is_plausible_list([member.person for member in members], found.strays + 2 * numbered)
+    lines = (row[-1].text for section in found.sections for row in section.rows)
+    return is_plausible_list([member.person for member in members], lines, found.strays)
 
 
 def _read_lists(rows: Sequence[list[TextCell]]) -> list[_MembershipList]:

@@ -29,6 +29,7 @@ def warnings(pack):
         (PRESENT + "OTHER\nMEMBERS\nPRESENT:\nCouncillors Oak and Yew", THREE + " | also_present: Oak / Yew"),
         ("| | |\n|-|-|\n|PRESENT:|Cllr Ash|\n| |Cllr Elm|\n|OTHER|Cllr Oak|\n|MEMBERS|Cllr Yew|\n|PRESENT:|Cllr Box|", "present: Ash / Elm | also_present: Oak / Yew / Box"),
         ("PRESENT:\nIN ATTENDANCE:\nCr Ash (Chair), Cr Elm, Cr Fir\nTom Reed (Solicitor), Ida Moss (Clerk)", THREE + " | officer: Tom Reed / Ida Moss"),
+        ("Present: Mayor Ash (Chair), Crs Elm and Fir In Attendance\nKit Lowe", THREE + " | also_present: Kit Lowe"),
         # The post first
         (PRESENT + "In attendance: Chief Executive (Mr T Reed)\nGroup Manager:\nAsset Management (Mrs I Moss) (Item 8)", THREE + " | officer: Mr T Reed / Mrs I Moss"),
         (PRESENT + "Also present: CE, Alder Bay Airport Limited (Mr K Lowe)", THREE + " | also_present: Mr K Lowe"),
@@ -61,14 +62,20 @@ def test_attendance(block, people):
 
 
 def test_words_that_are_no_list_of_people_are_left_out_with_a_warning():
-    pack = parse(
-        PRESENT + "Apologies:\nPonds\nof note 1\nFootpaths\nand stiles 2\nfor riders 3\nHazel Museums\nfor all 4"
-    )
+    pack = parse(PRESENT + "Apologies:\nPonds\nof note 1\nFootpaths\nand stiles 2\nHazel Museums\nfor all 4")
     assert summary(pack.minutes[0]) == expected(THREE)
     assert "attendance-uncertain" in warnings(pack)
     assert "Hazel Museums" in pack.sections[0].text
 
 
-def test_an_organisation_sends_no_apologies():
-    pack = parse(PRESENT + "## 1. Apologies\nBay Museums Trust Half Year Report 4")
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "Hazel Museums Trust Half Year Report",
+        "Alder Point - Coastal Works 5\nHazel Moor - Parking Charges 6",
+        "See the list above\nBusiness arising\nReview of the actions\nBo Elm\nCy Fir",
+    ],
+)
+def test_headings_send_no_apologies(lines):
+    pack = parse(PRESENT + "## 1. Apologies\n" + lines)
     assert summary(pack.minutes[0]) == expected(THREE)

@@ -69,6 +69,9 @@ _AND_THE_FOLLOWING = regex.compile(
       | (?:\p{{L}}+\s){{0,3}} (?:present|in\sattendance) : )    # "... with the following members present:"
     """
 )
+_BEFORE_LAST_LABEL = regex.compile(  # "Cllrs Ash, Elm and Fir In Attendance"
+    r"\s(?=(?:In|IN|Also|ALSO)\s(?i:(?:in\s)?attendance|present)$)(?<=\s(?:and|&)(?:\s\p{Lu}[\p{L}'’.\-]*){1,4}\s)"
+)
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
@@ -257,7 +260,7 @@ def is_list(text: str) -> bool:
 
 def _split_line(line: Block) -> Iterator[Block]:
     """Split a line before each label and each sentence that follows a list, and drop contact details."""
-    for text in _labelled_parts(line.text) if ":" in line.text else [line.text]:
+    for text in _labelled_parts(line.text):
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
@@ -269,7 +272,9 @@ def _split_line(line: Block) -> Iterator[Block]:
 
 
 def _labelled_parts(text: str) -> list[str]:
-    return [part for one in _AND_THE_FOLLOWING.split(join_scattered_label(text)) for part in split_at_labels(one)]
+    parts = _AND_THE_FOLLOWING.split(join_scattered_label(text)) if ":" in text else []
+    *first, last = [part for one in parts for part in split_at_labels(one)] or [text]
+    return [*first, *_BEFORE_LAST_LABEL.split(last)]
 
 
 def _split_sentences(text: str) -> Iterator[str]:

@@ -14,7 +14,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed
 from agendaparse.grammar.names.job_titles import names_organisation
-from agendaparse.grammar.names.parse import PersonText, is_job_title, names_somebody, parse_people, parse_role
+from agendaparse.grammar.names.parse import (
+    PersonText,
+    is_job_title,
+    names_somebody,
+    parse_people,
+    parse_role,
+    starts_with_person,
+)
 from agendaparse.grammar.names.titles import CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
@@ -34,6 +41,7 @@ from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
+MAX_SKIPPED = 3  # consecutive lines without a name, after which only a name with a title continues a list
 MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
@@ -186,11 +194,13 @@ class _ListReader:
         line = self._lines[at]
         if current.interrupted and not current.lines and (line.block.emphasised or _is_untitled_name(line.text)):
             self._close()  # a heading that names somebody
+        elif current.skipped >= MAX_SKIPPED and not starts_with_person(line.text):
+            self._close()  # the list ended further up
         elif self._continues_list(current, at):
             current.add(line)
         elif current.lines and line.block.emphasised and not parse_people(line.text):
             self._close()
-        elif current.lines:
+        elif not is_job_title(line.text) and parse_role(line.text) is None:
             current.skipped += 1
 
     def _read_sentences(self, line: ListLine) -> bool:

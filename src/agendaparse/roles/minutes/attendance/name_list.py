@@ -36,7 +36,7 @@ class NameList:
         all_members: Whether the label says that everybody in the list is a member.
         has_subheadings: Whether labels of places or bodies divide the list.
         interrupted: Whether a sentence came between its lines.
-        skipped: The number of lines since its last one that named nobody.
+        skipped: The number of lines since its label or its last line that had neither a name nor a post.
         strays: The number of such lines between its lines.
         is_empty: Whether no line was ever added.
         lines: The lines that are not yet in the roster.
@@ -57,7 +57,7 @@ class NameList:
     def add(self, line: ListLine) -> None:
         """Append a line of names."""
         self.lines.append(line)
-        self.is_empty, self.strays, self.skipped = False, self.strays + self.skipped, 0
+        self.is_empty, self.strays, self.skipped = False, self.strays + self.skipped * bool(self.lines[1:]), 0
 
     @property
     def is_unfinished(self) -> bool:
@@ -76,7 +76,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
     found = _without_stray_words(_with_run_ons_split(list(_people_in(names, roster))))
     people = [person for person, _ in found]
     unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
-    if not is_plausible_list(people, names.strays + len(unused)):
+    if not is_plausible_list(people, (line.text for line in names.lines), names.strays + len(unused)):
         roster.rejected += [person.name for person in people]
         return
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import dropwhile
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
@@ -45,7 +46,8 @@ from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan, cell_r
 from agendaparse.roles.readings import Choice, Reading, choose
 
 MAX_BLOCKS = 250  # a longer preamble is running text whose headings were not found; only its paragraphs are read
-MIN_LIST_BLOCKS = 4  # a shorter item without columns is a few sentences; only its paragraphs are read
+MIN_LIST_LINES = 4  # an item without columns and with fewer short lines is prose; only its paragraphs are read
+MAX_LIST_LINE = 100  # characters
 REGROUPING_LEAD = 0.5  # in score, which is about 1 for each person
 CLOSE_MARGIN = 0.5  # the same
 _REGROUPINGS = {"running text": as_running_text, "pairs": as_pairs, "stacked labels": with_labels_unstacked}
@@ -57,7 +59,7 @@ _RUN_ON = regex.compile(
     | (?<=^[*†‡].+[\p{{Ll}})]) \s+ (?=[*†‡]\s?\p{{Lu}})                  # "* Ann Ash * Bo Elm"
     )"""
 )
-_BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON.pattern})(?![^()]*\))")
+_BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON.pattern})(?![^()]{{0,200}}+\))")
 
 
 @dataclass(slots=True)
@@ -113,16 +115,21 @@ def _wording(reading: AttendanceReading) -> list[tuple[str, bool, AttendanceKind
 
 
 def _proposals(blocks: Sequence[Block], tables: Sequence[Table], *, in_item: bool) -> Iterator[AttendanceReading]:
-    paragraphs = AttendanceReading("paragraphs", classify_lines(paragraph_lines(blocks)))
+    below_title = blocks if in_item else dropwhile(_is_title, blocks)
+    paragraphs = AttendanceReading("paragraphs", classify_lines(paragraph_lines(below_title)))
     grids = _grids(blocks, tables) if len(blocks) <= MAX_BLOCKS else {}
     is_prose_item = in_item and all(len(row.spans) == 1 for rows in grids.values() for row in rows)
     if is_prose_item:
         yield paragraphs
-    if not is_prose_item or len(blocks) >= MIN_LIST_BLOCKS:
+    if not is_prose_item or sum(map(_is_short_line, blocks)) >= MIN_LIST_LINES:
         for name, rows in grids.items():
             yield from _grid_readings(name, rows)
     if not is_prose_item:
         yield paragraphs
+
+
+def _is_short_line(block: Block) -> bool:
+    return len(block.text) < MAX_LIST_LINE and not block.text.endswith(".")
 
 
 def _grids(blocks: Sequence[Block], tables: Sequence[Table]) -> dict[str, list[ListRow]]:
@@ -134,7 +141,7 @@ def _grids(blocks: Sequence[Block], tables: Sequence[Table]) -> dict[str, list[L
 def _grid_readings(name: str, rows: Sequence[ListRow]) -> Iterator[AttendanceReading]:
     """The reading of some rows as they are, and one for each way of regrouping them that changes something."""
     key, rows = take_key(rows)
-    sections = sections_of(attach_marks(_without_title(rows), key))
+    sections = sections_of(attach_marks(list(dropwhile(_is_title, rows)), key))
     yield _grid_reading(name, sections, key)
     for other_name, regroup in _REGROUPINGS.items() if not key else ():
         if (regrouped := regroup(sections)) != sections:
@@ -171,12 +178,8 @@ def _bold_among_plain(cells: Sequence[GridCell]) -> list[str]:
     return bold if 2 * len(bold) < len(cells) else []
 
 
-def _without_title(rows: Sequence[ListRow]) -> Sequence[ListRow]:
-    """The rows from the first one that can concern attendance. Reading the title for names would only cost time."""
-    return rows[next((at for at, row in enumerate(rows) if not _is_title(row)), len(rows)) :]
-
-
-def _is_title(row: ListRow) -> bool:
+def _is_title(row: ListRow | Block) -> bool:
+    """Whether a row or paragraph cannot concern attendance. Reading the title for names would only cost time."""
     if _TITLE_WORD.search(row.text) is None or _ATTENDANCE_WORD.search(row.text) is not None:
         return False
     return LABEL_WORDS.match_added(row.text) is None

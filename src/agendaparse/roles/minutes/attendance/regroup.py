@@ -20,7 +20,12 @@ MIN_PAIRS = 2  # under one label
 
 def as_running_text(sections: Sequence[ListSection]) -> list[ListSection]:
     """Join the lines of each list into paragraphs, wherever in a name or a post they were broken."""
-    return [replace(one, rows=_paragraphs(one.rows)) if one.label is not None else one for one in sections]
+    return [replace(one, rows=_paragraphs(one.rows)) if _may_be_broken(one) else one for one in sections]
+
+
+def _may_be_broken(section: ListSection) -> bool:
+    """Whether a list has a line that is not a whole entry."""
+    return section.label is not None and not all(" " in row.text and is_one_person(row.text) for row in section.rows)
 
 
 def _paragraphs(rows: Sequence[ListRow]) -> list[ListRow]:

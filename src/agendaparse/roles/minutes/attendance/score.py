@@ -131,7 +131,7 @@ def unaccounted_names(lines: Iterable[ListLine], roster: Roster, non_names: Set[
     found: list[str] = []
     started = False
     for line in lines:
-        started = started or line.label is not None
+        started = started or (line.label is not None and not line.text[line.label[1] - 1].isdigit())  # a page number
         if started and (line.label is not None or line.is_names or not has_verb(line.text)):
             names = _name_like(line.text[line.label[1] if line.label else 0 :])
             found.extend(name for name in names if not _is_known(name, known_words))
