@@ -130,7 +130,7 @@ _NAME_AND_INTEREST = regex.compile(
     (?: [–—:] | -(?!\p{L}) | (?<=\s)-                                                # "Cllr Ash - item 7"
       | , (?= \s (?i:agenda\s+)?                                                     # "Cllr Ash, personal"
               (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable|as) \b )
-      | (?<=\p{L}\s) (?= (?:Agenda\s)?Item\s\d )                                     # "Cllr Ash Item 7"
+      | (?<=\p{L}\s) (?<!Agenda\s) (?= (?:Agenda\s)?Item\s\d )                        # "Cllr Ash Item 7"
       | (?<=\p{L}\s) (?= (?:in|on) \s (?i:(?:agenda\s)?item|minute|relation) \b | as\san?\s )  # "Cllr Ash in item 7"
       | (?P<of> \b (?: in\s+respect\s+of | regarding | (?<=\p{L}\.?\s)re | ynghylch | parthed ) \b )
     ) \s* (?P<what>.{4,}) $"""
