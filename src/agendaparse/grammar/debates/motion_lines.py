@@ -7,6 +7,7 @@ Such a line has no sentence. It is a run of labels and names in any order ("Reso
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from enum import Enum, auto
 from functools import lru_cache
 from typing import NamedTuple
@@ -70,7 +71,7 @@ _TOKEN = regex.compile(
            | (?P<CUE> (?:officer(?:['’]?s['’]?)?\s+recommendation\s*(?:/|and)\s*)?
                (?: (?:{_BODY}\s+)?(?:resolution|resolved(?:\s+unanimously)?)
                  | {_BODY}\s+(?:decision|recommendation) | decision\s+of\s+(?:the\s+)?{_BODY} )\b )
-           | (?P<ADVICE> recommendations?\b )
+           | (?P<ADVICE> (?:(?:officer(?:['’]?s['’]?)?|staff)\s+)?recommendations?\b )
            | (?P<MOVERS> (?:moved|mover|proposed|proposer)(?:\s*/\s*|\s+and\s+)second(?:ed|er)\b(?:\s+by\b)?
                | (?:up)?on\s+(?:the\s+)?(?:motion|proposal)\s+of\b )
            | (?P<MOVER> (?:moved|proposed)\s+by | (?:moved|mover|proposer)\b
@@ -88,6 +89,7 @@ _END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:t
 _TAIL_START = regex.compile(r"(?<=[.;”\"])\s+(?=\(?\p{Lu})|(?<=[\p{Ll}\d)])\s+(?=(?:CARRIED|LOST|DEFEATED)\b)")
 _OFFICE_ONLY = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?{OFFICE}")
 _OFFICE_BEFORE_NAME = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?(?:Acting\s+)?{OFFICE}\s+")
+_NICKNAME = regex.compile(r"\(\p{L}+\)\s(?=\p{Lu})")  # "Benjamin (Ben) Elm"
 _MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  # also plural, or in capitals
 
 
@@ -137,5 +139,9 @@ def person_named(name: str, attending: Sequence[PersonText]) -> PersonText:
         return holder_of(office, attending)
     prefix = _OFFICE_BEFORE_NAME.match(name)
     bare = _MEMBER_TITLE.sub(lambda title: title[1].capitalize(), name[prefix.end() :] if prefix else name)
-    people = parse_people(bare)
-    return people[0] if len(people) == 1 else PersonText(name=bare, raw=name)
+    people = parse_people(_NICKNAME.sub("", bare))
+    if len(people) != 1:
+        return PersonText(name=bare, raw=name)
+    if _NICKNAME.search(bare) is None:
+        return people[0]
+    return replace(people[0], name=bare[max(0, bare.find(people[0].name.partition(" ")[0])) :], raw=name)

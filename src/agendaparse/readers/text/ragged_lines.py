@@ -103,18 +103,18 @@ class _Habits:
         if verdict is Break.END:
             return ends_in_abbreviation(above) and self._is_full(above, line)
         is_open = _NEEDS_MORE.search(above) is not None or _is_open(" ".join(paragraph[-MAX_OPEN_LINES:]))
-        if verdict >= Break.PAUSE or is_open or is_label(f"{above} {line.split(':')[0]}"):
+        wraps_label = is_label(f"{above} {line.split(':')[0]}") and not _STARTS_LINE.match(line)
+        if verdict >= Break.PAUSE or is_open or wraps_label:
             return True
         if _after_label(paragraph[0]).startswith(("That", "The ")) and self._completes_sentence(line, following):
             return True
-        if line[0] == "&" or f"{above} {line}" in self._followers:  # the same line is unbroken elsewhere
+        is_known_pair = (above.split()[-1], line.split()[0]) in self._word_pairs
+        if line[0] == "&" or (is_known_pair and (" " not in above or f"{above} {line}" in self._followers)):
             return True
         wraps_field = (" " not in following and _is_field(f"{line} {following}")) or is_label(f"{line} {following}")
         if _is_field(line) or wraps_field or is_label(line) or is_label(above):
             return False
-        if (above.split()[-1], line.split()[0]) in self._word_pairs:
-            return True
-        return self._is_cut(paragraph, line, following)
+        return is_known_pair or self._is_cut(paragraph, line, following)
 
     def _starts_item(self, line: str) -> bool:
         """Whether a line starts with a label. A number that one space follows may be a quantity or a day."""

@@ -120,3 +120,8 @@ def test_the_count_repairs_a_list_of_voters(names):
 def test_a_table_may_lay_out_a_motion(rows):
     item = minutes_of(OPENING, "Officers spoke. " * 40, table(*rows), "**2. ROADS**\nNothing.").items[0]
     assert described(item) == [("original Ash carried", "Elm", LET)]
+
+
+def test_a_mover_keeps_a_nickname_and_loses_the_title():
+    (motion,) = item_of(f"Moved: Cr Benjamin (Ben) Elm | Seconded: CR FIR | {LET} | CARRIED").motions
+    assert (motion.proposer.name, motion.seconder.name) == ("Benjamin (Ben) Elm", "FIR")
