@@ -44,7 +44,7 @@ def _build_row(row: RowValues, ctx: Context) -> RagRow:
         previous_status=row.previous_status,
         direction=row.direction,
         due=row.due,
-        lead=row.lead,
+        lead=row.owner,
         partners=row.partners,
         target=row.target,
         tolerance=row.tolerance,

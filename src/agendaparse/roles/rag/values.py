@@ -42,7 +42,7 @@ class PeriodValues(NamedTuple):
 
 
 class RowValues(NamedTuple):
-    """The values of a row, named as in `models.RagRow`."""
+    """The values of a row, named as in `models.RagRow`, where `owner` is `lead`."""
 
     ref: str | None
     ref_raw: str | None
@@ -54,7 +54,7 @@ class RowValues(NamedTuple):
     previous_status: Status | None
     direction: Direction | None
     due: str | None
-    lead: str | None
+    owner: str | None
     partners: str | None
     target: str | None
     tolerance: str | None
@@ -150,7 +150,7 @@ class _RowReader:
             previous_status=previous or (reading.previous if reading else None) or (before.status if before else None),
             direction=self._direction(row, name),
             due=values.get("due"),
-            lead=values.get("lead"),
+            owner=values.get("lead"),
             partners=values.get("partners"),
             target=target,
             tolerance=values.get("tolerance") or tolerance,
