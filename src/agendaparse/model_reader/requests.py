@@ -73,17 +73,20 @@ class Window:
     until: int | None = None
 
 
-def paper_windows(sha256: str, pages: range, entries: Sequence[Entry], *, excerpt: bool) -> list[Window]:
+def paper_windows(
+    sha256: str, index: int, pages: range | None, entries: Sequence[Entry], *, excerpt: bool
+) -> list[Window]:
     """The requests for one paper.
 
     Args:
         sha256: The hash of the file.
-        pages: The paper's PDF pages. In a source without pages, the parts that the split made.
+        index: The number of papers before it, which identifies it in a source without pages.
+        pages: Its PDF pages; None in such a source.
         entries: Its text.
         excerpt: Whether, if it is long, the parts that a report's fields are in are enough.
     """
-    by_page = _by_page(entries, pages)
-    name = f"{sha256[:HASH_CHARS]}-p{pages[0]}-{pages[-1]}"
+    by_page = _by_page(entries, pages) if pages else list(_runs(entries))
+    name = f"{sha256[:HASH_CHARS]}-{f'p{pages[0]}-{pages[-1]}' if pages else f'paper{index + 1}'}"
     if len(by_page) <= WINDOW_PAGES:
         return [_window(name, prompts.PAPER, entries)]
     if excerpt:
@@ -116,9 +119,7 @@ def _window(key: str, instructions: str, entries: Sequence[Entry]) -> Window:
 
 
 def _by_page(entries: Sequence[Entry], pages: range) -> list[list[Entry]]:
-    """The entries of each page. Text without pages is cut into runs of about a page."""
-    if all(entry.page is None for entry in entries):
-        return list(_runs(entries))
+    """The entries of each page."""
     grouped: list[list[Entry]] = [[] for _ in pages]
     index = 0
     for entry in entries:  # a cell that runs over a page is followed by cells of the page before
@@ -128,6 +129,7 @@ def _by_page(entries: Sequence[Entry], pages: range) -> list[list[Entry]]:
 
 
 def _runs(entries: Iterable[Entry]) -> Iterator[list[Entry]]:
+    """Cut text without pages into runs of about a page."""
     run: list[Entry] = []
     size = 0
     for entry in entries:

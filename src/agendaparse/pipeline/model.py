@@ -103,9 +103,9 @@ class _Run:
                 continue
             properties = stages.layout.source.properties if index == 0 or not stages.layout.paged else {}
             entries = entries_of(paper.items, paper.pages[0], properties, paged=stages.layout.paged)
-            pages = range(paper.first_page, paper.last_page + 1)
+            pages = range(paper.first_page, paper.last_page + 1) if stages.layout.paged else None
             excerpt = paper.kind not in ("minutes", *FRONT_KINDS)
-            windows = paper_windows(stages.pack.source.sha256, pages, entries, excerpt=excerpt)
+            windows = paper_windows(stages.pack.source.sha256, index, pages, entries, excerpt=excerpt)
             asked.append((paper, own.sections[0], entries, windows))
             if self._is_selected(own.sections[0]) and self._may_send(paper, own.sections[0]):
                 wanted += windows
