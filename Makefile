@@ -4,7 +4,7 @@ VENV ?= .venv
 BIN = $(VENV)/bin
 BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
 
-.PHONY: demo docs test quick lint types tests wheel lowest accuracy floors schema bench tables
+.PHONY: demo docs test test-model quick lint types tests wheel lowest accuracy floors schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -24,6 +24,15 @@ types: $(VENV)/installed-dev
 
 tests: $(VENV)/installed-dev
 	$(BIN)/pytest -n auto --dist worksteal
+
+# The model reader against a real server with a tiny model, which tests the protocol and that a bad model does no harm.
+test-model: $(VENV)/installed-dev build/model/installed
+	$(BIN)/python -m tests.model_reader.real_server build/model/bin/transformers
+
+build/model/installed:
+	$(PYTHON) -m venv build/model
+	build/model/bin/pip install --quiet torch==2.13.0 'transformers[serving]'
+	touch $@
 
 # The documentation and the API reference, in build/site. A warning fails the build.
 docs: $(VENV)/installed-docs

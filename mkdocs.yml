@@ -22,6 +22,7 @@ nav:
       - review.md
       - inspect.md
       - troubleshooting.md
+      - model.md
   - Archives:
       - archives.md
       - queries.md
