@@ -100,10 +100,10 @@ class Span:
         return Position(self.fragments[-1].entry.number, self.fragments[-1].end)
 
     @property
-    def word_before(self) -> str:
-        """The word that precedes it in its first entry; empty at the start of the entry."""
+    def words_before(self) -> list[str]:
+        """The words that precede it in its first entry."""
         first = self.fragments[0]
-        return first.entry.text[: first.start].rstrip().rpartition(" ")[2]
+        return first.entry.text[: first.start].split()
 
 
 def locations_of(spans: Iterable[Span]) -> list[Location]:

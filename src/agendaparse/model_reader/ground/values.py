@@ -10,7 +10,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.debates.votes import parse_number
 from agendaparse.grammar.meetings.times import find_meeting_times
-from agendaparse.grammar.names.parse import find_people, parse_person
+from agendaparse.grammar.names.parse import PersonText, find_people, parse_person
+from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import has_digits
 from agendaparse.model_reader.pointers import locate
 from agendaparse.model_reader.requests import Window
@@ -22,6 +23,7 @@ T = TypeVar("T")
 Cite = Callable[[Iterable[Location]], tuple[Where, ...]]
 
 MAX_NAME_WORDS = 7
+MAX_TITLES = 3  # offices and honorifics before a name
 MAX_NUMBER_CHARS = 24
 MAX_TITLE_WORDS = 120
 
@@ -84,7 +86,7 @@ class Grounder:
         span = None if chosen is None else self.span(pointer)
         if chosen is None or span is None:
             return None, None
-        words = f"{span.word_before} {span.text}" if span.word_before.lower() in _NEGATIONS else span.text
+        words = " ".join([*(word for word in span.words_before[-1:] if word.lower() in _NEGATIONS), span.text])
         printed = read(words)
         if printed is None or printed == chosen:
             return chosen, span
@@ -99,15 +101,22 @@ class Grounder:
         read = parse_person(text)
         if read is not None and not (read.name in text and text.endswith(read.raw)):
             read = None  # the grammar would drop a part of the name
-        name = read.name if read else text
-        titled = next((one for one in find_people(f"{span.word_before} {text}") if one.name == name), None) or read
+        # An office or honorific may be printed before the words that the model chose.
+        in_context = find_people(" ".join([*span.words_before[-MAX_TITLES:], text]))
+        titled = next((one for one in in_context if one.raw.endswith(text) and _is_titled(one, read or text)), read)
         return Person(
-            name=name,
+            name=titled.name if titled else text,
             office=titled.office if titled else None,
             post_nominals=titled.post_nominals if titled else (),
             raw=titled.raw if titled else text,
             where=self.where(span),
         )
+
+
+def _is_titled(person: PersonText, chosen: PersonText | str) -> bool:
+    """Whether a person's name is the chosen one, after no more than honorifics."""
+    name = chosen if isinstance(chosen, str) else chosen.name
+    return person.name.endswith(name) and set(words_of(person.name.removesuffix(name))) <= set(HONORIFICS)
 
 
 def title(span: Span) -> str | None:
