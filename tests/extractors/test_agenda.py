@@ -9,10 +9,10 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block, Box, Line, RoleName, Run, Segment, Style
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.models import AgendaItem
 from agendaparse.models.agenda import full_numbers
 from agendaparse.roles.agenda.entries import entries_of
-from agendaparse.roles.agenda.numbers import read_number
 from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,
@@ -88,8 +88,8 @@ def test_fixtures_without_styles(path: Path, facts: Path) -> None:
     ],
 )
 def test_numbers(raw: str, number: str | None) -> None:
-    read = read_number(raw)
-    assert (read[1] if read else None) == number
+    read = parse_lone_number(raw)
+    assert (read.value if read else None) == number
 
 
 def test_a_year_or_a_count_at_the_start_of_a_line_is_not_an_item() -> None:
@@ -443,7 +443,7 @@ def test_points_that_a_councillor_moves_are_sub_items_only_if_they_are_titles(
 
 
 def test_a_lettered_number_keeps_its_inner_full_stop() -> None:
-    assert [number for _, number in filter(None, map(read_number, ("E.1", "E1.")))] == ["E.1", "E1"]
+    assert [number.value for number in filter(None, map(parse_lone_number, ("E.1", "E1.")))] == ["E.1", "E1"]
 
 
 def test_a_number_may_have_an_asterisk_before_it() -> None:

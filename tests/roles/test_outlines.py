@@ -2,14 +2,8 @@
 
 import pytest
 
-from agendaparse.roles.outlines import (
-    Proposal,
-    choose_outline,
-    describe_heading,
-    parse_heading_number,
-    propose_by_style,
-    step_between,
-)
+from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
+from agendaparse.roles.outlines import Proposal, choose_outline, describe_heading, propose_by_style
 from tests.extractors.minutes.build import block
 
 
@@ -37,13 +31,13 @@ from tests.extractors.minutes.build import block
     ],
 )
 def test_number_forms(text, value, title):
-    number = parse_heading_number(text)
+    number = parse_number(text)
     assert (number.value, text[number.end :]) == (value, title)
 
 
 @pytest.mark.parametrize("text", ["Budget", "4 March 2031", "PART 2 EXEMPT ITEMS", "£40 a week", "LICENSING", ""])
 def test_text_without_a_number(text):
-    assert parse_heading_number(text) is None
+    assert parse_number(text) is None
 
 
 @pytest.mark.parametrize(
@@ -65,7 +59,7 @@ def test_text_without_a_number(text):
     ],
 )
 def test_steps(before, after, step):
-    assert step_between(parse_heading_number(before), parse_heading_number(after)) == step
+    assert step_between(parse_number(before), parse_number(after)) == step
 
 
 TEXT = "The report was discussed at length and then agreed."

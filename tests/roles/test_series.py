@@ -6,38 +6,20 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.roles.series import (
-    Numbered,
-    end_of,
-    find_series,
-    missing_between,
-    pattern_and_count,
-    running_integers,
-    with_gaps_filled,
-)
+from agendaparse.grammar.numbers.heading_numbers import parse_number
+from agendaparse.roles.outlines import BlockStyle, HeadingCandidate
+from agendaparse.roles.outlines.series import end_of, find_series, missing_between, running_integers, with_gaps_filled
 
 
-def series(text: str) -> tuple[list[Numbered], list[Numbered]]:
+def series(text: str) -> tuple[list[HeadingCandidate], list[HeadingCandidate]]:
     """The lines of a paper that has these numbers, and those of its series; a bold one has a star."""
     numbers = text.split()
     running = running_integers({at: number for at, number in enumerate(numbers) if "/" in number})
-    lines: list[Numbered] = []
+    lines: list[HeadingCandidate] = []
     for at, number in enumerate(numbers):
-        label = parse_label(f"{number.strip('*')}. X") or parse_label(f"{number.strip('*')} X")
-        assert label is not None
-        emphasis = frozenset(("bold",) if "*" in number else ())
-        lines.append(
-            Numbered(
-                at,
-                label.value,
-                *pattern_and_count(replace(label, count=running.get(at))),
-                emphasis,
-                72.0,
-                11.0,
-                0.1 + len(emphasis),
-            )
-        )
+        label = replace(parse_number(number.strip("*")), count=running.get(at))
+        style = BlockStyle(size=11, bold="*" in number)
+        lines.append(HeadingCandidate(at, label, style=style, left=72.0, weight=0.1 + style.bold))
     return lines, find_series(lines)[0]
 
 

@@ -19,7 +19,7 @@ from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.reports.headings import heading_kind, split_number
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
-from agendaparse.roles.series import INDENT_TOLERANCE, Numbered, find_series, pattern_and_count
+from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate, find_series
 
 Features = dict[str, float]
 
@@ -71,8 +71,8 @@ def _own_features(block: Block, size: float, left: float) -> Features:
         "numbered": block.numeral is not None or text[:1].isdecimal(),
         "larger": block.size > size,
         "smaller": block.size < size,
-        "indented": block.left > left + INDENT_TOLERANCE,
-        "outdented": block.left < left - INDENT_TOLERANCE,
+        "indented": block.left > left + EDGE_TOLERANCE,
+        "outdented": block.left < left - EDGE_TOLERANCE,
         f"ends in {text[-1] if text[-1] in '.:;,' else 'a word'}": True,
         "starts in lower case": text[0].islower(),
         "standing": STANDING_ITEMS.search(text[:60]) is not None,
@@ -88,19 +88,15 @@ def _own_features(block: Block, size: float, left: float) -> Features:
 
 
 def _style_key(block: Block) -> object:
-    return block.emphasis, bool(block.lead), block.numeral is not None, round(block.left / INDENT_TOLERANCE)
+    return block.emphasis, bool(block.lead), block.numeral is not None, round(block.left / EDGE_TOLERANCE)
 
 
 def _series(blocks: Sequence[Block]) -> set[int]:
     """The blocks whose numbers are the longest series of the paper."""
-    lines: list[Numbered] = []
+    lines: list[HeadingCandidate] = []
     for index, block in enumerate(blocks):
         label = parse_label(block.full_text)
         if label is not None and label.kind != "bullet":
-            emphasis = frozenset(["emphasised"] if block.emphasised or block.lead else [])
-            lines.append(
-                Numbered(
-                    index, label.value, *pattern_and_count(label), emphasis, block.left, block.size, 0.1 + len(emphasis)
-                )
-            )
+            style = BlockStyle(block.size, bold=bool(block.emphasised or block.lead))
+            lines.append(HeadingCandidate(index, label, style=style, left=block.left, weight=0.1 + style.bold))
     return {line.index for line in find_series(lines)[0]}

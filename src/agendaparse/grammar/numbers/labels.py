@@ -7,6 +7,7 @@ Not every leading number is a label. Years, amounts, dates, times, sections of s
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from string import ascii_letters
 
 from agendaparse.grammar import lazy_regex as regex
@@ -51,7 +52,7 @@ ROMAN_VALUES: dict[str, int] = {"i": 1, "v": 5, "x": 10, "l": 50, "c": 100}
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """A label at the beginning of a line.
+    """The number, letter or bullet at the beginning of a line or heading.
 
     Attributes:
         kind: "number", "decimal", "letter", "roman", "bullet" or "reference".
@@ -62,6 +63,7 @@ class Label:
             3 for bullets.
         style: What encloses it: "(", ")", "." or "".
         count: The integer in it that counts up, if only its series shows which.
+        span: How many items it numbers: 3 for "22-24".
     """
 
     kind: str
@@ -71,6 +73,28 @@ class Label:
     depth: int
     style: str = ""
     count: int | None = None
+    span: int = 1
+
+    @property
+    def shape(self) -> str:
+        """What the numbers of one series share: "PAR#" for "PAR 14"; "#" for "7", "7a" and "7.1"; "(#" for "(7)"."""
+        shape = _analyse(self.kind, self.value, self.span)[0]
+        return f"({shape}" if self.style == "(" else shape
+
+    @property
+    def parts(self) -> tuple[int, ...]:
+        """The integers in it; a final letter counts as one: (6, 3) for "6(c)"."""
+        return _analyse(self.kind, self.value, self.span)[1]
+
+    @property
+    def ordinal(self) -> float:
+        """Its place in a series, with a subdivision as a fraction: 6.03 for "6(c)" and 56 for "24/056"."""
+        return _analyse(self.kind, self.value, self.span)[2] if self.count is None else float(self.count)
+
+    def is_under(self, parent: Label) -> bool:
+        """Whether it numbers a subdivision of `parent`, as "6.1" and "6a" do of "6"."""
+        own, above = self.parts, parent.parts
+        return len(own) > len(above) and own[: len(above)] == above
 
 
 _BULLET = regex.compile(rf"\s*(?P<mark>\p{{Co}}+(?=\s|\p{{L}}|$)|[{regex.escape(BULLETS)}](?=\s|$)|o(?=\s+\S))\s*")
@@ -100,6 +124,10 @@ _ITEM = regex.compile(  # "Item 5 Trees", "AGENDA ITEM NO. 5: Trees", "Eitem 5 �
     regex.VERBOSE,
 )
 _LETTER = regex.compile(r"\s*(?P<value>\p{L}|[ivxl]{2,7}|[IVX]{2,6}[AB]?|([a-z])\2)(?P<style>[.)])(?:(?P<gap>\s+)|$)")
+_DIGITS = regex.compile(r"\d+")
+_SUBDIVISION = regex.compile(r"(?<=\d)(?:\.?(?P<part>\p{Ll})|\((?P<part>\p{Ll}+|\d\d?)\)|(?P<part>[A-H]))$")
+_TWO_LEVELS = regex.compile(r"\d{1,3}\.\d{1,3}|(?P<letter>[A-Z])[./]?\d{1,2}")  # "5.1"; "B1" is item 1 of part B
+_NOT_SHAPE = regex.compile(r"[^\p{L}#]+")
 _AMOUNT = regex.compile(r"\d[\d,.]*\s*$")
 _RANGE_END = regex.compile(r"(?:to|[-–—])\s*\d")
 _ROMAN = regex.compile(r"(?=[ivxlc])(?:xc|xl|l?x{0,3})(?:ix|iv|v?i{0,3})", regex.IGNORECASE)
@@ -202,6 +230,35 @@ def roman_value(text: str) -> int:
         return 0
     values = [look_up(ROMAN_VALUES, c) or 0 for c in text]
     return sum(-v if v < max(values[i + 1 :], default=0) else v for i, v in enumerate(values))
+
+
+def integers_in(value: str) -> list[int]:
+    """Return the integers in a number."""
+    return [parse_int(digits) or 0 for digits in _DIGITS.findall(value)]
+
+
+@lru_cache(maxsize=4096)
+def _analyse(kind: str, value: str, span: int) -> tuple[str, tuple[int, ...], float]:
+    """The shape, the parts and the ordinal of a number."""
+    if kind in _LETTERED:
+        rank, inserted = rank_of(Label(kind, value, value, 0, 0))
+        parts = (inserted,) if kind == "letter" else (rank, inserted) if inserted else (rank,)
+        return "A" if kind == "letter" else "I", parts, parts[0] + sum(parts[1:]) / 100
+    subdivision = _SUBDIVISION.search(value)
+    stem = value[: subdivision.start()] if subdivision else value.removesuffix(".0")
+    integers = integers_in(stem)[: 1 if span > 1 else None]
+    below = [] if subdivision is None else [_rank_of_part(subdivision["part"])]
+    if (levels := _TWO_LEVELS.fullmatch(stem)) is not None:
+        main, part = (letter_rank(stem[0]), *integers) if levels["letter"] else integers
+        return "A#" if levels["letter"] else "#", (main, part, *below), main + min(part, 99) / 100
+    shape = "#" if span > 1 else _NOT_SHAPE.sub("", _DIGITS.sub("#", stem))  # punctuation is often misprinted
+    return shape, (*integers, *below), sum(integers[-1:]) + sum(below) / 100
+
+
+def _rank_of_part(part: str) -> int:
+    """The rank of what subdivides a number: 2 for "b", "ii" and "2". "l" and "c" are letters."""
+    numeral = roman_value(part) if part[0] in "ivx" else 0
+    return parse_int(part) or numeral or letter_rank(part)
 
 
 def _number_rank(value: str) -> tuple[int, int]:

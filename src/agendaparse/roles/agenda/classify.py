@@ -29,13 +29,13 @@ from agendaparse.grammar.meetings.exempt import (
 from agendaparse.grammar.names.members import is_certain_member, members_in
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.roles.agenda.entries import has_page_range, item_number
 from agendaparse.roles.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
-from agendaparse.roles.agenda.numbers import read_number
 from agendaparse.roles.agenda.title_style import TitleStyle
-from agendaparse.roles.series import Numbered
+from agendaparse.roles.outlines import HeadingCandidate
 
 MAX_GROUP_WORDS = 10  # of a heading that is recognised by its style alone
 MAX_LONG_TITLE_WORDS = 30  # of an unnumbered title that its wording or its table row confirms
@@ -89,7 +89,7 @@ def _has_title_form(entry: Block) -> bool:
 class EntryClassifier:
     """Assigns a role to each entry, once the numbered titles are known."""
 
-    def __init__(self, entries: Sequence[Block], series: Sequence[Numbered], heading: int | None) -> None:
+    def __init__(self, entries: Sequence[Block], series: Sequence[HeadingCandidate], heading: int | None) -> None:
         """Take the entries, the titles among them, and the index of the agenda's heading."""
         self.entries = entries
         self.series = series
@@ -205,7 +205,7 @@ class EntryClassifier:
         entry = self.entries[index]
         if index < self.last and is_lettered_part(self.entries, index):
             return "has a letter where items have numbers"
-        if entry.label is not None and read_number(entry.label) is not None:
+        if entry.label is not None and parse_lone_number(entry.label) is not None:
             return ""
         if names_part(entry) and (index < self.last or self._is_closing_part(index)):
             return "names a part of the agenda"
@@ -316,7 +316,7 @@ class EntryClassifier:
         is_closing_note = ends_agenda(entry.text) and not (self.has_contacts and names_contact(entry.text))
         if last.position.table is not None or is_closing_note or names_part(entry) or self._is_signature(index):
             return False
-        if entry.position.follows_in_row or (entry.label is not None and read_number(entry.label) is None):
+        if entry.position.follows_in_row or (entry.label is not None and parse_lone_number(entry.label) is None):
             return True
         return not self.titles.left_of(entry, self.item or last) and self.titles.belongs(index)
 

@@ -11,12 +11,12 @@ from agendaparse.document import Block, Box, Cell, Line, Run, Segment, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
-from agendaparse.grammar.numbers.minute_numbers import is_minute_number
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
+from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell
 from agendaparse.grammar.reports.contacts import find_telephones
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import text_of
-from agendaparse.roles.series import integers_in
 
 MAX_FIELD_WORDS = 8  # of a time, a reference or a name
 MAX_NUMBER_CHARS = 13
@@ -34,24 +34,17 @@ _PAGES_PART = regex.compile(
 _PAGE_SPAN = regex.compile(r"\d{1,4}\s*[-–—]\s*\d{1,4}")
 _TIME_CELL = regex.compile(r"(?:\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m\.?)?(?:\s*[-–]\s*)?){1,2}", regex.IGNORECASE)
 _PAGE_NUMBERS = regex.compile(r"\d{1,4}(?:\s*[-–—]\s*\d{1,4})?")
-_NUMBER_CELL = regex.compile(
-    r"""(?x)
-    (?: \* | (?-i: E\d? \s ) )? \s* (?: item \s* )? \(?          # "* 3.", "E1 5." (exempt), "Item 4"
-    (?: \d{1,4} (?: \s? \.\d{1,2} ){0,2} \s?                     # "4", "4.1", "4 .1", "4.1.2"
-        (?: [a-z] | \( (?: [a-z]{1,3} | [ivx]+ | \d{1,2} ) \) )?   # "4a", "4(ii)", "4(1)"
-      | [A-Z]{1,2} \d{1,2}                                       # "A1"
-      | (?<! \p{L} ) [a-z]                                       # "b"
-    ) \)? [.:)]? \s* (?: \* | (?-i: \s K ) )?                    # "3 K" is a key decision
-    """,
-    regex.IGNORECASE,
-)
+_LETTER_CELL = regex.compile(r"\(?\p{L}\)?[.:]?\*?")  # of a sub-item
 
 
 def is_item_number(text: str) -> bool:
-    """Whether a cell holds nothing but the number of an item."""
+    """Whether a cell holds nothing but the number of an item; "3 K" is a key decision."""
     if len(text) > MAX_NUMBER_CHARS:
         return False
-    return _NUMBER_CELL.fullmatch(text) is not None or (is_minute_number(text) and not starts_with_date(text))
+    number = parse_lone_number(text.removesuffix(" K"))
+    if number is None or "#" not in number.shape:
+        return _LETTER_CELL.fullmatch(text) is not None
+    return not starts_with_date(text)
 
 
 def roles_of_columns(table: Table) -> tuple[dict[int, str], set[int]]:

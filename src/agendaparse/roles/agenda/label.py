@@ -25,8 +25,9 @@ from agendaparse.roles.agenda.listing import ListedItem, list_items
 from agendaparse.roles.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.roles.agenda.readings import choose_items
 from agendaparse.roles.agenda.subitems import mark_sub_items
+from agendaparse.roles.outlines import HeadingCandidate
+from agendaparse.roles.outlines.series import missing_between
 from agendaparse.roles.readings import Choice
-from agendaparse.roles.series import Numbered, missing_between
 
 MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
 MIN_TITLES = 2  # numbered standing titles that make an agenda
@@ -48,11 +49,11 @@ class Agenda:
     """
 
     entries: Sequence[Block] = ()
-    series: Sequence[Numbered] = ()
+    series: Sequence[HeadingCandidate] = ()
     supplement: bool = False
     printed: Sequence[Item] = ()
     outline: Sequence[ListedItem | Block] = ()
-    choice: Choice[Sequence[Numbered]] | None = None
+    choice: Choice[Sequence[HeadingCandidate]] | None = None
     heading: Block | None = None
 
     @property
@@ -65,7 +66,7 @@ class Agenda:
         return [*map(id, items)] == [*map(id, self.printed)]
 
     @property
-    def gaps(self) -> list[tuple[Numbered, Numbered, list[str]]]:
+    def gaps(self) -> list[tuple[HeadingCandidate, HeadingCandidate, list[str]]]:
         """Neighbouring items with the numbers missing between them. A supplement may skip any number."""
         pairs = pairwise(() if self.supplement else self.series)
         return [(before, after, missing) for before, after in pairs if (missing := missing_between(before, after))]
@@ -109,9 +110,9 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     )
 
 
-def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bool:
+def _lists_only_some(entries: Sequence[Block], series: Sequence[HeadingCandidate]) -> bool:
     """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
-    return bool(series) and series[0].count >= 2 and all(has_page_range(entries[one.index]) for one in series)
+    return bool(series) and series[0].ordinal >= 2 and all(has_page_range(entries[one.index]) for one in series)
 
 
 def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:

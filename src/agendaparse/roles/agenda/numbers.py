@@ -1,4 +1,4 @@
-"""Parse item numbers and find the series that they form."""
+"""Find the series that the numbers of an agenda form."""
 
 from __future__ import annotations
 
@@ -11,21 +11,18 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
-from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label, roman_value
-from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER, is_minute_number
-from agendaparse.grammar.values import parse_int
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
+from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import can_take_number, has_page_range, in_place_of, side_by_side, with_number
 from agendaparse.roles.agenda.paragraphs import text_left
-from agendaparse.roles.series import (
-    INDENT_TOLERANCE,
+from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
+from agendaparse.roles.outlines.series import (
     MIN_PLAIN_NUMBERS,
-    Numbered,
     end_of,
     find_series,
     letter_and_roman_readings,
-    pattern_and_count,
     running_integers,
     with_gaps_filled,
 )
@@ -35,52 +32,21 @@ TYPICAL_WEIGHT = 1.0  # what a standing title or a page range adds
 CERTAIN_SCORE = 4.0  # the score at which a list is the agenda, whatever follows it
 NOTE_WEIGHT = -1.5  # the penalty for a note
 NUMBER_GAP_PT = 8.0  # points between a number and its title that make a column of numbers
-MAX_PART_VALUE = 49  # "(l)" and "(c)" are letters, not the Roman numerals 50 and 100
 
-_ITEM_WORD = regex.compile(r"^(?:agenda\s+)?(?:item|eitem)\s+|^E\d?\s+(?=\d)", regex.IGNORECASE)
-_UNPUNCTUATED_NUMBER = regex.compile(
+_TITLE_START = regex.compile(  # what may follow a number that layout did not take for a label
     r"""
-    (\d{1,4} (?:\([a-z]{1,4}\))?) ,? \s+ (?:[-–]\s+)?    # "4 ", "4(a) ", "4 - ", before ...
-    (?= \d{2,4}/\d                                       # ... an application number: 31/0044
-      | \d{1,3}\p{L}?\s+\p{Lu}                           # ... an address: 19a Mill Lane
-      | \p{L}{2} | [\"“‘'(] )                            # ... a word or a quotation
+      \d{2,4}/\d | \d{1,3}\p{L}?\s+\p{Lu}     # an application number or an address: 31/0044, 19a Mill Lane
+    | \p{L}{2} | \p{Lu} | [\"“‘'(] | $       # a word or a quotation
     """,
     regex.VERBOSE,
 )
-_BRACKETED_PART = regex.compile(r"(\d{1,3})\s*\((\w{1,4})\)[.:]?")
 _INITIAL = regex.compile(r"([IVX]\.)\s+(?=\p{Lu})")
 _INITIAL_LETTER = regex.compile(r"(?P<label>(?P<value>\p{Lu})\.)\s+(?=\S)")
-_NUMBER = regex.compile(rf"(?P<value>{MINUTE_NUMBER}|\d{{3,4}}(?=[.:]?$))[.:)]?(?:\s+(?=[\p{{Lu}}\"“'‘(])|$)")
 _LINE_LABEL = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")
-_WITH_COMMITTEE = regex.compile(r"\d{1,4}/\d{1,4}/\p{L}{2,8}")  # "30/53/Plan"
-_LETTERED = regex.compile(r"([A-Z]{1,2})\.?(\d{1,2})[.:)]?")
 _FIRST_POINT = regex.compile(r"(\(?a[.)])\s+(?=\S)")
-_STARRED = regex.compile(r"(\*\d{1,3}[a-z]?[.)]?)\s+(?=\p{Lu})")  # "*4. Budget": a key decision, or not for debate
 
 
-def read_number(raw: str) -> tuple[Label, str] | None:
-    """Read the printed number of an item ("5.", "Item 5", "5(a)", "A1", "24/056").
-
-    Returns:
-        The label and the number as the data model writes it, or None.
-    """
-    text = _ITEM_WORD.sub("", raw.strip().strip("*").strip())
-    if part := _BRACKETED_PART.fullmatch(text):
-        value = parse_int(part[2]) or roman_value(part[2])  # "3(ii)" counts as 3.2
-        label = parse_label(f"{part[1]}.{value}" if 0 < value <= MAX_PART_VALUE else f"{part[1]}{part[2]}")
-        return (label, f"{part[1]}({part[2]})") if label else None
-    if match := _LETTERED.fullmatch(text):
-        number = text[: match.end(2)]
-        return Label("reference", f"{match[1]}/{match[2]}", text, len(text), 0), number
-    label = parse_label(text)
-    if label is None and (text.isdecimal() or is_minute_number(text) or _WITH_COMMITTEE.fullmatch(text)):
-        return Label("number" if text.isdecimal() else "reference", text, text, len(text), 0), text
-    if label is None or label.kind == "bullet" or text[label.end :].strip():
-        return None
-    return label, label.value
-
-
-def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[int]) -> list[Numbered]:
+def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[int]) -> list[HeadingCandidate]:
     """Every entry from `start` on that begins with a number, weighted by its words.
 
     `breaks` are the positions of headings after which the numbers may restart.
@@ -89,8 +55,8 @@ def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[i
 
 
 def item_series(
-    entries: Sequence[Block], start: int, candidates: Sequence[Numbered], *, supplement: bool = False
-) -> list[Numbered]:
+    entries: Sequence[Block], start: int, candidates: Sequence[HeadingCandidate], *, supplement: bool = False
+) -> list[HeadingCandidate]:
     """The strongest series of numbers; of letters or Roman numerals if there are no numbers.
 
     Args:
@@ -106,10 +72,10 @@ def item_series(
             break
         found = before
     if found:
-        private = [one for one in candidates if one.index > found[-1].index and one.pattern == "A#"]
+        private = [one for one in candidates if one.index > found[-1].index and one.shape == "A#"]
         end = end_of(found, candidates)
         found = with_gaps_filled(*([one for one in lines if one.index < end] for lines in (found, candidates)))
-        if private and found[-1].pattern != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
+        if private and found[-1].shape != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
             found += find_series(private)[0]
         return list(_without_lists(found))
     found, _ = max(
@@ -119,7 +85,9 @@ def item_series(
     return found if len(found) > 2 else []
 
 
-def other_series(candidates: Sequence[Numbered], series: Sequence[Numbered]) -> Iterator[list[Numbered]]:
+def other_series(
+    candidates: Sequence[HeadingCandidate], series: Sequence[HeadingCandidate]
+) -> Iterator[list[HeadingCandidate]]:
     """The strongest series before and after a given one, and all numbers that are set like its first."""
     if series:
         for outside in (
@@ -127,51 +95,52 @@ def other_series(candidates: Sequence[Numbered], series: Sequence[Numbered]) -> 
             [one for one in candidates if one.index > series[-1].index],
         ):
             yield list(_without_lists(with_gaps_filled(find_series(outside)[0], outside)))
-        yield [one for one in candidates if (one.style, one.emphasis) == (series[0].style, series[0].emphasis)]
+        yield [one for one in candidates if (one.column, one.emphasis) == (series[0].column, series[0].emphasis)]
 
 
-def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
+def _without_lists(series: Sequence[HeadingCandidate]) -> Iterator[HeadingCandidate]:
     """Leave out a list that is indented under an item and has its own numbering: "(1)" or "1." under "8."."""
-    above: Numbered | None = None
+    above: HeadingCandidate | None = None
     nested = False
     for one in series:
-        deeper = above is not None and one.indent > above.indent + INDENT_TOLERANCE
-        restarts = above is not None and one.count < int(above.count) and one.part <= above.part + 1
-        nested = above is not None and deeper and (nested or restarts or one.pattern != above.pattern)
+        deeper = above is not None and one.left > above.left + EDGE_TOLERANCE
+        restarts = above is not None and one.ordinal < int(above.ordinal) and one.part <= above.part + 1
+        nested = above is not None and deeper and (nested or restarts or one.shape != above.shape)
         if not nested:
             above = one
             yield one
 
 
-def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> None:
+def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[HeadingCandidate]) -> None:
     """Turn into labels the digits that only their series shows to be item numbers."""
     for one in series:
         entry = entries[one.index]
-        if entry.label is None and one.value:
-            entry.label, _, text = entry.text.partition(" ")
-            entry.text = text.strip()
+        if entry.label is None and one.number is not None:
+            entry.label, entry.text = one.number.raw, entry.text[one.number.end :]
 
 
-def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
+def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> list[HeadingCandidate]:
     """The candidates for a series, from entries and their parsed numbers."""
-    running = running_integers({index: number for index, _, number in parsed if "/" in number})
-    found: list[Numbered] = []
-    for index, label, number in parsed:
+    running = running_integers({index: number.value for index, number in parsed if "/" in number.value})
+    found: list[HeadingCandidate] = []
+    for index, number in parsed:
         block, box = entries[index], entries[index].first_line_box
-        emphasis = frozenset(name for name in ("bold", "underlined", "capitals") if getattr(block, name))
-        size = block.style.size if block.style else 0.0
-        weight = LABELLED_WEIGHT if entries[index].label is not None else UNLABELLED_WEIGHT
-        left, text = box.x0 if box else 0.0, text_left(block) or 0.0
-        pattern = pattern_and_count(replace(label, count=running.get(index)))
-        found.append(Numbered(index, number, *pattern, emphasis, left, size, weight, text > left + NUMBER_GAP_PT))
+        style = BlockStyle(block.size, bold=block.bold, underlined=block.underlined, capitals=block.capitals)
+        weight = LABELLED_WEIGHT if block.label is not None or number.raw[0] == "*" else UNLABELLED_WEIGHT
+        left = box.x0 if box else 0.0
+        set_off = (text_left(block) or 0.0) > left + NUMBER_GAP_PT
+        counted = replace(number, count=running[index]) if index in running else number
+        found.append(HeadingCandidate(index, counted, block.text, style, left, weight=weight, set_off=set_off))
     return found
 
 
-def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Collection[int]) -> list[Numbered]:
+def _weighted(
+    entries: Sequence[Block], numbered: Sequence[HeadingCandidate], breaks: Collection[int]
+) -> list[HeadingCandidate]:
     """Weight each number by the text after it. If some lists are notes and others are not, the notes are penalised."""
     lists = _separate_lists(numbered)
     are_notes = [_is_notes(entries, listed, breaks, is_first=listed is lists[0]) for listed in lists]
-    found: list[Numbered] = []
+    found: list[HeadingCandidate] = []
     for listed, is_notes in zip(lists, are_notes, strict=True):
         for one in listed:
             entry = entries[one.index]
@@ -181,49 +150,51 @@ def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Co
     return sorted(found, key=attrgetter("index"))
 
 
-def _separate_lists(numbered: Sequence[Numbered]) -> list[list[Numbered]]:
+def _separate_lists(numbered: Sequence[HeadingCandidate]) -> list[list[HeadingCandidate]]:
     """Group numbers into lists. A new list starts where the count does not rise and no outer list resumes."""
-    lists: list[list[Numbered]] = []
+    lists: list[list[HeadingCandidate]] = []
     for one in numbered:
         resumed = (listed for listed in reversed(lists) if _resumes(listed[-1], one, lists[-1][-1]))
         if listed := next(resumed, None):
             listed.append(one)
-        elif lists and one.count > lists[-1][-1].count:
+        elif lists and one.ordinal > lists[-1][-1].ordinal:
             lists[-1].append(one)
         else:
             lists.append([one])
     return lists
 
 
-def _is_notes(entries: Sequence[Block], listed: Sequence[Numbered], breaks: Collection[int], *, is_first: bool) -> bool:
+def _is_notes(
+    entries: Sequence[Block], listed: Sequence[HeadingCandidate], breaks: Collection[int], *, is_first: bool
+) -> bool:
     """Whether a list is probably notes: it has only sentences, or is a later list that a colon introduces."""
     above = listed[0].index - 1
     is_introduced = not is_first and above not in breaks and entries[above].text.endswith(":")
     return is_introduced or all(_is_sentence(entries[one.index].text) for one in listed)
 
 
-def _resumes(last: Numbered, one: Numbered, previous: Numbered) -> bool:
+def _resumes(last: HeadingCandidate, one: HeadingCandidate, previous: HeadingCandidate) -> bool:
     """Whether a number continues an outer list after an indented one."""
-    return (
-        one.count == last.count + 1 and abs(one.indent - last.indent) <= INDENT_TOLERANCE < previous.indent - one.indent
-    )
+    return one.ordinal == last.ordinal + 1 and abs(one.left - last.left) <= EDGE_TOLERANCE < previous.left - one.left
 
 
 def _is_sentence(text: str) -> bool:
     return text.endswith(".") and len(text.split()) > 2
 
 
-def _leading_numbers(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
+def _leading_numbers(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label]]:
     for index, entry in enumerate(entries[start:], start):
-        parsed = read_number(entry.label) if entry.label is not None else None
-        if entry.label is None and not starts_with_date(entry.text):
-            match = _NUMBER.match(entry.text) or _UNPUNCTUATED_NUMBER.match(entry.text)
-            parsed = read_number(match[1]) if match is not None else None
-        if parsed is not None and parsed[0].kind in ("number", "decimal", "reference"):
-            yield index, *parsed
+        number = parse_lone_number(entry.label) if entry.label is not None else _unlabelled_number(entry.text)
+        if number is not None and "#" in number.shape:
+            yield index, number
 
 
-def _leading_letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
+def _unlabelled_number(text: str) -> Label | None:
+    number = parse_number(text)
+    return number if number and _TITLE_START.match(text, number.end) and not starts_with_date(text) else None
+
+
+def _leading_letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label]]:
     last: Label | None = None
     for index, entry in enumerate(entries[start:], start):
         roman = _INITIAL.match(entry.text) if entry.label is None else None  # "I. Apologies" looks like a name
@@ -231,7 +202,7 @@ def _leading_letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int
         label = parse_label(raw, last) if raw and entry.text else None
         if label is not None and label.kind in ("letter", "roman"):
             last = label
-            yield index, label, label.value
+            yield index, label
 
 
 def _letters_like_initials(entries: Sequence[Block]) -> None:
@@ -245,13 +216,6 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
         for one, found in run if len(run) >= MIN_PLAIN_NUMBERS else ():
             text = one.full_text[found.end() :] if one.label is None else one.text
             one.kind, one.label, one.text = "list_item", found["label"], text
-
-
-def _label_starred_numbers(entries: Sequence[Block]) -> None:
-    """Make a label of a number with an asterisk before it."""
-    for entry in entries:
-        if entry.label is None and entry.text[:1] == "*" and (match := _STARRED.match(entry.text)):
-            entry.label, entry.text = match[1], entry.text[match.end() :]
 
 
 def _counted_lines(entry: Block) -> list[Block]:
@@ -292,7 +256,6 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     """Turn numbers that count up into labels, and join a lone number to the text beside it."""
     _letters_like_initials(entries)
-    _label_starred_numbers(entries)
     joined: list[Block] = []
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
         above = joined[-1] if joined else None

@@ -18,10 +18,9 @@ from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.roles.agenda.entries import has_page_range
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
-from agendaparse.roles.outlines import Proposal, describe_heading, propose_by_style, score_outline
+from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading, propose_by_style, score_outline
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
 from agendaparse.roles.readings import Choice, Reading, choose
-from agendaparse.roles.series import Numbered
 
 PAGE_RANGES = 2.0  # the weight of an item that has a page range
 MIN_LEAD = 1.5  # by which an outline must beat the rules
@@ -35,7 +34,7 @@ class AgendaReading(NamedTuple):
     """One possible list of items, and what proposed it."""
 
     source: str
-    series: Sequence[Numbered]
+    series: Sequence[HeadingCandidate]
 
     @property
     def indices(self) -> frozenset[int]:
@@ -50,7 +49,7 @@ def choose_items(
     names_part: Callable[[Block], bool],
     *,
     supplement: bool,
-) -> Choice[Sequence[Numbered]]:
+) -> Choice[Sequence[HeadingCandidate]]:
     """Choose the entries that are the titles of items.
 
     Args:
@@ -73,24 +72,24 @@ def choose_items(
     readings += [one for one in _example_readings(by_example, candidates) if one.indices != rules.indices]
     paged = [position for position, entry in enumerate(entries) if has_page_range(entry)]
 
-    def lead_needed(rival: Sequence[Numbered]) -> float:
+    def lead_needed(rival: Sequence[HeadingCandidate]) -> float:
         return MIN_LEAD_OF_SUPERSET if series and rules.indices < {one.index for one in rival} else MIN_LEAD
 
     return choose((_scored(entries, one, paged, by_example) for one in readings), lead=lead_needed)
 
 
 def _without_other_lists(
-    entries: Sequence[Block], series: Sequence[Numbered], names_part: Callable[[Block], bool]
-) -> list[Numbered]:
+    entries: Sequence[Block], series: Sequence[HeadingCandidate], names_part: Callable[[Block], bool]
+) -> list[HeadingCandidate]:
     """Where the numbers restart, drop a run that is a list of members, or guidance beside an agenda with papers."""
-    runs: list[list[Numbered]] = []
+    runs: list[list[HeadingCandidate]] = []
     for one in series:
-        if not runs or one.count < int(runs[-1][-1].count):
+        if not runs or one.ordinal < int(runs[-1][-1].ordinal):
             runs.append([])
         runs[-1].append(one)
     has_papers = any(has_page_range(entries[one.index]) for one in series)
 
-    def is_business(run: Sequence[Numbered]) -> bool:
+    def is_business(run: Sequence[HeadingCandidate]) -> bool:
         titles = [entries[one.index] for one in run]
         if 2 * sum(is_certain_member(title.text) for title in titles) > len(titles):
             return False
@@ -107,26 +106,28 @@ def _without_other_lists(
     return [one for run in runs if len(runs) == 1 or is_business(run) for one in run]
 
 
-def _is_enough(entries: Sequence[Block], series: Sequence[Numbered], heading: int | None, *, supplement: bool) -> bool:
+def _is_enough(
+    entries: Sequence[Block], series: Sequence[HeadingCandidate], heading: int | None, *, supplement: bool
+) -> bool:
     """A single number is an item only under the agenda's heading, with pages, or emphasised in a supplement."""
     if len(series) != 1:
         return bool(series)
     only = series[0]
-    under_heading = heading is not None and heading < only.index and not only.pattern.startswith("(")
+    under_heading = heading is not None and heading < only.index and not only.shape.startswith("(")
     return (
         under_heading or has_page_range(entries[only.index]) or (supplement and (bool(only.emphasis) or only.set_off))
     )
 
 
-def _unnumbered(indices: Sequence[int]) -> list[Numbered]:
-    return [Numbered(position, "", "", 0.0, frozenset(), 0.0, 0.0, 0.0) for position in indices]
+def _unnumbered(indices: Sequence[int]) -> list[HeadingCandidate]:
+    return [HeadingCandidate(position, None) for position in indices]
 
 
 def _challengers(
     entries: Sequence[Block],
     start: int,
     rules: AgendaReading,
-    candidates: Sequence[Numbered],
+    candidates: Sequence[HeadingCandidate],
     names_part: Callable[[Block], bool],
 ) -> Iterator[AgendaReading]:
     for series in other_series(candidates, rules.series):
@@ -154,7 +155,7 @@ def _challengers(
             )
 
 
-def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Numbered]) -> Iterator[AgendaReading]:
+def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[HeadingCandidate]) -> Iterator[AgendaReading]:
     """The lists of items that resemble a profile's examples."""
     by_index = {one.index: one for one in candidates}
     for proposal in proposals:
@@ -165,11 +166,11 @@ def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Number
             yield AgendaReading(BY_EXAMPLE, [by_index[position] for position in indices])
 
 
-def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered]) -> bool:
+def _joins_two_lists(series: Sequence[HeadingCandidate], candidates: Sequence[HeadingCandidate]) -> bool:
     """Whether a series passes over a number of its own style, as from "4" of one list to "5" of the next."""
-    styles = {(one.style, one.emphasis) for one in series}
+    styles = {(one.column, one.emphasis) for one in series}
     within = (one for one in candidates if series and series[0].index < one.index < series[-1].index)
-    return any(one not in series and (one.style, one.emphasis) in styles for one in within)
+    return any(one not in series and (one.column, one.emphasis) in styles for one in within)
 
 
 def _is_rival(entries: Sequence[Block], reading: AgendaReading, rules: AgendaReading) -> bool:
@@ -178,7 +179,7 @@ def _is_rival(entries: Sequence[Block], reading: AgendaReading, rules: AgendaRea
     Part of their series, such as its bold titles, only confirms it. A list with fewer standing titles and page ranges,
     such as the letters received, is no agenda however long it is.
     """
-    restarts = any(before.count > after.count for before, after in pairwise(reading.series))
+    restarts = any(before.ordinal > after.ordinal for before, after in pairwise(reading.series))
     if len(reading.series) < 2 or restarts or reading.indices <= rules.indices:
         return False
     return len(_typical_of_items(entries, reading.indices)) >= len(_typical_of_items(entries, rules.indices))
@@ -195,10 +196,10 @@ def _typical_of_items(entries: Sequence[Block], indices: Iterable[int]) -> list[
 
 def _scored(
     entries: Sequence[Block], reading: AgendaReading, paged: Sequence[int], by_example: Sequence[Proposal]
-) -> Reading[Sequence[Numbered]]:
+) -> Reading[Sequence[HeadingCandidate]]:
     """Score a reading by its numbers, titles and style, and by the page ranges that it accounts for."""
     headings = tuple(describe_heading(entries, one.index, numbered=bool(one.value)) for one in reading.series)
-    top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.count.is_integer()]
+    top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.ordinal.is_integer()]
     score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
     indices = sorted(reading.indices)
     own = (

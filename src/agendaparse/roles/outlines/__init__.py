@@ -7,40 +7,33 @@ and the best wins:
     by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in found_by_rules))
     choice = choose_outline(blocks, by_rules, propose_by_style(blocks), is_usual_title=...)
 
-`styles` describes how a block is set, `numbers` parses heading numbers of any form, `wrapping` joins headings that
-layout left in several blocks, `proposals` groups headings by style, and `scoring` chooses between outlines.
+`styles` describes how a block is set, `candidates` reads it as a heading, `wrapping` joins headings that layout left
+in several blocks, `series` finds the numbers that count up, `proposals` groups headings by style, and `scoring` chooses
+between outlines. `grammar.numbers.heading_numbers` parses the numbers.
 """
 
-from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
-from agendaparse.roles.outlines.proposals import (
-    HeadingCandidate,
-    Proposal,
-    best_sequence,
-    continuity,
-    describe_heading,
-    propose_by_style,
-)
+from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
+from agendaparse.roles.outlines.proposals import Proposal, propose_by_style
 from agendaparse.roles.outlines.scoring import Headings, choose_outline, score_outline
+from agendaparse.roles.outlines.series import continuity, find_series
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
 
 __all__ = [
+    "EDGE_TOLERANCE",
     "BlockStyle",
     "HeadingCandidate",
-    "HeadingNumber",
     "Headings",
     "Proposal",
     "attach_numbers",
-    "best_sequence",
     "body_style",
     "choose_outline",
     "continuity",
     "describe_heading",
+    "find_series",
     "join_wrapped_numbers",
     "join_wrapped_titles",
-    "parse_heading_number",
     "propose_by_style",
     "score_outline",
-    "step_between",
     "style_of",
 ]

@@ -10,15 +10,9 @@ from collections.abc import Callable, Iterator, Sequence
 from agendaparse.document import Block
 from agendaparse.grammar.numbers.examples import is_example_title, match_example_number
 from agendaparse.grammar.vocabulary import active
-from agendaparse.roles.outlines.proposals import (
-    EDGE_TOLERANCE,
-    MAX_TITLE_CHARS,
-    MAX_UNNUMBERED_CHARS,
-    HeadingCandidate,
-    Proposal,
-    best_sequence,
-    describe_heading,
-)
+from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
+from agendaparse.roles.outlines.proposals import MAX_TITLE_CHARS, MAX_UNNUMBERED_CHARS, Proposal
+from agendaparse.roles.outlines.series import find_series
 from agendaparse.roles.outlines.styles import BlockStyle, body_style
 
 BY_EXAMPLE = "headings like the profile's example"  # the source of these proposals
@@ -51,7 +45,7 @@ def _numbered_like_example(
     numbered = [one for one in found if one.number and _is_title(one.title) and not exclude(one)]
     printed = [one for one in numbered if is_example_title(one.title)]
     for style in dict.fromkeys(one.style.ignoring_case() for one in printed or numbered):
-        yield best_sequence([one for one in numbered if one.style.ignoring_case() == style])
+        yield tuple(find_series([one for one in numbered if one.style.ignoring_case() == style], ascending=True)[0])
 
 
 def _styled_like_example(

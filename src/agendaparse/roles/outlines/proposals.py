@@ -10,45 +10,16 @@ from itertools import islice, pairwise
 from operator import attrgetter
 
 from agendaparse.document import Block
-from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
-from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of, title_of
+from agendaparse.grammar.numbers.heading_numbers import parse_number
+from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
+from agendaparse.roles.outlines.series import continuity, find_series
+from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 
 MIN_HEADINGS = 2
 MAX_TITLE_CHARS = 600  # the title of a planning application includes its whole description
 MAX_UNNUMBERED_CHARS = 200
-MAX_SMALL_STEP = 3  # a sequence that advances further has lost several headings, or is two sequences
-MAX_STEP = 25
 LOOK_BACK = 40  # candidates that may lie between two headings of a sequence
-EDGE_TOLERANCE = 14.0  # points by which the left edges of headings of one level may differ
-CENTRE_TOLERANCE = 8.0  # the same for the centres of centred headings
-
-# The continuity of a number with the one before it.
-NEXT_NUMBER, SMALL_GAP, LARGE_GAP = 1.0, 0.5, 0.1
-REPEATED_NUMBER = -0.25  # a common misprint
-UNRELATED_NUMBER, EARLIER_NUMBER = -1.5, -2.0
-
-
-@dataclass(frozen=True, slots=True)
-class HeadingCandidate:
-    """A block read as a heading.
-
-    Attributes:
-        index: The position of the block.
-        number: Its number, or None.
-        title: Its title, without the number and without body text that runs on in the same block.
-        style: The style of the title.
-        left: Its left edge in points, number included; 0 without geometry.
-        centre: The horizontal centre of its first line in points; 0 without geometry.
-        level: 0 for an item, 1 for a sub-item.
-    """
-
-    index: int
-    number: HeadingNumber | None
-    title: str
-    style: BlockStyle
-    left: float
-    centre: float = 0.0
-    level: int = 0
+CENTRE_TOLERANCE = 8.0  # points by which the centres of centred headings may differ
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,20 +33,6 @@ class Proposal:
 
     source: str
     headings: tuple[HeadingCandidate, ...]
-
-
-def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = True) -> HeadingCandidate:
-    """Read a block as a heading; with `numbered` false, digits at its start are part of the title."""
-    block = blocks[index]
-    title = title_of(block)
-    label = block.label if block.label and not block.bullet else ""
-    title = f"{label} {title}".lstrip()
-    number = parse_heading_number(title) if numbered else None
-    if number is not None and label and (own := parse_heading_number(label)) is not None:
-        number = own  # "VIII" before "20 mph Zones" is not "VIII 20"
-    title = title[number.end :] if number else title
-    centre = block.lines[0].box.mid_x if block.lines else 0.0
-    return HeadingCandidate(index, number, title.strip(), style_of(block), block.number_left or 0.0, centre)
 
 
 def propose_by_style(
@@ -130,7 +87,8 @@ def _numbered_outlines(candidates: Sequence[HeadingCandidate]) -> Iterator[Propo
             groups[one.number.shape, one.style, True].append(one)
             groups[one.number.shape, one.style.ignoring_case(), False].append(one)
     edges = (group for members in groups.values() for group in (*_by_alignment(members), tuple(members)))
-    for sequence in dict.fromkeys(map(best_sequence, dict.fromkeys(edges))):
+    sequences = (find_series(group, ascending=True)[0] for group in dict.fromkeys(edges) if len(group) >= MIN_HEADINGS)
+    for sequence in dict.fromkeys(map(tuple, sequences)):
         if len(sequence) >= MIN_HEADINGS:
             yield Proposal("numbered headings of one style", _with_gaps_filled(sequence, numbered))
 
@@ -161,7 +119,7 @@ def _unnumbered_outlines(candidates: Sequence[HeadingCandidate], blocks: Sequenc
             groups[one.style].append(describe_heading(blocks, one.index, numbered=False))
     for members in groups.values():
         for group in _by_alignment(members):
-            numbers = [number for one in group if (number := parse_heading_number(one.title)) is not None]
+            numbers = [number for one in group if (number := parse_number(one.title)) is not None]
             if sum(continuity(before, after) == 1 for before, after in pairwise(numbers)) < MIN_HEADINGS:
                 yield Proposal("unnumbered headings of one style", group)
 
@@ -186,33 +144,3 @@ def _clusters(
             clusters.append([])
         clusters[-1].append(one)
     return [tuple(sorted(cluster, key=attrgetter("index"))) for cluster in clusters]
-
-
-def best_sequence(candidates: Sequence[HeadingCandidate]) -> tuple[HeadingCandidate, ...]:
-    """The subsequence whose numbers count up best and never go back, by dynamic programming."""
-    totals: list[float] = []
-    previous: list[int | None] = []
-    for position, one in enumerate(candidates):
-        best, link = 0.0, None
-        for earlier in range(max(0, position - LOOK_BACK), position):
-            gain = continuity(candidates[earlier].number, one.number)
-            if gain >= REPEATED_NUMBER and totals[earlier] + gain > best:
-                best, link = totals[earlier] + gain, earlier
-        totals.append(best)
-        previous.append(link)
-    sequence: list[HeadingCandidate] = []
-    last: int | None = max(range(len(totals)), key=totals.__getitem__)
-    while last is not None:
-        sequence.append(candidates[last])
-        last = previous[last]
-    return tuple(reversed(sequence))
-
-
-def continuity(before: HeadingNumber | None, after: HeadingNumber | None) -> float:
-    """How well one number continues another, from 1 for the next number to -2 for a sequence that goes back."""
-    step = step_between(before, after) if before is not None and after is not None else None
-    if step is None or step > MAX_STEP:
-        return UNRELATED_NUMBER
-    if step <= 0:
-        return EARLIER_NUMBER if step else REPEATED_NUMBER
-    return NEXT_NUMBER if step == 1 else SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP

@@ -11,15 +11,11 @@ from itertools import accumulate, pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus
-from agendaparse.roles.outlines.numbers import HeadingNumber
-from agendaparse.roles.outlines.proposals import (
-    CENTRE_TOLERANCE,
-    EDGE_TOLERANCE,
-    HeadingCandidate,
-    Proposal,
-    continuity,
-)
+from agendaparse.roles.outlines.proposals import CENTRE_TOLERANCE, Proposal
+from agendaparse.roles.outlines.series import continuity
 from agendaparse.roles.outlines.styles import BlockStyle, body_style
 from agendaparse.roles.readings import Choice, Reading, choose
 
@@ -198,7 +194,7 @@ def _sequence_evidence(headings: Sequence[HeadingCandidate]) -> float:
     return IN_SEQUENCE * in_sequence + ODD_ONE_OUT * min(unnumbered, len(numbers))
 
 
-def _without_misprints(numbers: Sequence[HeadingNumber]) -> list[HeadingNumber]:
+def _without_misprints(numbers: Sequence[Label]) -> list[Label]:
     """Leave out each single number that its neighbours count past, as in "55, 6, 57"."""
     kept = list(numbers[:1])
     for number, following in pairwise(numbers[1:]):

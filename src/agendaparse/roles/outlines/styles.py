@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
+from functools import cache
+from itertools import compress
 from typing import NamedTuple
 
 from agendaparse.document import Block
@@ -30,6 +32,11 @@ class BlockStyle(NamedTuple):
     colour: int = 0
     marked: bool = False
 
+    @property
+    def emphasis(self) -> frozenset[str]:
+        """The names of the attributes that emphasise it, size and colour aside."""
+        return _emphasis(self.bold, self.underlined, self.capitals, self.marked)
+
     def stands_out_from(self, body: BlockStyle) -> bool:
         """Whether text in this style is emphasised among text in the style `body`."""
         return (
@@ -45,6 +52,11 @@ class BlockStyle(NamedTuple):
     def ignoring_case(self) -> BlockStyle:
         """The same style without capitals: typists are less consistent about case than templates are about weight."""
         return self._replace(capitals=False) if self.bold or self.underlined else self
+
+
+@cache
+def _emphasis(*present: bool) -> frozenset[str]:
+    return frozenset(compress(("bold", "underlined", "capitals", "marked"), present))
 
 
 def style_of(block: Block) -> BlockStyle:

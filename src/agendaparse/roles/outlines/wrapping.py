@@ -10,12 +10,11 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.minute_numbers import cell_number
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import next_word_fitted
-from agendaparse.roles.outlines.numbers import parse_heading_number, step_between
-from agendaparse.roles.outlines.proposals import MAX_SMALL_STEP
+from agendaparse.roles.outlines.series import MAX_SMALL_STEP
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 
 LEFT_EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
@@ -70,7 +69,7 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
         return False
     if not (_is_next_line(title.lines[-1], block.lines[0]) and _has_style_of(title, block)):
         return False
-    number = parse_heading_number(title.full_text)
+    number = parse_number(title.full_text)
     if number is None or _starts_new_entry(title, block):
         return False
     return not title.text.endswith((":", ":-")) and _wraps_into(title, block, margin)
@@ -114,7 +113,7 @@ def _starts_new_entry(title: Block, block: Block) -> bool:
         return False  # "(Agenda Item" over "7)"
     if block.label is not None and (block.label not in "-–—" if block.bullet else _LIST_LABEL.fullmatch(block.label)):
         return True
-    first, second = parse_heading_number(title.full_text), parse_heading_number(block.full_text)
+    first, second = parse_number(title.full_text), parse_number(block.full_text)
     if first is None or second is None:
         return False
     step = step_between(first, second)
@@ -156,7 +155,7 @@ def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
     shapes = {
         index: number.shape
         for index, (block, title) in enumerate(pairwise(blocks))
-        if len(block.full_text) <= MAX_LABEL_CHARS and (number := parse_heading_number(block.full_text)) is not None
+        if len(block.full_text) <= MAX_LABEL_CHARS and (number := parse_number(block.full_text)) is not None
         if number.end == len(block.full_text) and _is_title_for(block, title, body)
     }
     counts = Counter(shapes.values())
@@ -200,7 +199,7 @@ def _with_number(title: Block, text: str, number: str, fragments: Sequence[Block
         text=text,
         lead=title.lead and text[: len(text) - len(title.text) + len(title.lead)],
         label=number,
-        number=cell_number(number),
+        number=parse_lone_number(number),
         position=title.position._replace(hanging=True, number_left=fragments[0].number_left),
         sources=tuple(source for one in fragments if one is not title for source in one.sources) + title.sources,
     )

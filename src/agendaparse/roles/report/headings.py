@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar.names.posts import split_name_and_post
-from agendaparse.grammar.numbers.labels import is_next_label
+from agendaparse.grammar.numbers.labels import integers_in, is_next_label
 from agendaparse.roles.report.flow_blocks import (
     Flow,
     is_heading,
@@ -18,7 +18,6 @@ from agendaparse.roles.report.flow_blocks import (
     rows_of,
     section_kind_of,
 )
-from agendaparse.roles.series import integers_in
 
 _MAX_HEADING_WORDS = 14
 _MIN_PARAGRAPH_WORDS = 15

@@ -9,7 +9,7 @@ from itertools import zip_longest
 from agendaparse.document import Block, Position, Role, RoleName, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import starts_contact
-from agendaparse.grammar.numbers.labels import is_next_label
+from agendaparse.grammar.numbers.labels import integers_in, is_next_label
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
@@ -34,7 +34,6 @@ from agendaparse.roles.report.recommendations import resolve_recommendations, sp
 from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, ReportSection, SectionKind, Segmentation, set_levels
 from agendaparse.roles.report.title_block.extent import is_status_banner
 from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
-from agendaparse.roles.series import integers_in
 
 _SUPPORTS = regex.compile(
     r"""

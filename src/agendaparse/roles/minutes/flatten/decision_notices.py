@@ -9,12 +9,11 @@ from itertools import pairwise
 from agendaparse.document import Block, Cell, Table
 from agendaparse.document.position import HANGING
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.grammar.numbers.minute_numbers import cell_number
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.roles.minutes.block_roles import DECIDED, SUBJECT
 from agendaparse.roles.minutes.blocks import working_copy
-from agendaparse.roles.outlines import parse_heading_number
 
 MAX_CAPTION_CHARS = 60
 
@@ -102,7 +101,7 @@ def _split_status(blocks: Sequence[Block]) -> tuple[list[Block], list[Block]]:
     status: list[Block] = []
     for block in blocks:
         text = block.full_text
-        number = parse_heading_number(text)
+        number = parse_number(text)
         if number is not None and _STATUS.fullmatch(text, number.end):
             heading.append(block.excerpt(text[: number.end].strip()))
             status.append(block.excerpt(text[number.end :]))
@@ -141,7 +140,7 @@ def _read_one_form(rows: Sequence[_Row], subject: _Row) -> list[Block]:
 
 def _heading_and_status(blocks: Sequence[Block]) -> list[Block]:
     heading, status = _split_status(blocks)
-    if all(_number_only(block.full_text) for block in heading):  # "Urgent" is the title itself
+    if all(parse_lone_number(block.full_text) for block in heading):  # "Urgent" is the title itself
         return [_subject_heading(blocks)]
     return [_subject_heading(heading), *_value_blocks(status, None)]
 
@@ -173,28 +172,20 @@ def _has_label(row: _Row, label: regex.Pattern[str]) -> bool:
 def _number_in(row: _Row) -> Label | None:
     """The number in a row such as "Agenda item | 5"."""
     value, _ = _split_status(row[1:]) if _has_label(row, _NUMBER) else ([], [])
-    return _number_only(value[0].full_text) if len(value) == 1 else None
-
-
-def _number_only(text: str) -> Label | None:
-    """Parse a text that is only a number."""
-    number = parse_heading_number(text)
-    if number is None or number.end < len(text):
-        return None
-    return cell_number(text) or Label("reference", number.value, text, number.end, 0)
+    return parse_lone_number(value[0].full_text) if len(value) == 1 else None
 
 
 def _is_numbered_title(row: _Row) -> bool:
     row, _ = _split_status(row)
     if len(row) == 1:
         return bool(row[0].label and row[0].text)
-    return len(row) == 2 and _number_only(row[0].full_text) is not None
+    return len(row) == 2 and parse_lone_number(row[0].full_text) is not None
 
 
 def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
     """The heading that some blocks make; without `number`, a number that they start with is used."""
     texts = [block.full_text for block in blocks]
-    if number is None and len(texts) > 1 and (number := _number_only(texts[0])) is not None:
+    if number is None and len(texts) > 1 and (number := parse_lone_number(texts[0])) is not None:
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
         number, texts[0] = working_copy(blocks[0]).number, blocks[0].text

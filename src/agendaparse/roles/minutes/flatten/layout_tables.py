@@ -11,11 +11,10 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.rows import filled_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
-from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, step_between
+from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.roles.applications.lines import schedule_columns
-from agendaparse.roles.outlines import BlockStyle, HeadingNumber, parse_heading_number, step_between, style_of
-from agendaparse.roles.series import running_integers
+from agendaparse.roles.outlines import BlockStyle, style_of
 
 MIN_TEXT_SHARE = 0.4  # share of a paper's characters that a ruled table must hold to be the minutes themselves
 MAX_COLUMNS = 4
@@ -75,13 +74,12 @@ def _hold_much_text(tables: Sequence[Table], total: int) -> bool:
 def _most_rows_are_numbered(tables: Sequence[Table]) -> bool:
     """Whether at least half of the first cells start with an ordinary number, or are minute numbers that count up."""
     cells = [row[0].text for table in tables for row in table.rows if row and row[0].text]
-    in_series = running_integers({index: cell for index, cell in enumerate(cells) if is_minute_number(cell)})
-    return 2 * max(sum(map(_starts_with_number, cells)), len(in_series), _count_in_sequence(cells)) >= len(cells)
+    return 2 * max(sum(map(_starts_with_number, cells)), _count_in_sequence(cells)) >= len(cells)
 
 
 def _count_in_sequence(texts: Sequence[str]) -> int:
     """How many texts are numbers that follow the number before them."""
-    numbers = [number for text in texts if (number := _number_only(text)) is not None]
+    numbers = [number for text in texts if (number := parse_lone_number(text)) is not None]
     return sum(step_between(before, after) == 1 for before, after in pairwise(numbers))
 
 
@@ -107,13 +105,13 @@ def tables_in_sequence(items: Sequence[Item], layouts: Container[int]) -> set[in
     Returns:
         The identities of the tables.
     """
-    numbers: list[tuple[HeadingNumber, Item]] = []
+    numbers: list[tuple[Label, Item]] = []
     for item in items:
         if isinstance(item, Block):
             texts = [item.label or item.text] if item.label or len(item.text) <= MAX_NUMBER_CHARS else []
         else:
             texts = [row[0].text for row in item.rows if row and item.width <= MAX_COLUMNS]
-        numbers += [(number, item) for text in texts if (number := _number_only(text))]
+        numbers += [(number, item) for text in texts if (number := parse_lone_number(text))]
     return {
         id(table)
         for (before, first), (after, second) in pairwise(numbers)
@@ -124,18 +122,13 @@ def tables_in_sequence(items: Sequence[Item], layouts: Container[int]) -> set[in
     }
 
 
-def _boxed_number(table: Table, body: BlockStyle) -> HeadingNumber | None:
+def _boxed_number(table: Table, body: BlockStyle) -> Label | None:
     """The first number of a table whose first column holds only the numbers of emphasised titles or of paragraphs."""
     rows = filled_rows(table.rows)
     if not rows or len(rows[0]) < 2 or any(len(cells) > 2 for cells in rows):
         return None
-    numbers = [_number_only(cells[0].text) for cells in rows if len(cells) == 2]
+    numbers = [parse_lone_number(cells[0].text) for cells in rows if len(cells) == 2]
     return numbers[0] if all(numbers) and style_of(rows[0][1].blocks[0]).stands_out_from(body) else None
-
-
-def _number_only(text: str) -> HeadingNumber | None:
-    number = parse_heading_number(text)
-    return number if number is not None and number.end == len(text) else None
 
 
 def _lists_sites(table: Table) -> bool:
@@ -145,7 +138,7 @@ def _lists_sites(table: Table) -> bool:
         return True
     if len(first) < table.width or not all(cell.header for cell in first):
         return False
-    return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None and _number_only(first[0].text) is None
+    return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None and parse_lone_number(first[0].text) is None
 
 
 def names_items(rows: Sequence[Sequence[Cell]]) -> bool:
@@ -196,7 +189,7 @@ def split_above_number(row: list[Cell]) -> list[list[Cell]]:
     start = next(
         (index for index, block in enumerate(text.blocks) if block.bold and number.blocks[0].is_left_of(block)), 0
     )
-    if not start or _number_only(number.text) is None:
+    if not start or parse_lone_number(number.text) is None:
         return [row]
     above = [replace(number, blocks=[]), replace(text, blocks=text.blocks[:start])]
     return [above, [number, replace(text, blocks=text.blocks[start:]), *others]]
@@ -230,12 +223,9 @@ def separate_lines(cell: Cell) -> str:
 def _may_hold_minutes(table: Table) -> bool:
     """Whether a table may be part of numbered minutes: some row starts with a number, or the first column is empty."""
     first_cells = [row[0].text for row in table.rows if row and row[0].text]
-    return not first_cells or any(
-        _number_only(first_cell) or is_minute_number(first_cell) or _starts_with_number(first_cell)
-        for first_cell in first_cells
-    )
+    return not first_cells or any(_starts_with_number(first_cell) for first_cell in first_cells)
 
 
 def _starts_with_number(text: str) -> bool:
-    label = cell_number(text) or parse_label(text[:MAX_TITLE_CHARS])
+    label = parse_lone_number(text) or parse_label(text[:MAX_TITLE_CHARS])
     return label is not None and label.kind in ("number", "decimal", "reference")

@@ -9,8 +9,7 @@ from agendaparse.document import Block, Cell, Item, RoleName, Table
 from agendaparse.document.position import HANGING
 from agendaparse.document.rows import entry_beside, visual_rows
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 from agendaparse.roles.body_emphasis import clear_body_emphasis
 from agendaparse.roles.minutes.blocks import pair, table_block, unlabel_title, working_copy
@@ -118,14 +117,16 @@ def blocks_of_table(table: Table, layout: TableLayout | None = None) -> list[Blo
 def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Block]:
     """The blocks of one row, with its number as the label of the first and its action cell attached to them."""
     cells = [cell for cell in row if cell.text and cell.column != layout.actions]
-    number = cells.pop(0) if cells and len(cells[0].text) <= MAX_NUMBER_CHARS and _is_number(cells[0].text) else None
+    number = (
+        cells.pop(0) if cells and len(cells[0].text) <= MAX_NUMBER_CHARS and parse_lone_number(cells[0].text) else None
+    )
     blocks = [working_copy(block) for cell in cells for block in cell.blocks]
     if not blocks:
         return [_standalone_number(number)] if number is not None else []
     first = blocks[0]
     if number is not None:
         unlabel_title(first)
-        first.label, first.number, first.position = number.text, cell_number(number.text), HANGING
+        first.label, first.number, first.position = number.text, parse_lone_number(number.text), HANGING
         first.sources += tuple(number.blocks)
     elif first.number is not None and table.width > 1:
         first.position = HANGING
@@ -140,7 +141,7 @@ def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Bl
 
 
 def _standalone_number(cell: Cell) -> Block:
-    return Block(label=cell.text, sources=tuple(cell.blocks), number=parse_label(f"{cell.text} X"), position=HANGING)
+    return Block(label=cell.text, sources=tuple(cell.blocks), number=parse_lone_number(cell.text), position=HANGING)
 
 
 def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], layout: TableLayout) -> None:
@@ -159,7 +160,3 @@ def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     for top, owner in owners:
         beside = blocks[entry_beside(tops, top + SAME_TOP_PT)]
         beside.attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))
-
-
-def _is_number(text: str) -> bool:
-    return is_minute_number(text) or cell_number(text) is not None

@@ -15,13 +15,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.numbers.heading_numbers import parse_number
+from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.blocks import cues_in
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
-from agendaparse.roles.outlines import parse_heading_number
-from agendaparse.roles.series import integers_in
 
 MAX_OUTCOME_CHARS = 40  # of a line such as "Motion passed (5 to 0)"
 MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
@@ -186,7 +186,7 @@ def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
             parts = tuple(integers_in(label.value))
             if parts[0] in headings:
                 siblings[parts[:-1]].append(index)
-        elif block.emphasised and (number := parse_heading_number(block.full_text)) is not None:
+        elif block.emphasised and (number := parse_number(block.full_text)) is not None:
             headings.update(number.parts)
     return {
         index

@@ -15,17 +15,12 @@ from operator import attrgetter
 
 from agendaparse.document import Block
 from agendaparse.grammar.debates.narrative import is_operative
+from agendaparse.grammar.numbers.heading_numbers import step_between
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.headings.business import MIN_LABEL_REPEATS, Business
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, emphasis_of, title_end
-from agendaparse.roles.outlines import (
-    HeadingCandidate,
-    HeadingNumber,
-    Proposal,
-    describe_heading,
-    parse_heading_number,
-    step_between,
-)
+from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading
 from agendaparse.roles.outlines.proposals import MIN_HEADINGS, starts_in_lower_case
 
 MAX_TITLE_CHARS = 250
@@ -190,7 +185,7 @@ def _sub_items(
                 one.number.parts: one for one in under[::-1] if one.number and _is_part_of(one.number, item.number)
             }.values()
         ]
-        siblings = sum(_is_part_of(_number_of(block), item.number) for block in blocks[item.index : end])
+        siblings = sum(_is_part_of(block.number, item.number) for block in blocks[item.index : end])
         if 2 * sum(one.index in decided for one in parts) > siblings:
             yield from parts
         elif parts:
@@ -211,18 +206,19 @@ def _is_emphasised_like(
     return emphasis_of(blocks[item.index]) - emphasis_of(block) <= {"capitals"}
 
 
-def _number_of(block: Block) -> HeadingNumber | None:
-    return parse_heading_number(block.label) if block.label else None
-
-
-def _is_part_of(number: HeadingNumber | None, parent: HeadingNumber | None) -> bool:
-    return number is not None and parent is not None and number.shape == parent.shape and number.is_under(parent)
+def _is_part_of(number: Label | None, parent: Label | None) -> bool:
+    return (
+        number is not None
+        and parent is not None
+        and number.is_under(parent)
+        and number.value.startswith(parent.value.removesuffix(".0"))
+    )
 
 
 def with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Mark as sub-items the headings whose number extends that of the item above them."""
     found: list[HeadingCandidate] = []
-    parent: HeadingNumber | None = None
+    parent: Label | None = None
     for one in headings:
         found.append(replace(one, level=1) if _is_part_of(one.number, parent) else one)
         parent = parent if found[-1].level or one.number is None else one.number

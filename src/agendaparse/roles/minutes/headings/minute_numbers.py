@@ -12,39 +12,22 @@ from itertools import pairwise
 
 from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.labels import Label
-from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
+from agendaparse.grammar.numbers.heading_numbers import parse_number
+from agendaparse.grammar.numbers.labels import Label, integers_in
+from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.blocks import unlabel_title
 from agendaparse.roles.minutes.headings.business import is_outcome, names_movers, serial_numbers
 from agendaparse.roles.minutes.headings.subheadings import states_decision
-from agendaparse.roles.outlines import (
-    BlockStyle,
-    HeadingCandidate,
-    HeadingNumber,
-    best_sequence,
-    continuity,
-    parse_heading_number,
-    style_of,
-)
-from agendaparse.roles.series import MIN_PLAIN_NUMBERS, RunningSeries, integers_in, running_series
+from agendaparse.roles.outlines import BlockStyle, HeadingCandidate, continuity, find_series, style_of
+from agendaparse.roles.outlines.series import MIN_PLAIN_NUMBERS, RunningSeries, running_series
 
 MAX_YEAR_DIGITS = 4  # a number up to this length may be a year or a count, so it needs punctuation after it
 MIN_CONSECUTIVE = 0.8  # share of the numbers under titles that must follow the one before
 
-_NUMBER = regex.compile(  # "Item 4 – Trees", "19.09.01 Trees", "2/19 Trees", "1999. Trees"
-    rf"""
-    (?: [#*†] | (?P<word>(?i:(?:agenda\s+)?item|minute|min|no)\b\.?\s*(?i:(?:no|number)\.?\s*)?) )?
-    (?P<value> {MINUTE_NUMBER} | \d{{1,5}}(?:\(\d{{1,2}}\))?(?:[./\-]\d{{1,4}}){{0,4}} )
-    (?P<stop> [.:)] | \s*[-–—](?=\s) )?
-    (?: \s+(?=[\p{{Lu}}\d“"'‘(]) | (?=\p{{Lu}}\p{{L}}{{2}}) | $ )""",
-    regex.VERBOSE,
-)
 _MISPRINTED = regex.compile(  # "01.18..05"
     r"(?P<value>[\p{Lu}\d][\p{L}\d]*(?:[./,\- ()]+\d+)+)[.:)]?(?:\s+(?=\p{Lu})|$)"
 )
-_STANDALONE = regex.compile(  # "*231" is marked for a note: "*denotes a matter with power to act"
-    rf"(?P<value>{MINUTE_NUMBER}|\d{{4,5}})[.:]?|[*†#]\s?(?P<value>\d{{1,4}})[.:]?|(?P<value>\d{{1,4}})\s?[*†#]"
-)
+_TITLE_START = regex.compile(r"""[\p{Lu}\d“"'‘(]|$""")
 
 
 def number_by_series(blocks: Sequence[Block]) -> None:
@@ -53,9 +36,9 @@ def number_by_series(blocks: Sequence[Block]) -> None:
     found: set[str] = set()
     for emphasised in (True, False):
         values = {
-            index: value
-            for index, (value, is_prominent) in enumerate(printed)
-            if value is not None and is_prominent == emphasised
+            index: number.value
+            for index, (number, is_prominent) in enumerate(printed)
+            if number is not None and is_prominent == emphasised
         }
         for series in running_series(values):
             if not emphasised and (series.pattern in found or not series.is_even):
@@ -64,9 +47,9 @@ def number_by_series(blocks: Sequence[Block]) -> None:
                 continue
             found.add(series.pattern)
             for index, block in enumerate(blocks):
-                counted = _count_like(block, printed[index][0], series)
+                counted = _counted(block, printed[index][0], series)
                 if counted is not None and (index in series.counts or emphasised or block.emphasised):
-                    _set_number(block, *counted)
+                    _set_number(block, counted)
 
 
 def _numbers_subdivisions(series: RunningSeries, blocks: Sequence[Block]) -> bool:
@@ -85,14 +68,14 @@ def number_titles(blocks: Sequence[Block]) -> None:
     for index, (title, below) in enumerate(pairwise(blocks)):
         if not title.emphasised or title.table is not None or below.table is not None or title.position.hanging:
             continue
-        number = parse_heading_number(below.full_text)
+        number = parse_number(below.full_text)
         if number is None or (title.label or "0")[-1] in ".):" or states_decision(title.text):
             continue
         if index + 1 in serials or is_outcome(title):
             continue
         if not _is_subdivision(below) and (not below.emphasised or states_decision(below.text)):
             by_style[style_of(title)].append(HeadingCandidate(index, number, title.text, style_of(title), title.indent))
-    for sequence in map(best_sequence, by_style.values()):
+    for sequence, _ in (find_series(titles, ascending=True) for titles in by_style.values()):
         steps = [continuity(before.number, after.number) for before, after in pairwise(sequence)]
         if (
             len(sequence) >= MIN_PLAIN_NUMBERS
@@ -128,10 +111,10 @@ def number_items_from_text(blocks: Sequence[Block]) -> None:
             _move_number_up(title, paragraph, number)
 
 
-def _first_numbered(body: Sequence[Block]) -> tuple[Block, HeadingNumber] | None:
+def _first_numbered(body: Sequence[Block]) -> tuple[Block, Label] | None:
     """The first block whose label may be a minute number, with that number."""
     labelled = (block for block in body if block.label and not block.bullet and not _is_subdivision(block))
-    return next(((block, number) for block in labelled if (number := parse_heading_number(block.full_text))), None)
+    return next(((block, number) for block in labelled if (number := parse_number(block.full_text))), None)
 
 
 def _is_subdivision(block: Block) -> bool:
@@ -143,60 +126,47 @@ def _are_unnumbered(titles: Sequence[HeadingCandidate], blocks: Sequence[Block])
     return 2 * sum(blocks[one.index].label is None for one in titles) > len(titles)
 
 
-def _move_number_up(title: Block, paragraph: Block, number: HeadingNumber | None) -> None:
+def _move_number_up(title: Block, paragraph: Block, number: Label | None) -> None:
     if paragraph.number is None and number is not None:
-        end = 0 if paragraph.label else number.end
-        _move_to_label(paragraph, number.value, end, "reference", number.parts[-1] if len(number.parts) == 1 else None)
+        _set_number(paragraph, number)
     unlabel_title(title)
     title.label, title.number, paragraph.label, paragraph.number = paragraph.label, paragraph.number, None, None
 
 
-def _count_like(block: Block, value: str | None, series: RunningSeries) -> tuple[str, int] | None:
-    """A block's number and its running integer, if it belongs to a series; an emphasised one may be misprinted."""
-    integers = integers_in(value or "")
+def _counted(block: Block, number: Label | None, series: RunningSeries) -> Label | None:
+    """A block's number with its running integer, if it belongs to a series; an emphasised one may be misprinted."""
+    integers = integers_in(number.value) if number else []
     other = block.emphasised and len(integers) - 1 != len(series.others) > 1
     misprinted = _MISPRINTED.match(block.full_text) if other else None
     if misprinted is not None:  # "01.18..05"
-        value, integers = misprinted["value"], integers_in(misprinted["value"])
-    if value is None or len(integers) - 1 != len(series.others):
+        number = Label("reference", misprinted["value"], misprinted["value"], misprinted.end(), 0)
+        integers = integers_in(number.value)
+    if number is None or len(integers) - 1 != len(series.others):
         return None
     count = integers.pop(series.counter)
-    return (value, count) if tuple(integers) == series.others or block.emphasised else None
+    return replace(number, count=count) if tuple(integers) == series.others or block.emphasised else None
 
 
-def _printed_number(block: Block) -> tuple[str | None, bool]:
+def _printed_number(block: Block) -> tuple[Label | None, bool]:
     """The possible minute number at the start of a block, and whether the block's style is evidence for it."""
     if block.table is not None:
         return None, False
-    label = None if block.bullet else block.label
     if block.number is not None:
-        return (block.number.value if block.number.kind in ("reference", "decimal") else None), True
-    standalone = _STANDALONE.fullmatch(label or block.text)
-    if standalone is not None or label is not None:  # a cell of its own: "C 10/034"
-        return (standalone["value"] if standalone else None), True
-    emphasised = block.emphasised or bool(block.lead) or block.position.hanging
-    match = _NUMBER.match(block.text)
-    if match is None:
-        return None, emphasised
-    stopped = match["word"] or match["stop"] or match.end() == len(block.text)
-    short = match["value"].isdecimal() and len(match["value"]) <= MAX_YEAR_DIGITS
-    return (match["value"] if stopped or not short else None), emphasised
+        return (block.number if block.number.kind in ("reference", "decimal") else None), True
+    number = parse_number(block.full_text)
+    is_alone = number is not None and number.end == len(block.full_text)
+    if number is None or "#" not in number.shape or not _TITLE_START.match(block.full_text, number.end):
+        return None, False
+    is_count = number.raw.rstrip(",").isdecimal() and len(number.value) <= MAX_YEAR_DIGITS and not is_alone
+    if is_count or (number.value[-1].isupper() and find_reference(number.value)):  # "31/00520/TCA" is an application
+        return None, False
+    return number, is_alone or block.emphasised or bool(block.lead) or block.position.hanging
 
 
-def _set_number(block: Block, value: str, count: int) -> None:
-    if block.bullet:
-        block.label = None
-    if block.number is not None and block.number.value != value:  # "03.18" of "03.18 03"
-        block.text, block.label, block.number = block.full_text, None, None
-    if block.number is not None:
-        block.number = replace(block.number, count=count)
-    else:
-        matches = (pattern.match(block.text) for pattern in (_NUMBER, _MISPRINTED, _STANDALONE) if block.label is None)
-        end = next((match.end() for match in matches if match is not None and match["value"] == value), 0)
-        _move_to_label(block, value, end, "reference", count)
-
-
-def _move_to_label(block: Block, value: str, end: int, kind: str, count: int | None = None) -> None:
-    """Move a number from the start of a block's text to its label."""
-    block.label, block.number = value, Label(kind, value, value, end, 0, count=count)
-    block.text, block.lead = block.text[end:], block.lead[end:]
+def _set_number(block: Block, number: Label) -> None:
+    """Make a number that a block starts with its label."""
+    if block.number is None or block.number.value != number.value:  # the label may be only "03.18" of "03.18 03"
+        start = len(block.full_text) - len(block.text)
+        block.text, block.lead = block.full_text[number.end :], block.lead[max(0, number.end - start) :]
+        block.label, number = number.value, replace(number, kind="reference", raw=number.value, depth=0)
+    block.number = number

@@ -8,7 +8,6 @@ from operator import attrgetter
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
-from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.business import Business
 from agendaparse.roles.minutes.headings.completion import propose_by_business, with_levels, with_numbered_items
@@ -18,12 +17,10 @@ from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
 from agendaparse.roles.minutes.headings.unnumbered import needs_number, with_unnumbered_items
 from agendaparse.roles.outlines import (
     HeadingCandidate,
-    HeadingNumber,
     Headings,
     Proposal,
     choose_outline,
     describe_heading,
-    parse_heading_number,
     propose_by_style,
 )
 from agendaparse.roles.outlines.examples import propose_by_example
@@ -113,7 +110,7 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
     headings = (
         replace(
             describe_heading(labelled, index, numbered=False),
-            number=parse_heading_number(f"{block.number.value}.") if block.number else None,
+            number=block.number,
             title=block.text[: title_end(block)] or block.text,
         )
         for index, block in enumerate(labelled)
@@ -148,14 +145,11 @@ def _has_sentence(blocks: Sequence[Block]) -> bool:
 def _mark_heading(block: Block, heading: HeadingCandidate, reason: str) -> None:
     """Make a block an item heading, with the number as its label and the rest as its text."""
     printed = block.full_text
-    start = heading.number.end if heading.number else 0
+    is_labelled = heading.number is not None and heading.number is block.number
+    start = len(printed) - len(block.text) if is_labelled else heading.number.end if heading.number else 0
     lead_end = len(printed) - len(block.text) + len(block.lead)
     block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
     block.kind = block.kind if block.lead else "heading"
     block.label = printed[:start].strip() or None
-    block.number = _as_label(heading.number, block.label or "") if heading.number else None
+    block.number = heading.number
     block.set_role(Role(RoleName.ITEM, reason, RoleName.PARAGRAPH))
-
-
-def _as_label(number: HeadingNumber, printed: str) -> Label:
-    return Label("number" if number.value.isdecimal() else "reference", number.value, printed, number.end, 0)

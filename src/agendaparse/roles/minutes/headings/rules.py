@@ -21,13 +21,11 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.headings.subheadings import labels_decision, states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
-from agendaparse.roles.series import (
-    INDENT_TOLERANCE,
+from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
+from agendaparse.roles.outlines.series import (
     MIN_CERTAIN_LENGTH,
-    Numbered,
     find_series,
     letter_and_roman_readings,
-    pattern_and_count,
     with_gaps_filled,
     with_misprinted,
     without_subdivisions,
@@ -76,8 +74,8 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int], excluded
     numbered = [one for index in free if (one := _weigh_numbered(blocks, index, known))]
     unnumbered = [one for index in free if index >= first and (one := _weigh_unnumbered(blocks, index, known))]
     chain = _best_chain(numbered, unnumbered)
-    numeric = [one for one in without_subdivisions(numbered) if one.pattern not in LETTER_KINDS]
-    if chain and not chain[0].pattern:
+    numeric = [one for one in without_subdivisions(numbered) if "#" in one.shape]
+    if chain and not chain[0].shape:
         chain = _with_leading_numbers(chain, numeric, blocks)
     elif chain:
         chain = with_misprinted(with_gaps_filled(chain, numeric), numeric)
@@ -86,34 +84,34 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int], excluded
     for before, title in zip([None, *chain], chain, strict=False):
         block = blocks[title.index]
         block.set_role(Role(RoleName.ITEM, _explanation(title, before), RoleName.PARAGRAPH))
-        if not title.value and block.number is not None:
+        if title.number is None and block.number is not None and title.index not in known:
             block.text, block.label, block.number = block.full_text, None, None
 
 
-def _best_chain(numbered: Sequence[Numbered], unnumbered: Sequence[Numbered]) -> list[Numbered]:
+def _best_chain(numbered: Sequence[HeadingCandidate], unnumbered: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """The best series among numbered, unnumbered or lettered candidates, with emphasis or without."""
     top_level = without_subdivisions(numbered)
-    numeric = [one for one in top_level if one.pattern not in LETTER_KINDS]
+    numeric = [one for one in top_level if "#" in one.shape]
     readings = [
         [one for one in candidates if bool(one.emphasis) == emphasised]
         for candidates in (numeric, unnumbered)
         for emphasised in (True, False)
     ]
     if not any(one.emphasis for one in numeric):  # otherwise lettered business belongs to a numbered item
-        readings += letter_and_roman_readings([one for one in top_level if one.pattern in LETTER_KINDS])
+        readings += letter_and_roman_readings([one for one in top_level if "#" not in one.shape])
     return max(map(find_series, readings), key=itemgetter(1))[0]
 
 
-def _explanation(title: Numbered, before: Numbered | None) -> str:
+def _explanation(title: HeadingCandidate, before: HeadingCandidate | None) -> str:
     """Explain why a block is a heading, for `inspect`."""
     reasons = [f"emphasised ({', '.join(sorted(title.emphasis))})"] if title.emphasis else []
-    if title.pattern:
-        follows = f" after {before.value}" if before is not None and before.pattern else ""
+    if title.shape:
+        follows = f" after {before.value}" if before is not None and before.shape else ""
         reasons.append(f"numbered {title.value}{follows}")
     return "; ".join(reasons) or "a short line over running text"
 
 
-def _weigh_numbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
+def _weigh_numbered(blocks: Sequence[Block], index: int, known: Set[int]) -> HeadingCandidate | None:
     """Weigh a numbered block as a heading; None if it cannot be one."""
     block, label = blocks[index], blocks[index].number
     if label is None:
@@ -128,9 +126,8 @@ def _weigh_numbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Num
         return None
     weight = _numbered_weight(block, label, title, blocks[index + 1 : index + 2], is_emphasised=bool(emphasis))
     weight += HAS_AGENDA_REFERENCE if index in known else 0.0
-    pattern, count = pattern_and_count(label)
     set_off = block.position.hanging or len(block.lead) > 2
-    return Numbered(index, label.value, pattern, count, emphasis, block.indent, block.size, weight, set_off)
+    return HeadingCandidate(index, label, title, _style(block, emphasis), block.indent, weight=weight, set_off=set_off)
 
 
 def _numbered_weight(block: Block, label: Label, title: str, below: Sequence[Block], *, is_emphasised: bool) -> float:
@@ -162,7 +159,7 @@ def _weight_from_below(label: Label, below: Block, *, is_emphasised: bool) -> fl
     return NOTHING_UNDER if not is_subdivision and (is_emphasised or below.number.kind == label.kind) else 0.0
 
 
-def _weigh_unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
+def _weigh_unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> HeadingCandidate | None:
     """Weigh a block as an unnumbered heading; None if it cannot be one."""
     block = blocks[index]
     if block.number is not None and index not in known:
@@ -180,7 +177,12 @@ def _weigh_unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> N
     weight = _unnumbered_weight(emphasis, blocks[index + 1 : index + 2], fills_block=fills_block)
     weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (HAS_AGENDA_REFERENCE if index in known else 0.0)
     indent = CENTRED_INDENT if block.centred else block.indent
-    return Numbered(index, block.number.value if block.number else "", "", 0.0, emphasis, indent, block.size, weight)
+    return HeadingCandidate(index, None, title, _style(block, emphasis), indent, weight=weight)
+
+
+def _style(block: Block, emphasis: frozenset[str]) -> BlockStyle:
+    bold, underlined, capitals, marked = (kind in emphasis for kind in ("bold", "underlined", "capitals", "marked"))
+    return BlockStyle(block.size, bold=bold, underlined=underlined, capitals=capitals, marked=marked)
 
 
 def _can_be_unnumbered_title(title: str, text: str) -> bool:
@@ -214,13 +216,15 @@ def _decides_applications(blocks: Sequence[Block]) -> bool:
     return REGULATORY_BODY.search(opening) is not None and CONSULTEE.search(opening) is None
 
 
-def _has_usual_title(one: Numbered) -> bool:
+def _has_usual_title(one: HeadingCandidate) -> bool:
     return bool(one.emphasis) and one.weight > USUAL_TITLE
 
 
-def _leading_items(first: Numbered, unnumbered: Sequence[Numbered], blocks: Sequence[Block]) -> list[Numbered]:
+def _leading_items(
+    first: HeadingCandidate, unnumbered: Sequence[HeadingCandidate], blocks: Sequence[Block]
+) -> list[HeadingCandidate]:
     """The unnumbered items between the attendance and the first numbered item."""
-    if first.count > MAX_FIRST_NUMBER:  # the first numbers may be lost, or only later items have numbers
+    if first.ordinal > MAX_FIRST_NUMBER:  # the first numbers may be lost, or only later items have numbers
         above, _ = find_series([one for one in unnumbered if one.index < first.index and one.emphasis])
         under = blocks[above[0].index : first.index] if above else ()
         has_text = any(SENTENCE_WORD.search(block.text) for block in under)  # wards above names have none
@@ -240,8 +244,11 @@ def _leading_items(first: Numbered, unnumbered: Sequence[Numbered], blocks: Sequ
 
 
 def _trailing_items(
-    chain: Sequence[Numbered], numbered: Sequence[Numbered], unnumbered: Sequence[Numbered], blocks: Sequence[Block]
-) -> list[Numbered]:
+    chain: Sequence[HeadingCandidate],
+    numbered: Sequence[HeadingCandidate],
+    unnumbered: Sequence[HeadingCandidate],
+    blocks: Sequence[Block],
+) -> list[HeadingCandidate]:
     """The items after the last of a series: those with a misprinted number, or else those without one.
 
     The date of the next meeting, the caption of a table and a subheading of the last item are not items.
@@ -251,7 +258,7 @@ def _trailing_items(
         one
         for one in numbered
         if one.index > last.index and one.emphasis & last.emphasis and one.weight > EMPHASISED
-        if one.pattern in ("#", last.pattern)  # "SR/080/15" is the reference of a site
+        if one.shape in ("#", last.shape)  # "SR/080/15" is the reference of a site
     ]
     if misprinted:
         return misprinted
@@ -266,15 +273,19 @@ def _trailing_items(
     ]
 
 
-def _is_as_prominent(one: Numbered, item: Numbered) -> bool:
-    return one.emphasis >= item.emphasis and one.indent <= item.indent + INDENT_TOLERANCE and one.size >= item.size - 1
+def _is_as_prominent(one: HeadingCandidate, item: HeadingCandidate) -> bool:
+    return (
+        one.emphasis >= item.emphasis
+        and one.left <= item.left + EDGE_TOLERANCE
+        and one.style.size >= item.style.size - 1
+    )
 
 
 def _is_above_table(index: int, blocks: Sequence[Block]) -> bool:
     return index + 1 < len(blocks) and blocks[index + 1].table is not None
 
 
-def _first_subheading_like(item: Numbered, start: int, blocks: Sequence[Block]) -> int:
+def _first_subheading_like(item: HeadingCandidate, start: int, blocks: Sequence[Block]) -> int:
     """The index of the first unnumbered block within the items that is styled like a title; the end if none is."""
     alike = (
         index
@@ -286,18 +297,14 @@ def _first_subheading_like(item: Numbered, start: int, blocks: Sequence[Block]) 
 
 
 def _with_leading_numbers(
-    chain: list[Numbered], numbered: Sequence[Numbered], blocks: Sequence[Block]
-) -> list[Numbered]:
+    chain: list[HeadingCandidate], numbered: Sequence[HeadingCandidate], blocks: Sequence[Block]
+) -> list[HeadingCandidate]:
     """Add blocks that start with a number but are styled like the unnumbered headings: "3 Mills Way" is not item 3."""
-    styles = {(one.emphasis, round(one.indent / INDENT_TOLERANCE)) for one in chain}
+    styles = {(one.emphasis, round(one.left / EDGE_TOLERANCE)) for one in chain}
     found = {one.index: one for one in chain}
     for one in numbered:
-        if (
-            (one.emphasis, round(one.indent / INDENT_TOLERANCE)) in styles
-            and one.weight > 0
-            and one.index > chain[0].index
-        ):
+        if (one.emphasis, round(one.left / EDGE_TOLERANCE)) in styles and one.weight > 0 and one.index > chain[0].index:
             block = blocks[one.index]
             is_part_of_title = block.number is not None and not block.number.style and not block.position.hanging
-            found.setdefault(one.index, replace(one, value="") if is_part_of_title else one)
+            found.setdefault(one.index, replace(one, number=None) if is_part_of_title else one)
     return [found[index] for index in sorted(found)]

@@ -61,7 +61,7 @@ def emphasis_of(block: Block) -> frozenset[str]:
     )
     kinds = {"bold": is_bold, "underlined": block.underlined, "capitals": in_upper_case}
     found = frozenset(kind for kind, present in kinds.items() if present)
-    return found or frozenset(("heading",) if block.kind == "heading" else ())
+    return found or frozenset(("marked",) if block.kind == "heading" else ())
 
 
 def title_end(block: Block) -> int:

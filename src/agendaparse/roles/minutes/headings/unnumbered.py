@@ -12,20 +12,15 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.narrative import is_afterword, is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.block_roles import ACTION_LINE, is_closing
 from agendaparse.roles.minutes.headings.business import Business, is_business
 from agendaparse.roles.minutes.headings.subheadings import labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
-from agendaparse.roles.outlines import (
-    HeadingCandidate,
-    HeadingNumber,
-    describe_heading,
-    parse_heading_number,
-    step_between,
-    style_of,
-)
-from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE, MAX_UNNUMBERED_CHARS
+from agendaparse.roles.outlines import EDGE_TOLERANCE, HeadingCandidate, describe_heading, style_of
+from agendaparse.roles.outlines.proposals import MAX_UNNUMBERED_CHARS
 
 MIN_DECIDED_SHARE = 0.3  # of the items that have a motion or decision, in minutes that record every item
 MIN_OPENING_ITEMS = 3  # plain lines with the titles of opening business, which show each other to be headings
@@ -176,9 +171,9 @@ def _is_coded(block: Block) -> bool:
     return block.emphasised and _code_of(block) is not None
 
 
-def _code_of(block: Block) -> HeadingNumber | None:
+def _code_of(block: Block) -> Label | None:
     """The code that a block starts with, such as "FIN-2031.8"; not the reference of a planning application."""
-    number = parse_heading_number(block.full_text)
+    number = parse_number(block.full_text)
     is_code = number is not None and number.value[0].isalpha() and len(number.parts) > 1
     return number if number is not None and is_code and find_reference(number.value) is None else None
 

@@ -14,8 +14,9 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.labels import Label, letter_rank, roman_value
-from agendaparse.grammar.values import parse_int
+from agendaparse.grammar.numbers.heading_numbers import step_between
+from agendaparse.grammar.numbers.labels import Label, integers_in
+from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate
 
 MAX_STEP = 25  # by which a number may exceed the one before it in a series
 MAX_SMALL_STEP = 3  # a step up to this size only suggests a lost heading
@@ -24,114 +25,71 @@ MAX_MISSING = 5  # a jump over more numbers starts a new series
 MIN_CERTAIN_LENGTH = 3  # lines that make a series, whatever follows them
 MIN_EVEN_SHARE = 0.8  # of the steps of an even series that are 1
 LOOK_BACK = 80  # candidates that may lie between two lines of a series
-INDENT_TOLERANCE = 14.0  # points
 SIZE_TOLERANCE = 1.0  # points
 MAX_FIRST_COUNT = 1.01  # a series starts with "1" or "1a"
 STRONG_EVIDENCE = 1.0  # a line with a greater weight is a heading by its wording or style
 
 # The weights of the link between two lines.
 NEXT, SKIPPED, GAP, REPEATED, BACKWARDS, RESTARTED = 1.5, 0.1, -1.0, -0.5, -2.5, -4.0
-OTHER_PATTERN = -3.0
+OTHER_SHAPE = -3.0
 OWN_LIST = -3.0  # "9" continues the "8" of a list, rather than item 8 above the list
 ONE_UNEMPHASISED = -0.7
 OTHER_STYLE = -0.5  # for each of emphasis, indent and size
 
+# The continuity of a number with the one before it, by which a whole outline is scored.
+NEXT_NUMBER, SMALL_GAP, LARGE_GAP = 1.0, 0.5, 0.1
+REPEATED_NUMBER = -0.25  # a common misprint
+UNRELATED_NUMBER, EARLIER_NUMBER = -1.5, -2.0
+
 _DIGITS = regex.compile(r"\d+")
-_PUNCTUATION = regex.compile(r"[^\p{L}#]+")
-_SUBDIVIDED = regex.compile(r"(?P<main>\d{1,3})\.(?P<part>\d{1,2})|(?P<main>[A-Z])/?(?P<part>\d{1,2})")
-_FINAL_LETTER = regex.compile(r"(?<=\d)\(?(?P<letter>[a-zA-Z])\)?$")  # "5a", "6(c)"
 
 
-@dataclass(frozen=True, slots=True)
-class Numbered:
-    """A line that may belong to a series, by its number or by its style.
-
-    Attributes:
-        index: Its position.
-        value: Its number; empty if it has none.
-        pattern: The pattern of its number, with "#" for the digits; empty if it has none.
-        count: The running part of its number, with a subdivision as a fraction.
-        emphasis: Its kinds of emphasis.
-        indent: Its left edge in points.
-        size: Its type size in points.
-        weight: The evidence for it, regardless of its neighbours.
-        set_off: Whether its number is in the margin, or its first words are emphasised.
-        part: The number of headings above it under which numbering may restart.
-    """
-
-    index: int
-    value: str
-    pattern: str
-    count: float
-    emphasis: frozenset[str]
-    indent: float
-    size: float
-    weight: float
-    set_off: bool = False
-    part: int = 0
-
-    @property
-    def style(self) -> tuple[str, int, int]:
-        """The pattern of its number, its left edge and its type size."""
-        return self.pattern, round(self.indent / INDENT_TOLERANCE), round(self.size)
+def continuity(before: Label | None, after: Label | None) -> float:
+    """How well one number continues another, from 1 for the next number to -2 for a series that goes back."""
+    step = step_between(before, after) if before is not None and after is not None else None
+    if step is None or step > MAX_STEP:
+        return UNRELATED_NUMBER
+    if step <= 0:
+        return EARLIER_NUMBER if step else REPEATED_NUMBER
+    return NEXT_NUMBER if step == 1 else SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP
 
 
-def pattern_and_count(label: Label) -> tuple[str, float]:
-    """The pattern of a number and its running part; a final letter counts as a fraction."""
-    if label.kind in ("letter", "roman"):  # "I." may be either: both readings are tried
-        return "letter", float(letter_rank(label.value)) if len(label.value) == 1 else 0.0
-    value = label.value.removesuffix(".0") if label.kind == "decimal" else label.value
-    if label.count is None and (subdivided := _SUBDIVIDED.fullmatch(value)) is not None:  # "5.1", "A1"
-        main, part = subdivided["main"], parse_int(subdivided["part"]) or 0
-        if main.isdecimal():
-            return "#", (parse_int(main) or 0) + part / 100
-        return "A#", letter_rank(main) + part / 100
-    pattern = _DIGITS.sub("#", value)
-    if label.count is not None:  # part of a series, so ignore misprinted punctuation
-        return "#".join(_PUNCTUATION.split(pattern)), float(label.count)
-    if "#" not in pattern:
-        return pattern, 0.0
-    count = float(parse_int(_DIGITS.findall(value)[-1]) or 0)
-    lettered = _FINAL_LETTER.search(value)
-    if lettered is not None:
-        pattern = _DIGITS.sub("#", value[: lettered.start()])
-        count += letter_rank(lettered["letter"]) / 100
-    return (f"({pattern}" if label.style == "(" else pattern), count
-
-
-def without_subdivisions(lines: Sequence[Numbered]) -> list[Numbered]:
+def without_subdivisions(lines: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Remove the subdivisions of items, such as "6.1" after "6"."""
-    found: list[Numbered] = []
+    found: list[HeadingCandidate] = []
     counts: set[str] = set()
     for line in lines:
         main, _, part = line.value.partition(".")
         if part and main in counts:
             continue
-        if line.pattern == "#":
+        if line.shape == "#":
             counts.add(line.value)
         found.append(line)
     return found
 
 
-def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[list[Numbered], float]:
+def find_series(
+    lines: Sequence[HeadingCandidate], *, sparse: bool = False, ascending: bool = False
+) -> tuple[list[HeadingCandidate], float]:
     """Find the chain of lines with the greatest total of line and link weights, and return it with that total.
 
     Args:
         lines: The lines in reading order.
         sparse: Whether any number may be skipped, as in a supplement.
+        ascending: Whether every number must be higher than the one before.
     """
     totals: list[float] = []
     links: list[int] = []
-    styles = [line.style for line in lines]
+    styles = [line.column for line in lines]
     latest: dict[tuple[tuple[str, int, int], float], int] = {}  # the last position of each number in each style
     for position, line in enumerate(lines):
         best, link = 0.0, -1
-        own_predecessor = latest.get((styles[position], line.count - 1), -1) if line.pattern else -1
-        latest[styles[position], line.count] = position
+        own_predecessor = latest.get((styles[position], line.ordinal - 1), -1) if line.shape else -1
+        latest[styles[position], line.ordinal] = position
         for earlier in range(position - 1, max(0, position - LOOK_BACK) - 1, -1):
             if totals[earlier] + NEXT < best:  # no link is worth more
                 continue
-            total = totals[earlier] + _link_weight(lines[earlier], line, sparse)
+            total = totals[earlier] + _link_weight(lines[earlier], line, sparse=sparse, ascending=ascending)
             total += OWN_LIST if earlier < own_predecessor and styles[earlier] != styles[position] else 0.0
             if total > best or total == best > 0:  # a tie goes to the earliest
                 best, link = total, earlier
@@ -145,36 +103,36 @@ def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[lis
     return chain[::-1], max(totals, default=0.0)
 
 
-def with_gaps_filled(chain: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
+def with_gaps_filled(chain: list[HeadingCandidate], lines: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Add the lines that have a missing number of a series, and misprinted ones styled like their neighbours."""
-    found: list[Numbered] = []
+    found: list[HeadingCandidate] = []
     for before, after in pairwise([None, *chain, None]):
         neighbour = before or after
-        if neighbour is None or not neighbour.pattern:
+        if neighbour is None or not neighbour.shape:
             continue
         start, end = before.index if before else -1, after.index if after else math.inf
-        between = [line for line in lines if start < line.index < end and line.pattern == neighbour.pattern]
+        between = [line for line in lines if start < line.index < end and line.shape == neighbour.shape]
         found += _missing_after(before, after, between) if before else _missing_before(neighbour, between)
         found += [after] if after else []
     return _with_displaced(found, lines) or chain
 
 
-def _with_displaced(series: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
+def _with_displaced(series: list[HeadingCandidate], lines: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Add items that were taken out of order: "3, 7, 4, 5, 6, 8"."""
-    counts = {line.count for line in series}
+    counts = {line.ordinal for line in series}
     if not counts:
         return series
     missing = set(range(max(1, int(min(counts)) - MAX_MISSING), int(max(counts)))) - counts
-    styles = {(line.style, line.emphasis) for line in series if line.emphasis}
+    styles = {(line.column, line.emphasis) for line in series if line.emphasis}
     displaced = {
-        line.count: line
+        line.ordinal: line
         for line in lines
-        if line.count in missing and line.index < series[-1].index and (line.style, line.emphasis) in styles
+        if line.ordinal in missing and line.index < series[-1].index and (line.column, line.emphasis) in styles
     }
     return sorted([*series, *displaced.values()], key=lambda line: line.index)
 
 
-def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
+def with_misprinted(series: Sequence[HeadingCandidate], lines: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Add each single line between two of a series that is emphasised like both: "11, 10, 12"."""
     found = list(series[:1])
     for a, b in pairwise(series):
@@ -182,42 +140,51 @@ def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> li
         alike = [
             one
             for one in lines
-            if a.index < one.index < b.index and one.style in (a.style, b.style) and one.emphasis >= both
+            if a.index < one.index < b.index and one.column in (a.column, b.column) and one.emphasis >= both
         ]
         is_single = bool(both) and len(alike) == 1 and alike[0].weight > STRONG_EVIDENCE
-        is_misprint = is_single and alike[0].count > MAX_FIRST_COUNT  # "1" starts a list
+        is_misprint = is_single and alike[0].ordinal > MAX_FIRST_COUNT  # "1" starts a list
         found += [*alike, b] if is_misprint else [b]
     return found
 
 
-def _missing_before(first: Numbered, above: Sequence[Numbered]) -> list[Numbered]:
+def _missing_before(first: HeadingCandidate, above: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """The lines that count up to the first line of a series."""
     found = [first]
     for line in reversed(above):
-        if line.count == found[0].count - 1 and (line.emphasis or line.set_off or _is_aligned(line, found[0])):
+        if line.ordinal == found[0].ordinal - 1 and (line.emphasis or line.set_off or _is_aligned(line, found[0])):
             found.insert(0, line)
     return found[:-1]
 
 
-def _missing_after(before: Numbered, after: Numbered | None, between: Sequence[Numbered]) -> list[Numbered]:
+def _missing_after(
+    before: HeadingCandidate, after: HeadingCandidate | None, between: Sequence[HeadingCandidate]
+) -> list[HeadingCandidate]:
     """The lines that continue a series from one of its lines, up to the next if there is one."""
-    found: list[Numbered] = []
+    found: list[HeadingCandidate] = []
     last = before
     passed_over: set[tuple[tuple[str, int, int], float]] = set()
     for line in between:
-        in_own_list = (line.style, line.count - 1) in passed_over  # "9" after the "8" of a list within the item
+        in_own_list = (line.column, line.ordinal - 1) in passed_over  # "9" after the "8" of a list within the item
         same_style = _is_aligned(line, last) and bool(line.emphasis or not before.emphasis)
         if (same_style or not in_own_list) and _fills_gap(line, before, last, after, in_own_list=in_own_list):
             found.append(last := line)
         else:
-            passed_over.add((line.style, line.count))
-    if after is not None and not found and after.count - before.count > 1:  # a misprint: "55, 6, 57"
+            passed_over.add((line.column, line.ordinal))
+    if after is not None and not found and after.ordinal - before.ordinal > 1:  # a misprint: "55, 6, 57"
         alike = (one for one in between if one.emphasis == before.emphasis == after.emphasis)
-        return [one for one in alike if abs(one.indent - before.indent) <= INDENT_TOLERANCE][:1]
+        return [one for one in alike if abs(one.left - before.left) <= EDGE_TOLERANCE][:1]
     return found
 
 
-def _fills_gap(line: Numbered, model: Numbered, last: Numbered, after: Numbered | None, *, in_own_list: bool) -> bool:
+def _fills_gap(
+    line: HeadingCandidate,
+    model: HeadingCandidate,
+    last: HeadingCandidate,
+    after: HeadingCandidate | None,
+    *,
+    in_own_list: bool,
+) -> bool:
     """Whether a line that the best chain left out belongs between two lines of the series.
 
     Its number must follow that of `last` and precede that of `after`. A line styled like `model` may also repeat either
@@ -230,61 +197,59 @@ def _fills_gap(line: Numbered, model: Numbered, last: Numbered, after: Numbered 
         after: The line of the chain after the gap; None at the end of the series.
         in_own_list: Whether the candidate continues a list inside an item.
     """
-    same_style = model.indent > 0 and (line.style, line.emphasis) == (model.style, model.emphasis)
+    same_style = model.left > 0 and (line.column, line.emphasis) == (model.column, model.emphasis)
     may_repeat = (same_style and not in_own_list) or (line.set_off and model.set_off)
     slack = 0.5 if may_repeat else 0.0  # lets an equal number pass the strict comparisons
-    follows_last = last.count < line.count + slack < int(last.count) + 2
-    precedes_next = after is None or line.count - slack < after.count
+    follows_last = last.ordinal < line.ordinal + slack < int(last.ordinal) + 2
+    precedes_next = after is None or line.ordinal - slack < after.ordinal
     if not (follows_last and precedes_next):
         return False
-    is_only_gap = after is not None and last.count + 1 == line.count == after.count - 1 and not in_own_list
-    is_prominent = bool(line.emphasis) or line.set_off or line.pattern.count("#") > 2
+    is_only_gap = after is not None and last.ordinal + 1 == line.ordinal == after.ordinal - 1 and not in_own_list
+    is_prominent = bool(line.emphasis) or line.set_off or line.shape.count("#") > 1
     return is_only_gap or is_prominent or not model.emphasis or _is_aligned(line, model)
 
 
-def _is_aligned(a: Numbered, b: Numbered) -> bool:
+def _is_aligned(a: HeadingCandidate, b: HeadingCandidate) -> bool:
     """Whether two numbers have the same left edge and type size."""
-    return abs(a.indent - b.indent) <= INDENT_TOLERANCE and abs(a.size - b.size) <= SIZE_TOLERANCE
+    return abs(a.left - b.left) <= EDGE_TOLERANCE and abs(a.style.size - b.style.size) <= SIZE_TOLERANCE
 
 
-def _link_weight(a: Numbered, b: Numbered, sparse: bool) -> float:
+def _link_weight(a: HeadingCandidate, b: HeadingCandidate, *, sparse: bool, ascending: bool) -> float:
     """How well one line continues another."""
-    if a.pattern != b.pattern:
-        return OTHER_PATTERN + _style_weight(a, b)
-    if not a.pattern:
+    if a.number is None and b.number is None:
         return _style_weight(a, b)
-    step = int(b.count) - int(a.count)
-    if b.count > a.count and step <= 1:  # "2, 3", "2, 2a", "2b, 3"
-        return NEXT + _style_weight(a, b)
-    if 1 < step <= MAX_STEP:
-        return (NEXT if sparse else SKIPPED if step <= MAX_SMALL_STEP else GAP) + _style_weight(a, b)
-    return _weight_out_of_order(a, b)
+    step = step_between(a.number, b.number) if a.number and b.number else None
+    if step is not None and 0 < step <= MAX_STEP:
+        return (NEXT if sparse or step == 1 else SKIPPED if step <= MAX_SMALL_STEP else GAP) + _style_weight(a, b)
+    if ascending:
+        return -math.inf
+    return OTHER_SHAPE + _style_weight(a, b) if a.shape != b.shape else _weight_out_of_order(a, b)
 
 
-def _weight_out_of_order(a: Numbered, b: Numbered) -> float:
+def _weight_out_of_order(a: HeadingCandidate, b: HeadingCandidate) -> float:
     """The weight of a link to a number that restarts, repeats, goes back or jumps far ahead."""
-    starts_part = b.part > a.part and b.count <= MAX_FIRST_COUNT
-    if starts_part and (a.style, a.emphasis) == (b.style, b.emphasis):
+    starts_part = b.part > a.part and b.ordinal <= MAX_FIRST_COUNT
+    if starts_part and (a.column, a.emphasis) == (b.column, b.emphasis):
         return _style_weight(a, b)
     if starts_part and b.weight > STRONG_EVIDENCE:
         return -NEXT  # the agenda of another meeting: worth joining to two lines, but not to one stray number
-    if a.count == b.count:
+    if a.ordinal == b.ordinal:
         return REPEATED + _style_weight(a, b)
     if not a.emphasis & b.emphasis:
         return -math.inf  # another list
-    return (BACKWARDS if b.count > 2 else RESTARTED) + _style_weight(a, b)
+    return (BACKWARDS if b.ordinal > 2 else RESTARTED) + _style_weight(a, b)
 
 
-def _style_weight(a: Numbered, b: Numbered) -> float:
+def _style_weight(a: HeadingCandidate, b: HeadingCandidate) -> float:
     """The penalty for differences in emphasis, indent and size. Subdivisions may be indented."""
     weight = 0.0
     if bool(a.emphasis) != bool(b.emphasis):
         weight += ONE_UNEMPHASISED
     elif a.emphasis and not a.emphasis & b.emphasis:
         weight += OTHER_STYLE
-    if abs(a.indent - b.indent) > INDENT_TOLERANCE and a.count.is_integer() and b.count.is_integer():
+    if abs(a.left - b.left) > EDGE_TOLERANCE and a.ordinal.is_integer() and b.ordinal.is_integer():
         weight += OTHER_STYLE
-    return weight + (OTHER_STYLE if abs(a.size - b.size) > SIZE_TOLERANCE else 0.0)
+    return weight + (OTHER_STYLE if abs(a.style.size - b.style.size) > SIZE_TOLERANCE else 0.0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -310,26 +275,23 @@ class RunningSeries:
         return len(steps) >= MIN_PLAIN_NUMBERS and steps.count(1) >= MIN_EVEN_SHARE * len(steps)
 
 
-def integers_in(value: str) -> list[int]:
-    """The integers in a number."""
-    return [parse_int(digits) or 0 for digits in _DIGITS.findall(value)]
-
-
 def running_series(values: Mapping[int, str]) -> list[RunningSeries]:
     """The series among some numbers, given by position: at most one for each pattern."""
-    readings: dict[str, dict[tuple[int, tuple[int, ...]], list[Numbered]]] = defaultdict(lambda: defaultdict(list))
+    readings: dict[str, dict[tuple[int, tuple[int, ...]], list[HeadingCandidate]]] = defaultdict(
+        lambda: defaultdict(list)
+    )
     for index, value in values.items():
         integers = integers_in(value)
         for counter, count in enumerate(integers):  # any of the integers may be the one that counts
             others = (*integers[:counter], *integers[counter + 1 :])
-            line = Numbered(index, value, "#", count, frozenset(), 0.0, 0.0, weight=0.1)
+            line = HeadingCandidate(index, Label("number", str(count), value, 0, 0))
             readings[_DIGITS.sub("#", value)][counter, others].append(line)
     found: list[RunningSeries] = []
     for pattern, groups in readings.items():
         chains = {key: find_series(lines) for key, lines in groups.items()}
         (counter, others), (chain, score) = max(chains.items(), key=lambda entry: entry[1][1])
         if score >= NEXT and len(chain) >= (MIN_PLAIN_NUMBERS if pattern == "#" else 2):
-            found.append(RunningSeries(pattern, counter, others, {line.index: int(line.count) for line in chain}))
+            found.append(RunningSeries(pattern, counter, others, {line.index: int(line.ordinal) for line in chain}))
     return found
 
 
@@ -338,29 +300,30 @@ def running_integers(values: Mapping[int, str]) -> dict[int, int]:
     return {index: count for series in running_series(values) for index, count in series.counts.items()}
 
 
-def missing_between(a: Numbered, b: Numbered) -> list[str]:
+def missing_between(a: HeadingCandidate, b: HeadingCandidate) -> list[str]:
     """The numbers skipped between two neighbours of a series; none if it continues or restarts."""
-    skipped = range(int(a.count) + 1, int(b.count)) if a.pattern == b.pattern and "#" in a.pattern else range(0)
-    digits = str(int(b.count)).rjust(len(_DIGITS.findall(b.value)[-1]), "0") if skipped else ""
+    if a.number is None or a.shape != b.shape or "#" not in a.shape:
+        return []
+    skipped = range(int(a.ordinal) + a.number.span, int(b.ordinal))
+    digits = str(int(b.ordinal)).rjust(len(_DIGITS.findall(b.value)[-1]), "0") if skipped else ""
     prefix, found, suffix = b.value.rpartition(digits) if digits else ("", "", "")
     return [f"{prefix}{n:0{len(digits)}}{suffix}" for n in skipped] if found and len(skipped) <= MAX_MISSING else []
 
 
-def end_of(series: Sequence[Numbered], lines: Sequence[Numbered]) -> int:
+def end_of(series: Sequence[HeadingCandidate], lines: Sequence[HeadingCandidate]) -> int:
     """Where a series ends: after its last line, or where another list starts that it would run into."""
     for length, (one, following) in enumerate(pairwise(series), 1):
         listed = [line for line in lines if one.index < line.index < following.index]
-        between = [line for line in listed if (line.style, line.emphasis) == (following.style, following.emphasis)]
-        if length >= MIN_CERTAIN_LENGTH and {one.count, one.count - 1} <= {line.count for line in between}:
-            return next(line.index for line in between if line.count <= one.count)
+        between = [line for line in listed if (line.column, line.emphasis) == (following.column, following.emphasis)]
+        if length >= MIN_CERTAIN_LENGTH and {one.ordinal, one.ordinal - 1} <= {line.ordinal for line in between}:
+            return next(line.index for line in between if line.ordinal <= one.ordinal)
     return series[-1].index + 1
 
 
-def letter_and_roman_readings(letters: Sequence[Numbered]) -> list[list[Numbered]]:
+def letter_and_roman_readings(letters: Sequence[HeadingCandidate]) -> list[list[HeadingCandidate]]:
     """Lettered lines read as letters and as Roman numerals, because "I." may be either."""
-    found: list[Numbered] = []
-    for line in letters:
-        inserted = line.value[-1:] in ("A", "B") and len(line.value) > 1  # "IIA" after "II"
-        if value := roman_value(line.value[:-1] if inserted else line.value):
-            found.append(replace(line, count=value + letter_rank(line.value[-1]) / 100 if inserted else float(value)))
-    return [list(letters), found]
+    readings = (
+        [replace(one, number=replace(one.number, kind=kind)) for one in letters if one.number]
+        for kind in ("letter", "roman")
+    )
+    return [[one for one in reading if one.ordinal > 0] for reading in readings]
