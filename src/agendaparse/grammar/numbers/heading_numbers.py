@@ -11,7 +11,7 @@ from functools import lru_cache
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.numbers.examples import match_unusual_number
-from agendaparse.grammar.numbers.labels import Label, integers_in, parse_label, roman_value
+from agendaparse.grammar.numbers.labels import RANGE_SEPARATOR, Label, parse_label, roman_value
 
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number
 MAX_ITEMS_TOGETHER = 12
@@ -53,11 +53,12 @@ _NUMBER = regex.compile(
     """,
     regex.VERBOSE,
 )
+_IN_RANGE = r"(?:\p{Lu}{1,5}[./]?)?\d{1,5}(?:[./]\d{1,4}){0,2}"
 _RANGE = regex.compile(
-    r"""
+    rf"""
     (?i:(?:agenda\s+)?items?\s+|minutes\s+)?
-    (?P<value>\d{1,4}(?:\.?\s?(?:[-–—,&/]|to|and)\s?\d{1,4}){1,5})   # 22-24; 22, 23 and 24
-    (?P<stop>[.:)])? (?:\s*[-–—])? (?:\s+(?=[\p{Lu}“"])|$)""",
+    (?P<value> (?P<first>{_IN_RANGE}) (?: \.?(?:{RANGE_SEPARATOR})(?P<last>{_IN_RANGE}) ){{1,5}} )
+    (?P<stop>[.:)])? (?:\s*[-–—])? (?:\s+(?=[\p{{Lu}}“"])|$)""",
     regex.VERBOSE,
 )
 _INNER_PUNCTUATION = regex.compile(r" (?=[-.])|[ .)]+(?=\(\p{Ll})")  # "FIN -12", "4 .1", "6. (c)"
@@ -91,11 +92,14 @@ def parse_range(text: str) -> Label | None:
     match = _RANGE.match(text, 0, MAX_NUMBER_CHARS)
     if match is None:
         return None
-    first, *_, last = integers = integers_in(match["value"])
-    if integers != sorted(set(integers)) or last - first >= MAX_ITEMS_TOGETHER:
+    first, last = parse_number(match["first"]), parse_number(match["last"])
+    if first is None or last is None:
+        return None
+    step = last.parts[-1] - first.parts[-1] if last.value.isdecimal() else step_between(first, last)  # "24/056-058"
+    if step is None or not 0 < step < MAX_ITEMS_TOGETHER:
         return None
     raw, stop = match.group().strip(), match["stop"] or ""
-    return Label("number", match["value"], raw, match.end(), 0, stop, span=last - first + 1)
+    return Label(first.kind, match["value"], raw, match.end(), first.depth, stop, span=step + 1)
 
 
 @lru_cache(maxsize=4096)  # every reading of an outline asks for the same headings

@@ -42,6 +42,9 @@ UNITS: tuple[str, ...] = (
 CAPITAL_UNITS: tuple[str, ...] = ("Million", "Billion", "Noon", "Midnight")
 """The units that may be capitalised."""
 
+RANGE_SEPARATOR: str = r"\s?[-–—,&]\s?|\s(?:to|and)\s"
+"""A pattern for what is between the numbers of items that are taken together."""
+
 _LETTERED = ("letter", "roman")
 _NUMERIC = ("number", "decimal")
 NO_RANK = -10  # of a label that cannot be counted
@@ -127,6 +130,7 @@ _LETTER = regex.compile(r"\s*(?P<value>\p{L}|[ivxl]{2,7}|[IVX]{2,6}[AB]?|([a-z])
 _DIGITS = regex.compile(r"\d+")
 _SUBDIVISION = regex.compile(r"(?<=\d)(?:\.?(?P<part>\p{Ll})|\((?P<part>\p{Ll}+|\d\d?)\)|(?P<part>[A-H]))$")
 _TWO_LEVELS = regex.compile(r"\d{1,3}\.\d{1,3}|(?P<letter>[A-Z])[./]?\d{1,2}")  # "5.1"; "B1" is item 1 of part B
+_RANGE_SEPARATOR = regex.compile(RANGE_SEPARATOR)
 _NOT_SHAPE = regex.compile(r"[^\p{L}#]+")
 _AMOUNT = regex.compile(r"\d[\d,.]*\s*$")
 _RANGE_END = regex.compile(r"(?:to|[-–—])\s*\d")
@@ -244,14 +248,15 @@ def _analyse(kind: str, value: str, span: int) -> tuple[str, tuple[int, ...], fl
         rank, inserted = rank_of(Label(kind, value, value, 0, 0))
         parts = (inserted,) if kind == "letter" else (rank, inserted) if inserted else (rank,)
         return "A" if kind == "letter" else "I", parts, parts[0] + sum(parts[1:]) / 100
+    value = _RANGE_SEPARATOR.split(value)[0].rstrip(".") if span > 1 else value
     subdivision = _SUBDIVISION.search(value)
     stem = value[: subdivision.start()] if subdivision else value.removesuffix(".0")
-    integers = integers_in(stem)[: 1 if span > 1 else None]
+    integers = integers_in(stem)
     below = [] if subdivision is None else [_rank_of_part(subdivision["part"])]
     if (levels := _TWO_LEVELS.fullmatch(stem)) is not None:
         main, part = (letter_rank(stem[0]), *integers) if levels["letter"] else integers
         return "A#" if levels["letter"] else "#", (main, part, *below), main + min(part, 99) / 100
-    shape = "#" if span > 1 else _NOT_SHAPE.sub("", _DIGITS.sub("#", stem))  # punctuation is often misprinted
+    shape = _NOT_SHAPE.sub("", _DIGITS.sub("#", stem))  # punctuation is often misprinted
     return shape, (*integers, *below), sum(integers[-1:]) + sum(below) / 100
 
 

@@ -29,7 +29,7 @@ from agendaparse.grammar.meetings.exempt import (
 from agendaparse.grammar.names.members import is_certain_member, members_in
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
-from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_range
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.roles.agenda.entries import has_page_range, item_number
@@ -163,7 +163,7 @@ class EntryClassifier:
 
     def _level(self, number: str) -> int:
         """A number with a part ("5a", "5.1", "5(i)") is a sub-item, unless every number of the agenda has one."""
-        if number.isdecimal() or "/" in number or not number[:1].isdecimal():
+        if number.isdecimal() or "/" in number or not number[:1].isdecimal() or parse_range(number):
             return 0
         has_integers = any(one.value.isdecimal() for one in self.series)
         return int(has_integers or not all("." in one.value for one in self.series))

@@ -23,6 +23,7 @@ from agendaparse.roles.outlines.series import (
     end_of,
     find_series,
     letter_and_roman_readings,
+    ranges_in_series,
     running_integers,
     with_gaps_filled,
 )
@@ -115,8 +116,8 @@ def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[Headin
     """Turn into labels the digits that only their series shows to be item numbers."""
     for one in series:
         entry = entries[one.index]
-        if entry.label is None and one.number is not None:
-            entry.label, entry.text = one.number.raw, entry.text[one.number.end :]
+        if one.number is not None and (entry.label is None or one.number.span > 1):
+            entry.label, entry.text = one.number.raw, entry.full_text[one.number.end :]
 
 
 def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> list[HeadingCandidate]:
@@ -183,8 +184,10 @@ def _is_sentence(text: str) -> bool:
 
 
 def _leading_numbers(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label]]:
+    ranges = ranges_in_series(entries)
     for index, entry in enumerate(entries[start:], start):
         number = parse_lone_number(entry.label) if entry.label is not None else _unlabelled_number(entry.text)
+        number = ranges.get(index, number)
         if number is not None and "#" in number.shape:
             yield index, number
 

@@ -14,7 +14,7 @@ between outlines. `grammar.numbers.heading_numbers` parses the numbers.
 
 from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
 from agendaparse.roles.outlines.proposals import Proposal, propose_by_style
-from agendaparse.roles.outlines.scoring import Headings, choose_outline, score_outline
+from agendaparse.roles.outlines.scoring import Headings, choose_outline, is_plausible, score_outline
 from agendaparse.roles.outlines.series import continuity, find_series
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
@@ -31,6 +31,7 @@ __all__ = [
     "continuity",
     "describe_heading",
     "find_series",
+    "is_plausible",
     "join_wrapped_numbers",
     "join_wrapped_titles",
     "propose_by_style",

@@ -29,8 +29,10 @@ REPEATED_TITLE = -1.0  # a label such as "Reasons" recurs, a title does not
 NOTHING_UNDER = -1.0  # an unnumbered heading directly above the next is an entry in a list
 ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it differs from most headings
 
-MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
+MIN_SCORE = 1.0  # below this an outline is too weak to be used
 MIN_MARGIN = 0.5  # by which an outline from styles must beat the rules
+SHORTLIST_MARGIN = 1.0  # an outline that is further behind the best is not completed
+MIN_JUDGED_HEADINGS = 4
 MAX_IRREGULAR_SHARE = 0.25  # of the headings of an outline that may be misprinted
 MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 
@@ -48,6 +50,7 @@ def choose_outline(
     *,
     is_usual_title: TitleTest,
     with_business: BusinessTest | None = None,
+    complete: Callable[[Headings], Headings] | None = None,
 ) -> Choice[Headings]:
     """Keep the outline of the rules unless another scores clearly higher.
 
@@ -57,6 +60,7 @@ def choose_outline(
         challengers: Other outlines, usually from `propose_by_style`.
         is_usual_title: Whether a title is common in this kind of paper, as "Apologies" is in minutes.
         with_business: Given the positions of headings, those that have a motion or decision under them.
+        complete: Corrects an outline. It is applied to those that may win, which then compete as corrected.
     """
     scorer = _Scorer(blocks, is_usual_title, with_business)
     challengers = list(challengers)
@@ -73,7 +77,26 @@ def choose_outline(
     rivals = (_completed(one, by_rules) for one in challengers if not _is_nested(one, rules))
     distinct = {_key(one.headings): one for one in rivals}
     distinct.pop(_key(rules.value), None)
-    return choose([rules, *map(scored, distinct.values())], lead=lead_needed)
+    choice = choose([rules, *map(scored, distinct.values())], lead=lead_needed)
+    if complete is None:
+        return choice
+
+    def completed(one: Reading[Headings]) -> Reading[Headings]:
+        if one.score < choice.best.score - SHORTLIST_MARGIN:
+            return one
+        headings = complete(one.value)
+        if _key(headings) == _key(one.value):
+            return replace(one, value=headings)
+        score = scorer.score([heading for heading in headings if not heading.level])
+        return Reading(one.name, headings, max(one.score, score))
+
+    others = (one for one in choice.readings if one is not choice.best and one.score >= MIN_SCORE)
+    return choose(map(completed, (choice.best, *others)), lead=MIN_MARGIN, key=_key)
+
+
+def is_plausible(reading: Reading[Sized]) -> bool:
+    """Whether an outline is better than none. A few headings score little even if they are right."""
+    return len(reading.value) < MIN_JUDGED_HEADINGS or reading.score >= MIN_SCORE
 
 
 def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], *, is_usual_title: TitleTest) -> float:

@@ -13,8 +13,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.heading_numbers import step_between
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_range, step_between
 from agendaparse.grammar.numbers.labels import Label, integers_in
 from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate
 
@@ -25,6 +26,7 @@ MAX_MISSING = 5  # a jump over more numbers starts a new series
 MIN_CERTAIN_LENGTH = 3  # lines that make a series, whatever follows them
 MIN_EVEN_SHARE = 0.8  # of the steps of an even series that are 1
 LOOK_BACK = 80  # candidates that may lie between two lines of a series
+RANGE_WINDOW = 200  # blocks on each side of "22-24" in which items 21 and 25 are looked for
 SIZE_TOLERANCE = 1.0  # points
 MAX_FIRST_COUNT = 1.01  # a series starts with "1" or "1a"
 STRONG_EVIDENCE = 1.0  # a line with a greater weight is a heading by its wording or style
@@ -318,6 +320,25 @@ def end_of(series: Sequence[HeadingCandidate], lines: Sequence[HeadingCandidate]
         if length >= MIN_CERTAIN_LENGTH and {one.ordinal, one.ordinal - 1} <= {line.ordinal for line in between}:
             return next(line.index for line in between if line.ordinal <= one.ordinal)
     return series[-1].index + 1
+
+
+def ranges_in_series(blocks: Sequence[Block]) -> dict[int, Label]:
+    """The numbers such as "22-24" that fill a gap among the numbers of blocks with the same emphasis, by position."""
+    found: dict[int, Label] = {}
+    for index, block in enumerate(blocks):
+        if block.table is not None or (number := parse_range(block.full_text)) is None:
+            continue
+        steps = {
+            step_between(other, number) if at < index else step_between(number, other)
+            for at, one in enumerate(
+                blocks[max(0, index - RANGE_WINDOW) : index + RANGE_WINDOW], max(0, index - RANGE_WINDOW)
+            )
+            if at != index and one.label and one.emphasised == block.emphasised
+            if (other := parse_lone_number(one.label)) is not None
+        }
+        if 1 in steps and 0 not in steps:  # with an item 22 of its own, "22-24 Mill Lane" is an address
+            found[index] = number
+    return found
 
 
 def letter_and_roman_readings(letters: Sequence[HeadingCandidate]) -> list[list[HeadingCandidate]]:

@@ -203,7 +203,7 @@ def _is_emphasised_like(
     block = blocks[part.index]
     if not block.emphasised or part.index in business.numbered_paragraphs:
         return False
-    return emphasis_of(blocks[item.index]) - emphasis_of(block) <= {"capitals"}
+    return bool(emphasis_of(blocks[item.index]) & emphasis_of(block)) or emphasis_of(blocks[item.index]) <= {"capitals"}
 
 
 def _is_part_of(number: Label | None, parent: Label | None) -> bool:
@@ -215,11 +215,11 @@ def _is_part_of(number: Label | None, parent: Label | None) -> bool:
     )
 
 
-def with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+def with_levels(headings: Sequence[HeadingCandidate]) -> tuple[HeadingCandidate, ...]:
     """Mark as sub-items the headings whose number extends that of the item above them."""
     found: list[HeadingCandidate] = []
     parent: Label | None = None
     for one in headings:
         found.append(replace(one, level=1) if _is_part_of(one.number, parent) else one)
         parent = parent if found[-1].level or one.number is None else one.number
-    return found
+    return tuple(found)

@@ -19,7 +19,7 @@ from agendaparse.roles.minutes.blocks import unlabel_title
 from agendaparse.roles.minutes.headings.business import is_outcome, names_movers, serial_numbers
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.outlines import BlockStyle, HeadingCandidate, continuity, find_series, style_of
-from agendaparse.roles.outlines.series import MIN_PLAIN_NUMBERS, RunningSeries, running_series
+from agendaparse.roles.outlines.series import MIN_PLAIN_NUMBERS, RunningSeries, ranges_in_series, running_series
 
 MAX_YEAR_DIGITS = 4  # a number up to this length may be a year or a count, so it needs punctuation after it
 MIN_CONSECUTIVE = 0.8  # share of the numbers under titles that must follow the one before
@@ -50,6 +50,8 @@ def number_by_series(blocks: Sequence[Block]) -> None:
                 counted = _counted(block, printed[index][0], series)
                 if counted is not None and (index in series.counts or emphasised or block.emphasised):
                     _set_number(block, counted)
+    for index, number in ranges_in_series(blocks).items():
+        _set_number(blocks[index], number)
 
 
 def _numbers_subdivisions(series: RunningSeries, blocks: Sequence[Block]) -> bool:

@@ -24,7 +24,7 @@ from agendaparse.roles.outlines import (
     propose_by_style,
 )
 from agendaparse.roles.outlines.examples import propose_by_example
-from agendaparse.roles.readings import Choice
+from agendaparse.roles.readings import Choice, Reading
 
 AssignRoles = Callable[[list[Block], Set[int]], None]
 
@@ -57,34 +57,38 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     if not is_listed and (subjects := _proposal_of(blocks).headings):
         unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
         challengers = _around_forms(blocks, subjects, _proposal_of(label(unmarked)), challengers)
+
+    def complete(headings: Headings) -> Headings:
+        if is_listed:
+            return with_levels(headings)
+        numbered = with_numbered_items(blocks, headings, business)
+        return with_levels(with_unnumbered_items(blocks, labelled, numbered, business))
+
     choice = choose_outline(
-        blocks, by_rules, challengers, is_usual_title=STANDING_ITEMS.search, with_business=business.under
+        blocks,
+        by_rules,
+        challengers,
+        is_usual_title=STANDING_ITEMS.search,
+        with_business=business.under,
+        complete=complete,
     )
-    headings: Sequence[HeadingCandidate] = choice.best.value
-    if not is_listed:
-        headings = with_unnumbered_items(blocks, labelled, with_numbered_items(blocks, headings, business), business)
-    headings = with_levels(headings)
+    headings = choice.best.value
     if [(one.index, one.number) for one in headings] != [(one.index, one.number) for one in by_rules.headings]:
-        labelled = label(_with_headings(blocks, headings, choice, labelled))
+        labelled = label(_with_headings(blocks, choice.best, labelled))
     for heading in headings:
         labelled[heading.index].level = heading.level
     return labelled, choice
 
 
-def _with_headings(
-    blocks: Sequence[Block], headings: Sequence[HeadingCandidate], choice: Choice[Headings], by_rules: Sequence[Block]
-) -> list[Block]:
-    """Copies of the blocks in which these are the item headings."""
+def _with_headings(blocks: Sequence[Block], reading: Reading[Headings], by_rules: Sequence[Block]) -> list[Block]:
+    """Copies of the blocks in which those of a reading are the item headings."""
     copies = [_copy(block) for block in blocks]
-    chosen = {one.index: one.number for one in choice.best.value}
-    for heading in headings:
-        index = heading.index
-        is_chosen = index in chosen and chosen[index] == heading.number
-        if is_chosen and choice.default_won:
-            copies[index] = by_rules[index]
-        elif not copies[index].has_role(RoleName.ITEM):
-            reason = f"one of the {choice.best.name}" if is_chosen else "set like the items, with its own business"
-            _mark_heading(copies[index], heading, reason)
+    for heading in reading.value:
+        labelled = by_rules[heading.index]
+        if labelled.has_role(RoleName.ITEM) and labelled.number is heading.number:
+            copies[heading.index] = labelled
+        elif not copies[heading.index].has_role(RoleName.ITEM):
+            _mark_heading(copies[heading.index], heading, f"belongs to the best outline ({reading.name})")
     return copies
 
 
