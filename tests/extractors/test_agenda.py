@@ -491,11 +491,18 @@ def test_a_time_slot_is_neither_title_nor_number(line: str, first_number: str | 
 
 
 @pytest.mark.parametrize(("last", "title"), [("Ann Ash", "Budget"), ("Cy Oak", "Budget – Ann Ash")])
-def test_presenters_leave_the_titles_if_a_name_recurs(last: str, title: str) -> None:
-    found = items(f"1. Apologies\n2. Budget – Ann Ash\n3. Fees – Chair, Ben Elm\n4. Trees ({last})")
+def test_presenters_leave_the_titles_if_names_recur(last: str, title: str) -> None:
+    found = items(f"1. Apologies\n2. Budget – Ann Ash\n3. Fees – Chair, Ben Elm\n4. Trees ({last})\n5. Hall (Ben Elm)")
     assert found[1].title == title
 
 
 def test_a_column_of_references_is_not_pages() -> None:
     rows = "\n".join(f"| {n} | {title} | {n + 18} |" for n, title in enumerate(["Minutes", *"WXYZ"], 1))
     assert [item.pages for item in items(f"| No | Title | Page |\n|-|-|-|\n{rows}")] == [None] * 5
+
+
+def test_items_taken_together_are_one_item_and_leave_no_gap() -> None:
+    ctx = context()
+    found = read_agenda([paper_of("# AGENDA\n1. Apologies\n2. Minutes\n3-5. Fees\n6. Close")], ctx)
+    assert [(item.number, item.title, item.level) for item in found][2:] == [("3-5", "Fees", 0), ("6", "Close", 0)]
+    assert not ctx.diagnostics

@@ -10,7 +10,8 @@ from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
 
 # The warnings that most often mean wrong facts, in that order. Errors come before them and other warnings after.
 _MOST_SERIOUS = (
-    "nothing-recognised", "heading-unclaimed", "table-unclaimed", "field-missing", "decision-unclaimed",
+    "nothing-recognised", "items-unreadable", "heading-unclaimed", "table-unclaimed", "field-missing",
+    "decision-unclaimed",
     "value-implausible", "attendance-unaccounted", "vote-unclaimed", "application-unclaimed", "motion-unclaimed",
     "declaration-unclaimed", "outline-uncertain", "section-uncertain", "minute-number-gap", "vote-count-mismatch",
     "rag-summary-mismatch", "attendance-uncertain",

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
+from agendaparse.roles.outlines import is_plausible
 from agendaparse.roles.readings import Choice
 from agendaparse.split import Paper
 
@@ -20,11 +21,16 @@ NAMES_SHOWN = 6
 
 
 def check_outline(choice: Choice[Sized] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `outline-uncertain` if an outline with other items scored nearly as well as the one used."""
-    if choice is None or choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
+    """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` if two scored nearly alike."""
+    if choice is None:
+        return []
+    kind = paper.kind.replace("_", " ")
+    if not is_plausible(choice.best):
+        message = f"No set of headings in the {kind} looks like a list of items, so none is returned."
+        return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
+    if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN or not choice.best.value:
         return []
     used, other = len(choice.best.value), len(choice.runner_up.value)
-    kind = paper.kind.replace("_", " ")
     return [
         Diagnostic(
             code="outline-uncertain",

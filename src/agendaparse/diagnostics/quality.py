@@ -28,6 +28,12 @@ ENTRIES = (
         "Look for the value on the page. If it is printed, save a correction.",
     ),
     CatalogueEntry(
+        "items-unreadable",
+        "warning",
+        "No set of headings fits the agenda or the minutes, so no items are returned. The text is in `Section.blocks`.",
+        "Give an example of a heading in a profile, or read the paper with a model.",
+    ),
+    CatalogueEntry(
         "outline-uncertain",
         "warning",
         "Another set of headings fits the paper about as well as the items that were returned.",

@@ -41,7 +41,9 @@ def checked(pack: AgendaPack, labelled: LabelledPack, notes: Sequence[Diagnostic
 
 def _check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:
     front = next((paper for paper in labelled.papers if paper.kind in ("front_sheet", "supplement_letter")), None)
-    found = check_outline(labelled.agenda.choice, front, ctx) if front and pack.agenda else []
+    found = (
+        check_outline(labelled.agenda.choice, front, ctx) if front and "agenda" in (pack.parts or ("agenda",)) else []
+    )
     for paper, outline in labelled.minutes:
         found += [*check_outline(outline.choice, paper, ctx), *check_attendance(outline, paper, ctx)]
     for report in labelled.reports if pack.reports else ():

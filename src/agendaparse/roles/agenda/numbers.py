@@ -17,6 +17,7 @@ from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import can_take_number, has_page_range, in_place_of, side_by_side, with_number
 from agendaparse.roles.agenda.paragraphs import text_left
+from agendaparse.roles.agenda.titles import are_times
 from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
 from agendaparse.roles.outlines.series import (
     MIN_PLAIN_NUMBERS,
@@ -123,6 +124,8 @@ def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[Headin
 def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> list[HeadingCandidate]:
     """The candidates for a series, from entries and their parsed numbers."""
     running = running_integers({index: number.value for index, number in parsed if "/" in number.value})
+    if are_times([number.raw for _, number in parsed]):  # they are in order, whatever the intervals
+        running = {index: count for count, (index, _) in enumerate(parsed, 1)}
     found: list[HeadingCandidate] = []
     for index, number in parsed:
         block, box = entries[index], entries[index].first_line_box

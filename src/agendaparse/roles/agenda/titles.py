@@ -17,6 +17,8 @@ from agendaparse.grammar.numbers.references import find_reference
 
 MIN_TIMED_ITEMS = 3  # that make an agenda a timetable
 MIN_PRESENTERS = 3  # that show names after titles to be a habit, rather than the subjects of items
+MIN_RECURRING_NAMES = 2
+TAIL_WINDOW = 75  # characters at the end of a title in which its presenters are looked for
 
 _TIME = r"(?:[01]?\d|2[0-3])[.:][0-5][05](?:\s?[ap]\.?m\b\.?)?"
 _TIME_SLOT = regex.compile(rf"{_TIME}(?:\s*(?:[-–—]|to)\s*{_TIME})?(?:\s*[-–—:]\s+|\s+|$)", regex.IGNORECASE)
@@ -30,10 +32,15 @@ Group = list[Block]  # the heading of an item and the paragraphs under it
 def without_time_slots(groups: Sequence[Group]) -> list[Group]:
     """In a timetable, take each item's time out of its title, or out of its number where the time was taken for one."""
     items = [group[0] for group in groups if group[0].has_role(RoleName.ITEM, RoleName.SUB_ITEM)]
-    as_numbers = all(_TIME_SLOT.fullmatch(item.label or "") for item in items)
+    as_numbers = are_times([item.label or "" for item in items])
     if len(items) < MIN_TIMED_ITEMS or not (as_numbers or _most(items, _TIME_SLOT)):
         return list(groups)
     return [_without_time(group, is_number=as_numbers) for group in groups]
+
+
+def are_times(labels: Sequence[str]) -> bool:
+    """Whether what look like the numbers of items are the times of a timetable: "10.00", "10.15", "11.30"."""
+    return len(labels) >= MIN_TIMED_ITEMS and all(map(_TIME_SLOT.fullmatch, labels))
 
 
 def _most(items: Sequence[Block], pattern: regex.Pattern[str]) -> bool:
@@ -59,18 +66,19 @@ def _without_time(group: Group, *, is_number: bool) -> Group:
 def without_presenters(groups: Sequence[Group], entries: Sequence[Block]) -> list[Group]:
     """Take the presenter out of each title, "Budget – Ann Ash, Treasurer", on an agenda that names them by habit.
 
-    Any two capitalised words may be a name, so one of the names must also be printed elsewhere among the entries.
+    Any two capitalised words may be a name, so some of the names must also be printed elsewhere among the entries.
     """
     tails = [tail for group in groups for entry in group if (tail := _presenters(entry)) is not None]
     names = {name for tail in tails for name in _names_in(tail["tail"])}
-    if len(tails) < MIN_PRESENTERS or not any(sum(name in entry.text for entry in entries) > 1 for name in names):
+    recurring = sum(sum(name in entry.text for entry in entries) > 1 for name in names)
+    if len(tails) < MIN_PRESENTERS or recurring < MIN_RECURRING_NAMES:
         return list(groups)
     return [_without_presenter(group) for group in groups]
 
 
 def _without_presenter(group: Group) -> Group:
     heading, *under = group
-    tail = _presenters(heading) if heading.has_role(RoleName.ITEM, RoleName.SUB_ITEM) else None
+    tail = _presenters(heading) if heading.has_role(RoleName.ITEM) else None
     if tail is None or not tail.start():
         return group
     presenter = replace(heading.excerpt(tail["tail"]), role=_DESCRIPTION, side_blocks=())
@@ -79,10 +87,12 @@ def _without_presenter(group: Group) -> Group:
 
 def _presenters(entry: Block) -> regex.Match[str] | None:
     """The names and posts after a dash or in brackets at the end of an entry; None if there are other words."""
-    tail = _TAIL.search(entry.text, max(0, len(entry.text) - 75))
-    if tail is None or find_reference(entry.text) is not None or is_place(tail["tail"]):
+    tail = _TAIL.search(entry.text, max(0, len(entry.text) - TAIL_WINDOW))
+    if tail is None or find_reference(entry.text) is not None:
         return None
     parts = _BETWEEN_PEOPLE.split(tail["tail"])
+    if is_place(parts[-1]):
+        return None
     names = _names_in(tail["tail"])
     return tail if (names and len(parts) <= 2 * len(names)) or all(map(is_job_title, parts)) else None
 

@@ -25,7 +25,7 @@ from agendaparse.roles.minutes.headings.readings import choose_reading
 from agendaparse.roles.minutes.headings.titles import title_end
 from agendaparse.roles.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.title_block import MinutesHeading
-from agendaparse.roles.outlines import Headings
+from agendaparse.roles.outlines import Headings, is_plausible
 from agendaparse.roles.readings import Choice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
@@ -96,12 +96,17 @@ class Outline:
 
 
 def find_outline(items: Sequence[Item]) -> Outline:
-    """Give each block of minutes a role, and group the blocks into preamble, items and closing words."""
+    """Give each block of minutes a role, and group the blocks into preamble, items and closing words.
+
+    If no outline is plausible there are no items, and `choice` shows why.
+    """
     blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
     number_items_from_text(blocks)
     outline = _group_blocks(blocks)
     outline.choice, outline.blocks = choice, blocks
-    if not outline.items:
+    if not is_plausible(choice.best):
+        outline.items.clear()
+    elif not outline.items:
         _add_untitled_item(outline)
     if outline.items:
         _split_off_closing(outline)

@@ -115,10 +115,14 @@ def _mostly_agree(challenger: Proposal, by_rules: Proposal) -> bool:
 
 
 def _is_nested(challenger: Proposal, by_rules: Reading[Headings]) -> bool:
-    """Whether a challenger is a list within one section of a credible outline.
+    """Whether a challenger is a list within one section of a credible outline, or the subdivisions of its sections.
 
     The last section only counts if the outline is numbered: unnumbered headings above a list may be a title block.
     """
+    parents = {one.number.parts for one in by_rules.value if one.number is not None}
+    parts = sum(one.number is not None and one.number.parts[:-1] in parents for one in challenger.headings)
+    if 2 * parts > len(challenger.headings) and by_rules.score >= MIN_SCORE:
+        return True
     before = sum(one.index < challenger.headings[0].index for one in by_rules.value)
     after = sum(one.index > challenger.headings[-1].index for one in by_rules.value)
     enclosed = before > 1 and before + after == len(by_rules.value)

@@ -2,6 +2,7 @@
 
 import pytest
 
+import agendaparse
 from tests.extractors.minutes.build import minutes_of, table
 
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
@@ -79,3 +80,31 @@ def test_the_first_items_may_share_a_table_with_the_title_block():
     first = table(["Date", "4 May 2031", "", ""], ["Place", "Mill Hall", "", ""], ["1.", "**Welcome**", "", ""])
     rest = table(*([f"{number}.", f"**{title}**\n{TEXT}"] for number, title in enumerate(["Pond", "Hall", "Lane"], 2)))
     assert outline(first, rest) == ["1 Welcome", "2 Pond", "3 Hall", "4 Lane"]
+
+
+@pytest.mark.parametrize("together", ["22-24", "22 – 24", "22, 23 and 24", "22 to 24"])
+def test_items_taken_together_keep_their_decision(together):
+    headings = ["20. Minutes", "21. Pond", f"{together}. Fees and Charges", "25. Lamps"]
+    found = minutes_of(PRESENT, *(f"**{one}**\nRESOLVED that plan {at} be adopted." for at, one in enumerate(headings)))
+    assert [(item.number, len(item.resolutions)) for item in found.items] == [
+        ("20", 1),
+        ("21", 1),
+        (together, 1),
+        ("25", 1),
+    ]
+    assert found.items[2].title == "Fees and Charges"
+
+
+def test_a_range_of_house_numbers_is_not_an_item():
+    found = outline(items("**21. Planning**", "**22-24 Mill Lane**", "**22. Pond**", "**23. Hall**", text=TEXT))
+    assert found == ["21 Planning", "22 Pond", "23 Hall"]
+
+
+def test_no_items_and_a_warning_if_no_outline_is_plausible():
+    lines = ["Bay", "Lamp post", "Bay", "Old gate", "Lamp post", "Far end"]
+    body = "".join(f"{line}\n\nThe wall was painted by the warden in the spring.\n\n" for line in lines)
+    text = f"# Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n{body}"
+    pack = agendaparse.parse(text.encode(), form="markdown")
+    assert pack.minutes[0].items == ()
+    assert "items-unreadable" in pack.quality.reasons
+    assert "Old gate" in pack.sections[0].text

@@ -12,25 +12,28 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.numbers.heading_numbers import parse_number
-from agendaparse.grammar.numbers.labels import integers_in
+from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
+from agendaparse.grammar.numbers.labels import Label, integers_in
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.blocks import cues_in
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 
-MAX_OUTCOME_CHARS = 40  # of a line such as "Motion passed (5 to 0)"
+MAX_OUTCOME_CHARS = 60  # of a line such as "Motion passed (5 to 0)"
 MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
 MIN_CLOSED_SHARE = 0.75  # of the motions that end in an outcome line, where that is the paper's habit
 MIN_CONTENTS_ENTRIES = 3
 MIN_LABEL_REPEATS = 3  # of a title, which make it a label in the template of every item: "Purpose of report"
 COMPARED_CHARS = 24  # at the start of a title, by which its entry in a table of contents is recognised
 
-_MOVERS_FIRST = regex.compile(r"(?:it\s+was\s+)?(?:moved|mover|propose[dr])\b", regex.IGNORECASE)
+_MOVERS_FIRST = regex.compile(
+    r"(?:it\s+was\s+)?(?:moved|mover|proposer|proposed(?!\s+(?-i:\p{Lu})))\b", regex.IGNORECASE
+)
 _WORDING = regex.compile(r"that\b", regex.IGNORECASE)
 _PAGE_NUMBER = regex.compile(r"[\s.…]+\d{1,3}$")
 
@@ -57,6 +60,7 @@ class Business:
             *self.in_motions,
             *contents,
             *outcomes,
+            *(index for index, block in enumerate(blocks) if _is_caption(block)),
             *serial_numbers(blocks),
             *_recurring_labels(blocks),
         }
@@ -67,9 +71,14 @@ class Business:
         bounds = pairwise([*sorted(starts), self._length])
         return {start for start, end in bounds if self.is_between(start, end)}
 
+    def first_after(self, start: int) -> int:
+        """The position of the next motion or decision; the number of blocks if there is none."""
+        at = bisect_right(self._decided, start)
+        return self._decided[at] if at < len(self._decided) else self._length
+
     def is_between(self, start: int, end: int) -> bool:
         """Whether a motion or decision is recorded after one position and before another."""
-        return bisect_right(self._decided, start) < bisect_right(self._decided, end - 1)
+        return self.first_after(start) < end
 
 
 def is_business(block: Block) -> bool:
@@ -78,15 +87,18 @@ def is_business(block: Block) -> bool:
 
 
 def _moves(block: Block) -> bool:
-    """Whether a block says that somebody moved or seconded, unlike the title "6. Changes to the Proposed Plan"."""
-    is_title = block.number is not None and not is_finished(block.text) and not SENTENCE_WORD.search(block.text)
-    return mentions_move(block.text) and (not is_title or names_movers(block) or starts_with_person(block.text))
+    """Whether a block says who moved or seconded, unlike the title "6. Changes to the Proposed Plan"."""
+    if not mentions_move(block.text):
+        return "/" in block.text and names_movers(block)
+    is_sentence = is_finished(block.text) or SENTENCE_WORD.search(block.text) is not None
+    is_title = (block.number is not None or block.emphasised) and not is_sentence
+    return not is_title or names_movers(block) or starts_with_person(block.text)
 
 
 def is_outcome(block: Block) -> bool:
     """Whether a block is only the outcome of a motion: "CARRIED"."""
     is_short = block.table is None and block.label is None and len(block.text) <= MAX_OUTCOME_CHARS
-    return is_short and any(one.outcome for one in find_results(block.text))
+    return is_short and is_outcome_line(block.text)
 
 
 def _ends_with_outcome(block: Block) -> bool:
@@ -95,14 +107,20 @@ def _ends_with_outcome(block: Block) -> bool:
 
 
 def names_movers(block: Block) -> bool:
-    """Whether a block starts a motion with its mover: "Moved by Councillor Ash"."""
-    return block.table is None and _MOVERS_FIRST.match(block.text) is not None and mentions_move(block.text)
-
-
-def _is_movers_line(block: Block) -> bool:
-    if len(block.text) > MAX_MOVERS_CHARS or not _moves(block):
+    """Whether a block starts a motion with its mover: "Moved by Councillor Ash", "Councillors Ash / Elm"."""
+    if block.table is not None:
         return False
-    return not block.emphasised or names_movers(block) or starts_with_person(block.text)  # not "Proposed Zoning"
+    if _MOVERS_FIRST.match(block.text) and mentions_move(block.text):
+        return True
+    parts = parts_of(block.text)
+    is_pair = Part.SLASH in parts and (Part.CUE in parts or starts_with_person(block.text.partition("/")[0]))
+    return is_pair or Part.MOVER in parts
+
+
+def _is_caption(block: Block) -> bool:
+    """Whether a block is only the caption or the serial number of a motion: "COUNCIL RESOLUTION 2031/10"."""
+    parts = parts_of(block.text) if block.emphasised and block.label is None else frozenset()
+    return Part.NAME not in parts and (Part.CUE in parts or {Part.CAPTION, Part.SERIAL} <= parts)
 
 
 def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
@@ -114,7 +132,7 @@ def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
         if index in outcomes or _ends_with_outcome(block):
             spans += [] if start is None else [range(start + 1, index)]
             start, has_wording = None, False
-        elif _is_movers_line(block):
+        elif len(block.text) <= MAX_MOVERS_CHARS and _moves(block):
             unclosed += has_wording
             start, has_wording = index, False
         elif _WORDING.match(block.text) and (start is not None or block.label is None):
@@ -123,27 +141,23 @@ def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
     return {index for span in spans for index in span} if is_habit else set()
 
 
-def serial_numbers(blocks: Sequence[Block]) -> dict[int, int]:
+def serial_numbers(blocks: Sequence[Block]) -> dict[int, Label]:
     """The serial number of each motion that has one, by position: "3. Moved by ...", then "4. Moved by ..."."""
-    numbers = {
-        index: integers[-1]
-        for index, block in enumerate(blocks)
-        if block.number is not None and names_movers(block) and (integers := integers_in(block.number.value))
-    }
-    steps = [after - before for before, after in pairwise(numbers.values())]
+    numbers = {index: block.number for index, block in enumerate(blocks) if block.number and names_movers(block)}
+    steps = [step_between(before, after) for before, after in pairwise(numbers.values())]
     return numbers if 2 * steps.count(1) > len(steps) > 1 else {}
 
 
 def return_serial_numbers(blocks: Sequence[Block]) -> None:
     """Move a motion's serial number from the title that it is printed beside to the movers under that title."""
     serials = serial_numbers(blocks)
-    last = 0
+    last: Label | None = None
     for index, (title, below) in enumerate(pairwise(blocks) if serials else ()):
         last = serials.get(index, last)
-        is_next = title.number is not None and title.number.value == str(last + 1) and index not in serials
-        if is_next and last and below.label is None and names_movers(below):
-            below.label, below.number, title.label, title.number = title.label, title.number, None, None
-            last += 1
+        is_next = last is not None and title.number is not None and step_between(last, title.number) == 1
+        if is_next and below.label is None and names_movers(below):
+            last = below.number = title.number
+            below.label, title.label, title.number = title.label, None, None
 
 
 def _table_of_contents(blocks: Sequence[Block], end: int) -> range:

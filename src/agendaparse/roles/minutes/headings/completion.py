@@ -14,7 +14,7 @@ from itertools import groupby, pairwise
 from operator import attrgetter
 
 from agendaparse.document import Block
-from agendaparse.grammar.debates.narrative import is_operative
+from agendaparse.grammar.debates.narrative import is_narrative, is_operative
 from agendaparse.grammar.numbers.heading_numbers import step_between
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.headings.business import MIN_LABEL_REPEATS, Business
@@ -113,7 +113,7 @@ def _step(before: HeadingCandidate, after: HeadingCandidate) -> int | None:
 def _without_lists(
     blocks: Sequence[Block], headings: Sequence[HeadingCandidate], business: Business
 ) -> list[HeadingCandidate]:
-    """Drop each further run of numbers that has no business, if it is inside an item or the other items have some."""
+    """Drop each further run of numbers that has no business, if it is inside an item or is a list after the last."""
     runs = _runs(blocks, [one for one in headings if one.number is not None])
     decided = business.under(map(_by_index, headings))
     main = max(runs, key=lambda run: (sum(one.index in decided for one in run), len(run)))
@@ -122,9 +122,20 @@ def _without_lists(
     for run in runs:
         is_inside = main[0].index < run[0].index and run[-1].index < main[-1].index
         is_list = run is not main and len(run) > 1 and not any(one.index in decided for one in run[:-1])
-        if is_list and (is_inside or (mostly_decided and run[0].index > main[-1].index)):
+        is_after = (
+            run[0].index > main[-1].index
+            and run[0].ordinal == 1
+            and (mostly_decided or not _has_narrative(blocks, run))
+        )
+        if is_list and (is_inside or is_after):
             dropped.update(map(_by_index, run))
     return [one for one in headings if one.index not in dropped]
+
+
+def _has_narrative(blocks: Sequence[Block], run: Sequence[HeadingCandidate]) -> bool:
+    """Whether what happened is told under several of some headings, as it is not in the rows of a table."""
+    sections = (blocks[one.index : following.index] for one, following in pairwise(run))
+    return sum(any(is_narrative(block.text) for block in section) for section in sections) >= len(run) // 3
 
 
 def _out_of_order(

@@ -24,6 +24,7 @@ from agendaparse.roles.outlines import (
     propose_by_style,
 )
 from agendaparse.roles.outlines.examples import propose_by_example
+from agendaparse.roles.outlines.series import MIN_CERTAIN_LENGTH
 from agendaparse.roles.readings import Choice, Reading
 
 AssignRoles = Callable[[list[Block], Set[int]], None]
@@ -51,9 +52,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     labelled = label([_copy(block) for block in blocks])
     by_rules = _proposal_of(labelled)
     is_listed = any(block.role is LISTED_ITEM for block in blocks)
-    challengers = (
-        [] if is_listed else [*propose_by_business(blocks, business), *_challengers(blocks, labelled, excluded)]
-    )
+    challengers = [] if is_listed else _challengers(blocks, labelled, business)
     if not is_listed and (subjects := _proposal_of(blocks).headings):
         unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
         challengers = _around_forms(blocks, subjects, _proposal_of(label(unmarked)), challengers)
@@ -123,9 +122,12 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
     return Proposal("rules", tuple(headings))
 
 
-def _challengers(blocks: Sequence[Block], labelled: Sequence[Block], excluded: Set[int]) -> list[Proposal]:
-    """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
+def _challengers(blocks: Sequence[Block], labelled: Sequence[Block], business: Business) -> list[Proposal]:
+    """The outlines that the business and the styles propose; `labelled` shows where the attendance is."""
     attendance = next((index for index, block in enumerate(labelled) if block.has_role(RoleName.ATTENDANCE_LABEL)), -1)
+    excluded = business.not_headings | business.numbered_paragraphs
+    by_business = list(propose_by_business(blocks, business))
+    is_numbered = any(len(one.headings) >= MIN_CERTAIN_LENGTH for one in by_business)
 
     def is_excluded(candidate: HeadingCandidate) -> bool:
         index = candidate.index
@@ -137,9 +139,9 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block], excluded: S
         lists_people = labelled[index].has_role(RoleName.ATTENDANCE_LABEL) and not _has_sentence(
             blocks[index : index + 2]
         )
-        return index <= attendance or lists_people or needs_number(candidate.title)
+        return is_numbered or index <= attendance or lists_people or needs_number(candidate.title)
 
-    return [*propose_by_style(blocks, is_excluded), *propose_by_example(blocks, is_excluded)]
+    return [*by_business, *propose_by_style(blocks, is_excluded), *propose_by_example(blocks, is_excluded)]
 
 
 def _has_sentence(blocks: Sequence[Block]) -> bool:

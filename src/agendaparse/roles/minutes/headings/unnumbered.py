@@ -70,7 +70,7 @@ def with_unnumbered_items(
         opening = _standing_items(blocks, labels[0] + 1, numbered[0].index) if labels else []
         added = [*opening, *_among_numbered(blocks, headings, start)]
         if opening or business.is_between(start, numbered[0].index):
-            outside = [*range(start, numbered[0].index), *range(numbered[-1].index + 1, len(blocks))]
+            outside = [*range(start, numbered[0].index), *range(business.first_after(numbered[-1].index), len(blocks))]
             added += _over_business(blocks, headings, outside, business)
     else:
         added = list(_over_business(blocks, headings, range(start or headings[0].index, len(blocks)), business))
