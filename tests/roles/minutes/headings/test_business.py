@@ -56,6 +56,8 @@ def test_numbers_restart_under_each_committee_and_template_labels_are_not_items(
     [
         (items("2.1 Mill Pond", "2.2 Hall Roof"), ["  2.1 Mill Pond", "  2.2 Hall Roof"]),
         (items("**1. Mill Pond**", "**2. Hall Roof**", text=TEXT), ["  1 Mill Pond", "  2 Hall Roof"]),
+        (items("**a) Mill Pond**", "**b) Hall Roof**"), ["  a Mill Pond", "  b Hall Roof"]),
+        (items("**a) Mill Pond**", "**b) Hall Roof**", text=TEXT), []),
         ("2.1 Mill Pond\n2.2 Hall Roof\n2.3 Lamps\n" + MOTION, []),
     ],
 )

@@ -31,6 +31,7 @@ _by_index = attrgetter("index")
 def propose_by_business(blocks: Sequence[Block], business: Business) -> Iterator[Proposal]:
     """Propose the numbered titles that have a motion or decision under them, whatever their style."""
     titles = [one for one in _numbered_titles(blocks, business) if one.index not in business.not_headings]
+    titles = [one for one in titles if not one.value.islower()]
     for form in dict.fromkeys(_form(blocks, one) for one in titles):
         alike = [one for one in titles if _form(blocks, one) == form]
         decided = business.under(map(_by_index, alike))
@@ -61,13 +62,13 @@ def with_numbered_items(
 def _numbered_titles(blocks: Sequence[Block], business: Business) -> list[HeadingCandidate]:
     """Every block that is a number and a title, whatever its style."""
     found = [
-        describe_heading(blocks, index)
+        replace(describe_heading(blocks, index), number=block.number, title=block.text)
         for index, block in enumerate(blocks)
         if block.number is not None and block.role is None and _is_title(block)
         if index in business.in_motions or index not in business.not_headings
     ]
     repeats = Counter(one.title for one in found)
-    return [one for one in found if one.number is not None and repeats[one.title] < MIN_LABEL_REPEATS]
+    return [one for one in found if repeats[one.title] < MIN_LABEL_REPEATS]
 
 
 def _is_title(block: Block) -> bool:
@@ -188,7 +189,7 @@ def _sub_items(
     decided: set[int],
     business: Business,
 ) -> Iterator[HeadingCandidate]:
-    """The titles under each item that extend its number, or that count from 1 directly under its heading."""
+    """The titles under each item that extend its number, or that are counted afresh."""
     for item, end in zip(items, [*map(_by_index, items[1:]), len(blocks)], strict=True):
         under = titles[bisect(titles, item.index, key=_by_index) : bisect(titles, end, key=_by_index)]
         parts = [
@@ -201,11 +202,22 @@ def _sub_items(
             yield from parts
         elif parts:
             yield from (one for one in parts if _is_emphasised_like(blocks, one, item, business))
-        elif under and under[0].index == item.index + 1 and _form(blocks, under[0]) == _form(blocks, item):
-            run = _runs(blocks, [one for one in under if one.style == under[0].style])[0]
-            has_text = all(one.index + 1 < end and not blocks[one.index + 1].emphasised for one in run)
-            if has_text and blocks[run[0].index].emphasised and run[0].number and run[0].number.parts == (1,):
+        elif under and under[0].number is not None and under[0].number.parts == (1,):
+            run = _runs(blocks, [one for one in under if _form(blocks, one) == _form(blocks, under[0])])[0]
+            if _are_sub_items(blocks, item, run, decided):
                 yield from (replace(one, level=1) for one in run)
+
+
+def _are_sub_items(
+    blocks: Sequence[Block], item: HeadingCandidate, run: Sequence[HeadingCandidate], decided: set[int]
+) -> bool:
+    """Whether titles that count from "1" or "a" under an item are business of their own, rather than subheadings."""
+    if not all(blocks[one.index].emphasised for one in run):
+        return False
+    if _form(blocks, run[0]) != _form(blocks, item):
+        return item.index not in decided and len(run) > 1 and all(one.index in decided for one in run)
+    below = (block for one in run for block in blocks[one.index + 1 : one.index + 2])
+    return run[0].index == item.index + 1 and not any(block.emphasised for block in below)
 
 
 def _is_emphasised_like(
