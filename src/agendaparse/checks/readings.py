@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sized
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
-from agendaparse.roles.outlines import is_plausible
+from agendaparse.roles.outlines import HeadingCandidate, is_plausible
 from agendaparse.roles.readings import Choice
 from agendaparse.split import Paper
 
@@ -20,7 +20,7 @@ NARROW_TITLE_MARGIN = 0.1  # the same for title blocks, where a main field score
 NAMES_SHOWN = 6
 
 
-def check_outline(choice: Choice[Sized] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
+def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
     """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` if two scored nearly alike."""
     if choice is None:
         return []

@@ -20,8 +20,10 @@ from agendaparse.roles.agenda.numbers import item_series, number_candidates, oth
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
 from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading, propose_by_style, score_outline
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
+from agendaparse.roles.outlines.scoring import MIN_PLAUSIBLE_SCORE
 from agendaparse.roles.readings import Choice, Reading, choose
 
+RULES = "rules"  # the source of the default reading
 PAGE_RANGES = 2.0  # the weight of an item that has a page range
 MIN_LEAD = 1.5  # by which an outline must beat the rules
 MIN_LEAD_OF_SUPERSET = 0.25  # the same for one that keeps every item of the rules
@@ -65,7 +67,7 @@ def choose_items(
     series = _without_other_lists(entries, series, names_part)
     if not _is_enough(entries, series, heading, supplement=supplement):
         series = _unnumbered(unnumbered_titles(entries, start, names_part))
-    rules = AgendaReading("rules", series)
+    rules = AgendaReading(RULES, series)
     rivals = {one.indices: one for one in _challengers(entries, start, rules, candidates, names_part)}
     by_example = propose_by_example(entries, lambda one: one.index < start)
     readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
@@ -201,6 +203,8 @@ def _scored(
     headings = tuple(describe_heading(entries, one.index, numbered=bool(one.value)) for one in reading.series)
     top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.ordinal.is_integer()]
     score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
+    if reading.source == RULES and headings and not reading.series[0].number:  # a list needs no text under its titles
+        score = max(score, MIN_PLAUSIBLE_SCORE)
     indices = sorted(reading.indices)
     own = (
         position

@@ -29,11 +29,13 @@ REPEATED_TITLE = -1.0  # a label such as "Reasons" recurs, a title does not
 NOTHING_UNDER = -1.0  # an unnumbered heading directly above the next is an entry in a list
 ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it differs from most headings
 
-MIN_SCORE = 1.0  # below this an outline is too weak to be used
+MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
 MIN_MARGIN = 0.5  # by which an outline from styles must beat the rules
 SHORTLIST_MARGIN = 1.0  # an outline that is further behind the best is not completed
 MIN_JUDGED_HEADINGS = 4
+MIN_PLAUSIBLE_SCORE = 0.5  # ten plain headings reach it with two usual titles
 MAX_IRREGULAR_SHARE = 0.25  # of the headings of an outline that may be misprinted
+MIN_RUN_IN_CHARS = 20  # of the text that follows a title in the same block
 MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 
 _FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
@@ -94,9 +96,15 @@ def choose_outline(
     return choose(map(completed, (choice.best, *others)), lead=MIN_MARGIN, key=_key)
 
 
-def is_plausible(reading: Reading[Sized]) -> bool:
-    """Whether an outline is better than none. A few headings score little even if they are right."""
-    return len(reading.value) < MIN_JUDGED_HEADINGS or reading.score >= MIN_SCORE
+def is_plausible(reading: Reading[Sequence[HeadingCandidate]]) -> bool:
+    """Whether an outline is better than none: it has some evidence, or its numbers count up whatever the titles are.
+
+    A few headings score little even if they are right, so they are not judged.
+    """
+    headings = reading.value
+    if len(headings) < MIN_JUDGED_HEADINGS or reading.score >= MIN_PLAUSIBLE_SCORE:
+        return True
+    return 2 * sum(continuity(a.number, b.number) > 0 for a, b in pairwise(headings)) >= len(headings)
 
 
 def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], *, is_usual_title: TitleTest) -> float:
@@ -179,10 +187,15 @@ class _Scorer:
         if not headings:
             return 0.0
         evidence = _sequence_evidence(headings) + self._title_evidence(headings) + self._style_evidence(headings)
-        evidence += NOTHING_UNDER * sum(not a.number and b.index == a.index + 1 for a, b in pairwise(headings))
+        evidence += NOTHING_UNDER * sum(not a.number and self._is_empty(a, b) for a, b in pairwise(headings))
         if self._with_business is not None:
             evidence += OWN_BUSINESS * len(self._with_business(one.index for one in headings))
         return evidence / math.sqrt(len(headings)) * (1 + self._span(headings)) / 2
+
+    def _is_empty(self, heading: HeadingCandidate, following: HeadingCandidate) -> bool:
+        """Whether a heading has no text before the next, in a block of its own or after its title."""
+        length = self._offsets[heading.index + 1] - self._offsets[heading.index]
+        return following.index == heading.index + 1 and length < len(heading.title) + MIN_RUN_IN_CHARS
 
     def _title_evidence(self, headings: Sequence[HeadingCandidate]) -> float:
         counts = Counter(one.title for one in headings if one.title)
