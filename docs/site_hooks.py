@@ -18,7 +18,8 @@ from agendaparse import models
 
 README = Path(__file__).parents[1] / "README.md"
 QUERY_CLASSES = (
-    "search.Hit", "citations.Citation", "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
+    "search.SearchResults", "search.ItemHits", "search.Hit",
+    "citations.Citation", "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
     "tables.TableReader", "people.ArchivedPerson", "people.Mention", "history.RagHistory", "history.RagPoint",
 )  # fmt: skip
 LINK = re.compile(r"(!?\[([^\]]*)\])\(([^)#:]+)(#[^)]*)?\)")  # a link to another file of the repository

@@ -16,7 +16,7 @@ from agendaparse.archive.query.history import RagHistory, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import ArchivedPerson, find_people
 from agendaparse.archive.query.results import NotebookDisplay
-from agendaparse.archive.query.search import Hit, SearchIndex
+from agendaparse.archive.query.search import Hit, SearchIndex, SearchResults
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.storage.folder import Store
@@ -167,7 +167,7 @@ class Archive(NotebookDisplay):
         limit: int = 20,
         since_run: bool = False,
         progress: Callable[[int, int], None] | None = None,
-    ) -> list[Hit]:
+    ) -> SearchResults:
         """Search all the text of the archive.
 
         The first search makes an index beside the archive (in the user's cache folder when it is on another
@@ -186,7 +186,8 @@ class Archive(NotebookDisplay):
             progress: Called while the index is built, with the number of chunks done and the total.
 
         Returns:
-            The hits, best first, each with its agenda item and page.
+            A list of hits, each with its agenda item and page. Decisions and titles come first. Its `by_item` groups
+            the hits, and `more` counts those beyond the limit.
 
         Raises:
             UsageError: There is nothing to search for, the kind is unknown, or an argument is too long.

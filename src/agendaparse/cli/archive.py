@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+import textwrap
 from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Final, Literal
@@ -38,7 +39,7 @@ from agendaparse.errors import UsageError
 if TYPE_CHECKING:
     import duckdb
 
-    from agendaparse.archive.query.search import Hit
+    from agendaparse.archive.query.search import Hit, ItemHits
     from agendaparse.exporters.rowsets import Rowset
 
 
@@ -115,7 +116,7 @@ def search(
         typer.Option("--review", metavar="PATH", help="Write a review page that opens at the first hit."),
     ] = None,
 ) -> None:
-    """Search an archive's text. Each hit gives its agenda item and page.
+    """Search an archive's text. Decisions come first, and hits are grouped by item.
 
     \b
     Examples:
@@ -146,9 +147,11 @@ def search(
                 rows = ([str(hit.citation), *(getattr(hit, name) for name in _HIT_COLUMNS[1:])] for hit in hits)
                 write_rows(stream, _HIT_COLUMNS, rows, output_format)
         elif hits:
-            target.write("".join(_hit_text(hit, bold=target.on_terminal) for hit in hits))
+            target.write("".join(_item_text(item, bold=target.on_terminal) for item in hits.by_item))
         if not hits:
             typer.echo("agendaparse: no matches.", err=True)
+        elif hits.more:
+            typer.echo(f"agendaparse: {hits.more:,} more not shown; raise --limit or narrow the search.", err=True)
 
 
 def export(
@@ -261,16 +264,22 @@ def _rows(batch: Any) -> Iterable[tuple[Any, ...]]:
     return zip(*(column.to_pylist() for column in batch.columns), strict=True)
 
 
-def _hit_text(hit: Hit, *, bold: bool) -> str:
-    meeting = ", ".join(str(part) for part in dict.fromkeys((hit.council, hit.committee, hit.date)) if part)
+def _item_text(item: ItemHits, *, bold: bool) -> str:
+    """The best hit of an item under the name of its meeting, and the others indented below it."""
+    best, *others = item.hits
+    meeting = ", ".join(str(part) for part in dict.fromkeys((best.council, best.committee, best.date)) if part)
+    context = (meeting or "No meeting named", f"item {best.agenda_item}" if best.agenda_item else None)
+    below = "".join(_hit_text(hit, (), bold=bold) for hit in others)
+    more = f"{item.more:,} more in this item\n" if item.more else ""
+    return f"{_hit_text(best, context, bold=bold)}{textwrap.indent(below + more, '  ')}\n"
+
+
+def _hit_text(hit: Hit, context: Iterable[str | None], *, bold: bool) -> str:
     heading = " ".join(part for part in (hit.number, hit.title if hit.title != hit.text else None) if part)
-    item = f"item {hit.agenda_item}" if hit.agenda_item else None
-    heading = "" if item and heading == hit.agenda_item else heading
-    about = escape_controls(
-        " · ".join(part for part in (meeting or "No meeting named", item, hit.kind, heading) if part)
-    )
+    heading = "" if heading == hit.agenda_item else heading
+    about = escape_controls(" · ".join(part for part in (*context, hit.kind, heading) if part))
     rest = escape_controls(f"  {hit.snippet}\n  {hit.citation}")
-    return f"{typer.style(about, bold=True) if bold else about}\n{rest}\n\n"
+    return f"{typer.style(about, bold=True) if bold else about}\n{rest}\n"
 
 
 def _as_data(hit: Hit) -> dict[str, Any]:

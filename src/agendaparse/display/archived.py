@@ -14,7 +14,7 @@ from agendaparse.archive.query.history import RagHistory
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.people import ArchivedPerson
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
-from agendaparse.archive.query.search import Hit
+from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.reader import Archive
 from agendaparse.display.parts import ATTENDED, DECISIONS, StatusCell, joined, page_name
 from agendaparse.display.status import status_word
@@ -22,6 +22,7 @@ from agendaparse.display.tables import collapsible, markup, table
 from agendaparse.models.rag import RagStatus
 
 MAX_TEXT_CHARS = 400  # shown in a table cell
+_HIT_COLUMNS = ("date", "body", "kind", "text", "page")
 
 
 def to_html(value: NotebookDisplay) -> str:
@@ -51,8 +52,6 @@ def _archive(archive: Archive) -> HtmlElement:
 def _listing(found: ResultList) -> HtmlElement:  # type: ignore[type-arg]
     if not found:
         return E.p("Nothing was found.")
-    if isinstance(found[0], Hit):
-        return table(("date", "body", "kind", "text", "page"), [_hit(hit) for hit in found])
     if isinstance(found[0], ArchivedPerson):
         heading = ("name", "council", "committees", "meetings", "first", "last")
         return table(heading, [_person_row(person) for person in found])
@@ -60,8 +59,24 @@ def _listing(found: ResultList) -> HtmlElement:  # type: ignore[type-arg]
 
 
 @_view.register
+def _search_results(found: SearchResults) -> HtmlElement:
+    """Hits grouped by item. Each has its index in the list, and only the first of an item names the meeting."""
+    if not found:
+        return E.p("Nothing was found.")
+    indexes = {id(hit): str(index) for index, hit in enumerate(found)}
+    rows: list[Sequence[HtmlElement | str | None]] = []
+    for (best, *others), more in found.by_item:
+        rows.append((indexes[id(best)], *_hit(best)))
+        rows += [(indexes[id(hit)], None, None, *_hit(hit)[2:]) for hit in others]
+        if more:
+            rows.append((None, None, None, None, E.div({"class": "faint"}, f"{more:,} more in this item"), None))
+    note = [E.p(f"{found.more:,} more not shown; raise the limit or narrow the search.")] if found.more else []
+    return E.div(table(("", *_HIT_COLUMNS), rows), *note)
+
+
+@_view.register
 def _one_hit(hit: Hit) -> HtmlElement:
-    return table(("date", "body", "kind", "text", "page"), [_hit(hit)])
+    return table(_HIT_COLUMNS, [_hit(hit)])
 
 
 def _hit(hit: Hit) -> Sequence[HtmlElement | str | None]:

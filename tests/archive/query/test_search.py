@@ -13,12 +13,14 @@ from hypothesis import strategies as st
 
 import agendaparse
 from agendaparse import UsageError
+from agendaparse import models as m
 from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.query.search import to_query
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import json_name, open_store
 from tests.archive import small
 from tests.cli.commands import run
+from tests.text.papers import block, table_block
 
 
 def test_words_match_in_any_inflection_and_cite_their_page(archive: Archive) -> None:
@@ -137,3 +139,42 @@ def test_search_command(folder: str) -> None:
     assert data[0]["citation"]["text"].endswith("printed page 9 (PDF page 11)")
     nothing = run("search", folder, "zebra")
     assert (nothing.exit_code, nothing.stdout) == (0, "")
+
+
+@pytest.fixture(scope="module")
+def ferry_archive(tmp_path_factory: pytest.TempPathFactory) -> str:
+    """One long resolution, and an appendix that names its subject in a table and in twelve short paragraphs."""
+    decided = f"that the harbour ferry be kept, {'and that its fares be reviewed in the spring, ' * 3}as proposed."
+    item = m.MinuteItem(number="4", title="Budget", resolutions=(m.Resolution(kind="resolved", text=decided),))
+    minutes = m.Minutes(council=small.ELMBURY, committee=small.CABINET, date=small.DAYS[0], items=(item,))
+    blocks = (
+        table_block(("Harbour ferry",), (("12",),)),
+        *(block(f"The harbour ferry carried {'very ' * count}few people.") for count in range(12)),
+        *(block(f"Survey {count} of the quay found no damage to its walls or to its steps.") for count in range(30)),
+    )
+    appendix = m.AgendaPack(
+        source=m.Source(name="appendix.pdf", sha256="a" * 64),
+        sections=(m.Section(kind="appendix", title="Surveys", first_page=1, last_page=1, blocks=blocks),),
+    )
+    store = open_store(tmp_path_factory.mktemp("ferry"), create=True)
+    small.add(store, "c1", [appendix, small.pack("pack.pdf", small.CABINET, small.DAYS[1], earlier_minutes=(minutes,))])
+    return store.url
+
+
+def test_the_decision_comes_first_and_the_other_hits_are_counted(ferry_archive: str) -> None:
+    with agendaparse.open_archive(ferry_archive) as opened:
+        hits, everything = opened.search("harbour ferry", limit=3), opened.search("harbour ferry")
+    assert [hit.kind for hit in hits] == ["resolution", "appendix", "appendix"]
+    assert [(len(item.hits), item.more) for item in hits.by_item] == [(1, 0), (2, 11)]
+    assert (hits.more, len(everything), everything.more) == (11, 14, 0)
+    assert hits == everything[:3]
+    assert "11 more in this item" in hits._repr_html_()
+
+
+def test_the_command_groups_hits_by_item(ferry_archive: str) -> None:
+    found = run("search", ferry_archive, "harbour ferry", "--limit", "3")
+    decision, appendix = found.stdout.strip().split("\n\n")
+    assert "resolution" in decision.splitlines()[0]
+    assert appendix.count("appendix.pdf") == 2
+    assert appendix.endswith("\n  11 more in this item")
+    assert "11 more not shown" in found.stderr

@@ -7,17 +7,15 @@ is read from the Parquet files. The index is only a cache: if it is deleted, the
 from __future__ import annotations
 
 import datetime as dt
-import hashlib
-import os
+import json
 import sqlite3
 import sys
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+import zlib
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property, lru_cache
+from functools import cached_property
 from itertools import islice
-from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -27,8 +25,8 @@ from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.names import name_patterns
 from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
+from agendaparse.archive.query.search_file import index_path, make_tables, open_index, transaction
 from agendaparse.archive.query.tables import Tables
-from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import chunk_since
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.errors import SourceError, UsageError
@@ -36,19 +34,21 @@ from agendaparse.grammar import lazy_regex as regex
 
 MAX_QUERY_CHARS: Final = 1000
 _MAX_FETCH: Final = 10_000  # matches read from the index at once
-_VERSION: Final = 2
 _ROW_BITS: Final = 32  # a row id is the chunk's number, followed by this many bits for the row's index
 _SNIPPET_CHARS: Final = 160
-# `settings` has the meetings, and `places` the meeting and kind of each row of `paragraphs`.
-_SCHEMA: Final = f"""
-create table chunks (number integer primary key, name text unique);
-create table settings (
-    id integer primary key, council text, committee text, date text, unique (council, committee, date)
-);
-create table places (id integer primary key, setting integer not null references settings (id), kind text not null);
-create virtual table words using fts5 (title, text, content = '', tokenize = 'porter unicode61 remove_diacritics 2');
-pragma user_version = {_VERSION};
-"""
+
+# BM25 scores a bare label about twice as high as a paragraph with the same words, so a decision needs more than that.
+_KIND_WEIGHTS: Final = {"resolution": 4.0, "motion": 2.5, "recommendation": 2.0, "table": 0.6}
+_TITLE_WEIGHT: Final = 2.0  # of the title of an item or a report
+_TITLED_KINDS: Final = ("agenda_item", "minute", "report")
+_SAME_ITEM_PENALTY: Final = 0.25  # added to the divisor of a score for each better hit of the same item
+_INDEXED_COLUMNS: Final = (
+    "id", "record", "kind", "title", "text", "pack", "item_id", "item_title", "council", "committee", "meeting_date",
+)  # fmt: skip
+_MATCHES: Final = (
+    "words join paragraphs on paragraphs.id = words.rowid join parts on parts.id = paragraphs.part "
+    f"join chunks on chunks.number = words.rowid >> {_ROW_BITS}"
+)
 _TERM = regex.compile(
     r"""(?x)
     (?P<not> (?<!\S)- )?                                        # -leisure
@@ -79,6 +79,7 @@ class Hit(NotebookDisplay):
         words: The words searched for, for highlighting.
         agenda_item: Number of its agenda item. In minutes, the item that the minute names, if any.
         item_title: Title of its agenda item or minute.
+        item_id: The item of business that it belongs to, if that is known.
     """
 
     kind: str
@@ -95,6 +96,7 @@ class Hit(NotebookDisplay):
     words: tuple[str, ...]
     agenda_item: str | None = None
     item_title: str | None = None
+    item_id: str | None = None
 
     @property
     def snippet(self) -> str:
@@ -107,14 +109,47 @@ class Hit(NotebookDisplay):
         return f"{'… ' * (start > 0)}{' '.join(self.text[start:end].split())}{' …' * (end < len(self.text))}"
 
 
+class ItemHits(NamedTuple):
+    """The hits in one item of business, or in one paper that belongs to no item.
+
+    Attributes:
+        hits: Those that the search returned, best first.
+        more: The number of other texts in it that match.
+    """
+
+    hits: tuple[Hit, ...]
+    more: int
+
+
+class SearchResults(ResultList[Hit]):
+    """The hits of a search, best first.
+
+    Attributes:
+        by_item: The same hits grouped by item, in the order of each item's best hit.
+        more: The number of matches beyond the limit. A text that an item has several times counts once.
+    """
+
+    def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
+        """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
+        super().__init__(hits)
+        groups: dict[str, list[Hit]] = {}
+        for hit in self:
+            groups.setdefault(_item_key(hit.item_id, hit.citation.pack, hit.item_title), []).append(hit)
+        more = {
+            item: count - len({hit.text for hit in groups.get(item, ())}) for item, count in (matches or {}).items()
+        }
+        self.by_item = tuple(ItemHits(tuple(group), more.get(item, 0)) for item, group in groups.items())
+        self.more = sum(more.values())
+
+
 class SearchIndex:
     """The full-text index of one archive."""
 
     def __init__(self, tables: Tables) -> None:
         """Open the index, or make an empty one."""
         self._tables, self._store = tables, tables.catalogue.store
-        self.path = _index_path(self._store)
-        self._db = _open_index(self.path)
+        self.path = index_path(self._store)
+        self._db = open_index(self.path)
 
     def close(self) -> None:
         """Close the index."""
@@ -133,12 +168,12 @@ class SearchIndex:
         """
         wanted = self._tables.catalogue.chunks_with("paragraphs")
         if self._indexed_chunks().difference(wanted):
-            with _transaction(self._db):
+            with transaction(self._db):
                 self._remove_chunks(self._indexed_chunks().difference(wanted))  # another search may have been quicker
         missing = [chunk for chunk in wanted if chunk not in self._indexed_chunks()]
         for done, chunk in enumerate(missing, 1):
             try:
-                with _transaction(self._db):
+                with transaction(self._db):
                     if chunk not in self._indexed_chunks():  # another process may have been quicker
                         self._add_chunk(chunk)
             except sqlite3.OperationalError as error:
@@ -150,13 +185,13 @@ class SearchIndex:
         """Drop the rows of replaced chunks. Their words stay until they are the majority; then the index is rebuilt."""
         total, current = self._db.execute("select count(*), count(name) from chunks").fetchone()
         if 2 * (current - len(replaced)) < total:
-            for table in ("words", "places", "settings", "chunks"):
+            for table in ("words", "paragraphs", "parts", "chunks"):
                 self._db.execute(f"drop table {table}")
-            _make_tables(self._db)
+            make_tables(self._db)
             return
         for name in replaced:
             (number,) = self._db.execute("select number from chunks where name = ?", [name]).fetchone()
-            self._db.execute("delete from places where id >> ? = ?", [_ROW_BITS, number])
+            self._db.execute("delete from paragraphs where id >> ? = ?", [_ROW_BITS, number])
             self._db.execute("update chunks set name = null where number = ?", [number])
 
     def search(
@@ -170,34 +205,43 @@ class SearchIndex:
         kind: str | None = None,
         limit: int = 20,
         added: dt.datetime | None = None,
-    ) -> list[Hit]:
+    ) -> SearchResults:
         """Search; see `Archive.search`. With `added`, search only the papers added at or after that time."""
         if kind is not None and kind not in TEXT_KINDS:
             raise UsageError(f"Unknown kind of text: {kind[:40]!r}.", remedy=f"Use one of: {', '.join(TEXT_KINDS)}.")
         query, terms = to_query(words)
         filters = {"date >=": since, "date <=": until, "kind =": kind, "chunks.name >=": added and chunk_since(added)}
         conditions = [
-            ("words match", query),
-            *(("council regexp", pattern) for pattern in name_patterns(council)),
-            *(("committee regexp", pattern) for pattern in name_patterns(committee)),
-            *((condition, str(value)) for condition, value in filters.items() if value is not None),
+            ("words match ?", query),
+            *(("council regexp ?", pattern) for pattern in name_patterns(council)),
+            *(("committee regexp ?", pattern) for pattern in name_patterns(committee)),
+            *((f"{condition} ?", str(value)) for condition, value in filters.items() if value is not None),
         ]
-        hits = self._ranked_hits(conditions, terms, limit)
         if added is not None:
-            new_packs = {row["pack"] for row in self._tables["files"].filter(pc.field("added") >= added).rows("pack")}
-            hits = (hit for hit in hits if hit.citation.pack in new_packs)
-        return ResultList(islice(_without_repeats(hits), max(0, min(limit, sys.maxsize))))
+            packs = self._tables["files"].filter(pc.field("added") >= added).to_arrow("pack")["pack"].to_pylist()
+            conditions.append(("pack in (select value from json_each(?))", json.dumps(packs)))
+        source = f"{_MATCHES} where {' and '.join(condition for condition, _ in conditions)}"
+        values = [value for _, value in conditions]
+        ranked = _without_repeats(self._ranked_hits(source, values, terms, limit))
+        hits = list(islice(ranked, max(0, min(limit, sys.maxsize))))
+        if next(ranked, None) is None:
+            return SearchResults(hits)
+        counts = self._db.execute(f"select item, count(distinct checksum) from {source} group by item", values)
+        return SearchResults(hits, dict(counts))
 
-    def _ranked_hits(self, conditions: Sequence[tuple[str, str]], terms: tuple[str, ...], limit: int) -> Iterator[Hit]:
-        """Yield the matches, best first. On a tie, a preferred record comes before its copies."""
-        # A match in the text has twice the weight of a match in its title.
+    def _ranked_hits(self, source: str, values: Sequence[str], terms: tuple[str, ...], limit: int) -> Iterator[Hit]:
+        """Yield the matches, best first. On a tie, a preferred record comes before its copies.
+
+        A match in the text has twice the weight of a match in its title. Each further hit of an item scores less, so
+        that one long paper does not fill the results.
+        """
+        # `limit -1` keeps SQLite from merging the two queries; `bm25` does not work beside a window function.
+        scores = f"select words.rowid as id, item, weight * bm25(words, 0.5, 1.0) as score from {source} limit -1"
+        better = "(dense_rank() over (partition by item order by score) - 1)"
         matches = self._db.execute(
-            "select words.rowid, bm25(words, 0.5, 1.0) as score from words join places on places.id = words.rowid "
-            f"join settings on settings.id = places.setting join chunks on chunks.number = words.rowid >> {_ROW_BITS} "
-            f"where {' and '.join(f'{condition} ?' for condition, _ in conditions)} order by score, words.rowid",
-            [value for _, value in conditions],
+            f"select id, score / (1 + {_SAME_ITEM_PENALTY} * {better}) from ({scores}) order by 2, id", values
         )
-        while batch := matches.fetchmany(min(max(limit, 1), _MAX_FETCH)):
+        while batch := matches.fetchmany(min(2 * max(limit, 1), _MAX_FETCH)):  # some will be repeats
             yield from sorted(self._read_hits(batch, terms), key=lambda hit: (-hit.score, self._is_in_copy(hit)))
 
     @cached_property
@@ -214,26 +258,24 @@ class SearchIndex:
     def _add_chunk(self, chunk: str) -> None:
         number = self._db.execute("insert into chunks (name) values (?)", [chunk]).lastrowid
         assert number is not None
-        columns = ("kind", "title", "text", "council", "committee", "meeting_date")
-        part = read_part(self._store, "paragraphs", chunk, columns)
-        places: list[tuple[int, int, str]] = []
+        paragraphs: list[tuple[int, int, str, float, int]] = []
         texts: list[tuple[int, str | None, str]] = []
-        known: dict[tuple[str | None, ...], int] = {}
-        for index, row in enumerate(part.to_pylist()):
-            date = row["meeting_date"].isoformat() if row["meeting_date"] else None
-            meeting = (row["council"] or "", row["committee"] or "", date or "")
-            if meeting not in known:
-                known[meeting] = self._meeting_id(meeting)
+        known: dict[tuple[str, ...], int] = {}
+        for index, row in enumerate(read_part(self._store, "paragraphs", chunk, _INDEXED_COLUMNS).to_pylist()):
+            meeting = (str(row[name] or "") for name in ("council", "committee", "meeting_date"))
+            part = (row["pack"], _item_key(row["item_id"], row["pack"], row["item_title"]), *meeting)
+            if part not in known:
+                known[part] = self._part_id(part)
             row_id = number << _ROW_BITS | index
-            places.append((row_id, known[meeting], row["kind"]))
+            paragraphs.append((row_id, known[part], row["kind"], _weight(row), zlib.crc32(row["text"].encode())))
             # A text that equals its title is indexed once, so that it does not score twice.
             texts.append((row_id, row["title"] if row["title"] != row["text"] else None, row["text"]))
-        self._db.executemany("insert into places values (?, ?, ?)", places)
+        self._db.executemany("insert into paragraphs values (?, ?, ?, ?, ?)", paragraphs)
         self._db.executemany("insert into words (rowid, title, text) values (?, ?, ?)", texts)
 
-    def _meeting_id(self, values: tuple[str, str, str]) -> int:
-        self._db.execute("insert or ignore into settings (council, committee, date) values (?, ?, ?)", values)
-        found = "select id from settings where council = ? and committee = ? and date = ?"
+    def _part_id(self, values: tuple[str, ...]) -> int:
+        self._db.execute("insert or ignore into parts values (null, ?, ?, ?, ?, ?)", values)
+        found = "select id from parts where (pack, item, council, committee, date) = (?, ?, ?, ?, ?)"
         number: int = self._db.execute(found, values).fetchone()[0]
         return number
 
@@ -251,6 +293,16 @@ class SearchIndex:
         files = cited_files(self._tables.catalogue, {row["pack"] for row in rows.values()})
         for row_id, score in found:
             yield from_row(Hit, rows[row_id], files, score=-score, words=terms)
+
+
+def _item_key(item_id: str | None, pack: str, item_title: str | None) -> str:
+    """What hits are grouped by: the linked item, or else the item or paper within its file."""
+    return item_id or f"{pack}|{item_title or ''}"
+
+
+def _weight(row: Mapping[str, Any]) -> float:
+    is_title = row["kind"] in _TITLED_KINDS and row["id"] == f"{row['record']}/text"  # the record's own row
+    return _TITLE_WEIGHT if is_title else _KIND_WEIGHTS.get(row["kind"], 1.0)
 
 
 def _without_repeats(hits: Iterable[Hit]) -> Iterator[Hit]:
@@ -315,68 +367,3 @@ def _stem_pattern(word: str) -> regex.Pattern[str]:
     """A pattern for words with the same rough stem, so that "centre" also highlights "centres"."""
     stem = word if len(word) < 5 else word[: max(4, len(word) - 3)]
     return regex.compile(rf"(?<!\p{{L}}){regex.escape(stem)}\p{{L}}*", regex.IGNORECASE)
-
-
-def _index_path(store: Store) -> Path:
-    """The index's path: in the archive if that is local and writable, else in the user's cache folder."""
-    local = store.local
-    if local is not None and os.access(local, os.W_OK):
-        return local / "cache" / f"search-{_VERSION}.sqlite"
-    home = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    name = hashlib.sha256(store.url.encode()).hexdigest()[:16]
-    return home / "agendaparse" / f"{name}-search-{_VERSION}.sqlite"
-
-
-def _open_index(path: Path) -> sqlite3.Connection:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    try:
-        return _connect(path)
-    except sqlite3.DatabaseError:
-        _remove(path)
-    try:
-        return _connect(path)
-    except sqlite3.OperationalError as error:
-        raise SourceError.for_writing(path, error) from error
-
-
-def _connect(path: Path) -> sqlite3.Connection:
-    db = sqlite3.connect(path, timeout=300, isolation_level=None, check_same_thread=False)  # closed by any thread
-    db.create_function("regexp", 2, _matches, deterministic=True)
-    try:
-        db.execute("pragma synchronous = normal")
-        with _transaction(db):
-            if not db.execute("pragma user_version").fetchone()[0]:
-                _make_tables(db)
-    except sqlite3.DatabaseError:
-        db.close()
-        raise
-    return db
-
-
-def _make_tables(db: sqlite3.Connection) -> None:
-    for statement in _SCHEMA.strip().split(";\n"):
-        db.execute(statement)
-
-
-@lru_cache(maxsize=10_000)  # an archive has few distinct names
-def _matches(pattern: str, name: str) -> bool:
-    return regex.compile(pattern, regex.IGNORECASE).search(name) is not None
-
-
-def _remove(path: Path) -> None:
-    for ending in ("", "-journal", "-wal", "-shm"):
-        with suppress(FileNotFoundError):
-            path.with_name(path.name + ending).unlink()
-
-
-@contextmanager
-def _transaction(db: sqlite3.Connection) -> Iterator[None]:
-    """Run a block as one write transaction."""
-    db.execute("begin immediate")
-    try:
-        yield
-    except BaseException:
-        if db.in_transaction:  # SQLite has already rolled back if the disk is full
-            db.execute("rollback")
-        raise
-    db.execute("commit")
