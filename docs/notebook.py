@@ -18,9 +18,9 @@ from fixtures.archive import make
 NOTEBOOK = Path(__file__).with_suffix(".ipynb")
 
 
-def run(folder: Path, samples: Path) -> NotebookNode:
-    """Run the notebook in a folder, on some of the sample packs. A failing cell raises an error."""
-    shutil.copytree(samples / "larkholme", folder / "packs")
+def run(folder: Path, papers: Path) -> NotebookNode:
+    """Run the notebook in a folder, on a copy of some papers. A failing cell raises an error."""
+    shutil.copytree(papers, folder / "packs")
     notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:
@@ -43,5 +43,5 @@ def _reduce_colours(picture: str) -> str:
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
         make(Path(scratch, "samples"))
-        nbformat.write(run(Path(scratch), Path(scratch, "samples")), NOTEBOOK)
+        nbformat.write(run(Path(scratch), Path(scratch, "samples/larkholme")), NOTEBOOK)
     print(f"{NOTEBOOK} ({NOTEBOOK.stat().st_size // 1024} kB)")
