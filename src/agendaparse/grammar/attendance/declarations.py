@@ -14,9 +14,9 @@ from agendaparse.grammar.sentences import sentences
 
 _VERB = regex.compile(
     r"""(?ix) \b (?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}
-    (?: declar(?:ed|es|ing) | disclosed | advised | stated | announced | indicated | informed | expressed | registered
-      | reported | explained | noted | confirmed | said | mentioned | highlighted | clarified | intimated | notified
-      | pointed\s+out | placed\s+on\s+record | gave\s+notice\s+of | wished\s+to\s+declare
+    (?: declar(?:ed|es|ing) | disclose[ds] | advised | stated | announced | indicated | informed | expressed
+      | registered | reported | explained | noted | confirmed | said | mentioned | highlighted | clarified | intimated
+      | notified | pointed\s+out | placed\s+on\s+record | gave\s+notice\s+of | wished\s+to\s+declare
       | (?:referred\s+to | reminded\s+(?:the\s+)?\p{L}+\s+of) (?=\s+(?:his|her)\s)  # "referred to his interest"
       | ddatgan | datganodd | datganwyd | gwnaeth (?=\s.*\bddatganiad)
       | made (?=\s+an?\s+(?:[\p{L}-]+\s+){0,2}(?:declaration|disclosure|transparency\s+statement))
@@ -25,7 +25,7 @@ _VERB = regex.compile(
     ) \b"""
 )
 _STRONG_VERB = regex.compile(
-    r"\b(?:declar(?:ed|es|ing)|disclosed|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
+    r"\b(?:declar(?:ed|es|ing)|disclose[ds]|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
 )
 _WELSH_INTEREST = "[bf]uddian|d?diddordeb|[cg]ysylltiad|[cg]yswllt"
 _INTEREST = regex.compile(

@@ -217,7 +217,7 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
         return None
     if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
         return None
-    if _STATUS_WORDS.isdisjoint(words) or "public" in words:
+    if _STATUS_WORDS.isdisjoint(words) or "public" in words or "was" in words:  # "Member Ash was absent"
         return None
     kind = "also_present" if _BY_RIGHT.search(match["label"]) else _kind([one for one in words if one in _VOCABULARY])
     return (kind, match.end()) if kind is not None else None

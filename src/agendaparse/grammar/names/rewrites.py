@@ -63,6 +63,7 @@ _PARTY = r"(?i:Conservatives?|Labour|Liberal\s+Democrats?|Independent)"
 
 _REWRITES = (
     _rewrite(",", r",\s*,", ","),
+    _Rewrite((" | ",), regex.compile(r" \| "), "\t"),  # between the cells of a row
     _rewrite("*|†|‡", r"[*†‡]+", ""),  # refers to a footnote
     _rewrite("(s)|(S)", rf"(?i)\b({CLLR})\(s\)", lambda match: MEMBER_TITLES.get(match[1], f"{match[1]}s")),
     _rewrite(  # "Councillors A Ash B Elm C Fir"
@@ -148,6 +149,7 @@ _REWRITES = (
         ", ",
     ),
     _rewrite(".", r"(?<=(?<![\p{L}.])(?:(?:Ll|Rh|\p{Lu})\.){1,3}) (?=\p{Lu}[\p{L}'’]{2})", " "),  # "A.Ash, B.Elm"
+    _rewrite("Members ", r"(?<=[,;][ ]) Members[ ] (?=\p{Lu}\.?[ ]\p{Lu})", ""),  # "Mayor Ash, Members B Elm, ..."
     _rewrite("Messrs|PCs", r"\b (?: Messrs\.?\s+(?=\p{Lu}\.?\s) | PCs\s+(?=\p{Lu}) )", ""),  # plural honorifics
     _rewrite(  # "Ann Ash AA, Bo Elm NHS"
         " ",

@@ -259,9 +259,9 @@ def _add_row(
 
 def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[TextCell]) -> bool:
     """Whether a cell names members. A name without a title must be in the list's style and be no signature."""
-    if not section.people(cell):
+    if not (people := section.people(cell)):
         return False
-    if is_certain_member(cell.text):
+    if is_certain_member(cell.text) or (section.rows and people[0].office and starts_with_person(cell.text)):
         return True
     if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box, SAME_EDGE) for one in below[:1]):
         return False

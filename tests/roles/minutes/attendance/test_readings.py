@@ -40,7 +40,9 @@ def warnings(pack):
         ("Attendees:\nAnn Ash\nHazel Moor\nBo Elm\nAlder Health Trust\nCy Fir\nBirch City Council", "present: Ann Ash / Bo Elm / Cy Fir"),
         ("Present:\nAnn Ash, Birch City Council\nBo Elm, Hazel Moor\nCy Fir, Department for Transport\nApologies:\nHal Box, Larch Spruce", "present: Ann Ash / Bo Elm / Cy Fir | apologies: Hal Box"),
         ("Attendance\n|Name|Organisation|Present|\n|-|-|-|\n|Ann Ash|Hazel Moor|Yes|\n|Bo Elm|Birch Rowan|Yes|\n|Cy Fir|Alder Trust|No|", "present: Ann Ash / Bo Elm | absent: Cy Fir"),
+        ("Present:\nAnn Ash (AA) | Chair\nBo Elm (BE) | Hazel Moor", "present: Ann Ash* / Bo Elm"),
         # Wording
+        ("## 1. Roll Call\nCouncil Members Ash, Elm and Fir were present. Council Member Box was absent.", "present: Ash / Elm / Fir | absent: Box"),
         (PRESENT + "Regrets: Cr Box\nLeave of absence: Cr Yew\nAbsent without apologies: Cr Oak", THREE + " | apologies: Box / Yew | absent: Oak"),
         (PRESENT + "Administration Present: T. Reed, City Manager\nSecretariat: Ida Moss\nInvited: Kit Lowe", THREE + " | officer: T. Reed / Ida Moss | also_present: Kit Lowe"),
         ("Present: 3 - Ann Ash, Bo Elm and Cy Fir\nExcused: 1 - Hal Box", "present: Ann Ash / Bo Elm / Cy Fir | apologies: Hal Box"),
@@ -49,6 +51,7 @@ def warnings(pack):
         ("Directors present: Ann Ash (Chair), Bo Elm", "present: Ann Ash* / Bo Elm"),
         ("Present: Cr Robert (Bob) Elm, CR Ash, J. Ireland", "present: Robert Elm / CR Ash / J. Ireland"),
         ("Mayor Ash called the meeting to order with the following members present: Bo Elm and Cy Fir.", "present: Ash* / Bo Elm / Cy Fir"),
+        ("Present: Chairperson A Ash, Members B Elm and C Fir, Cr H Box (leave of absence)", "present: A Ash* / B Elm / C Fir | apologies: H Box"),
         # Apologies that are accepted by a motion
         (PRESENT + "## 1. Apologies\nMoved: Cr Elm\nSeconded: Cr Fir\nThat the apology from Cr Box be accepted.", THREE + " | apologies: Box"),
         (PRESENT + "## 1. Apologies\nCr Elm/Cr Fir\nThat the apology from Cr Box be accepted.", THREE + " | apologies: Box"),

@@ -36,7 +36,9 @@ _HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasu
 _ELECTED_POST = regex.compile(r"\b(?:councillor|cabinet\s+member|portfolio\s+holder)\b", regex.IGNORECASE)
 _LATE = regex.compile(r"\blate(?:ness)?\b|\bleav\w+\s+early\b|\bearly\s+departure\b", regex.IGNORECASE)
 _ABSENCE_NOTE = regex.compile(
-    r"(?P<apologies>apolog\w+(?:\s+(?:received|given|sent|for\s+absence))*|excused|regrets)|absent", regex.IGNORECASE
+    r"""(?ix) (?P<apologies> apolog\w+ (?:\s+(?:received|given|sent|for\s+absence))*
+                           | excused | regrets | on\s+leave | (?:on\s+)?leave\s+of\s+absence )
+    | absent"""
 )
 
 
@@ -88,7 +90,7 @@ def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceSt
     for note in (*person.notes, person.position or ""):
         if status == "apologies" and _LATE.search(note):
             return None
-        if status == "absent" and note.lower().startswith(("apolog", "excused", "regrets")):
+        if status == "absent" and note.lower().startswith(("apolog", "excused", "regrets", "leave of", "on leave")):
             return "apologies"
         if status == "present" and note.lower() in ("observer", "observing"):
             return "also_present"
