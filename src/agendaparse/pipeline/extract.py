@@ -41,7 +41,8 @@ def extract_pack(
     members = ctx.guarded(extract_membership, labelled.front, ctx) if "membership" in parts else None
     # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
     rag_tables = ctx.guarded(label_rag_tables, papers) if "rag_tables" in parts else None
-    work_plans = ctx.guarded(label_work_plans, papers) if "work_plans" in parts else None
+    planned = (ctx.guarded(label_work_plans, [paper], papers) for paper in papers if "work_plans" in parts)
+    work_plans = [plan for plans in planned for plan in plans or ()]
     joins = joins_among(labelled.text_blocks())
     return models.AgendaPack(
         source=_source(document),
@@ -51,7 +52,7 @@ def extract_pack(
         minutes=resolve_minutes(minutes, meeting),
         rag_tables=resolve_tables(extract_rag_tables(rag_tables or (), ctx), reports),
         reports=reports if "reports" in parts else (),
-        work_plans=extract_work_plans(work_plans or (), ctx),
+        work_plans=extract_work_plans(work_plans, ctx),
         sections=tuple(_section(paper, joins, ctx) for paper in papers if "sections" in parts),
     )
 

@@ -39,9 +39,9 @@ class LabelledPlan:
     inferred_dates: dict[str, dt.date]
 
 
-def label_work_plans(papers: Sequence[PaperLike]) -> list[LabelledPlan]:
-    """Find the work programmes and forward plans of a document."""
-    front_sheet = next((paper for paper in papers if paper.kind == "front_sheet"), None)
+def label_work_plans(papers: Sequence[PaperLike], pack: Sequence[PaperLike] = ()) -> list[LabelledPlan]:
+    """Find the work programmes and forward plans in some papers. `pack` has all papers, if these are not all."""
+    front_sheet = next((paper for paper in pack or papers if paper.kind == "front_sheet"), None)
     readable = (paper for paper in papers if paper.kind not in NOT_READ)
     return [_label_plan(plan, paper, front_sheet) for paper in readable for plan in find_plans(paper)]
 
