@@ -220,4 +220,8 @@ def _size(records: Sequence[models.Record]) -> int:
 
 
 def _is_same(value: object, other: object) -> bool:
-    return words_of(value) == words_of(other) if isinstance(value, str) and isinstance(other, str) else value == other
+    """Whether the model's value says what the rules' does. "Council" says no more than the council's name."""
+    if not (isinstance(value, str) and isinstance(other, str)):
+        return value == other
+    words, others = words_of(value), words_of(other)
+    return words == others or (words == ["council"] and others[-1:] == words)
