@@ -195,7 +195,9 @@ def _page_range(span: Span) -> models.PageRange | None:
 
 def _recommendations(pointers: Sequence[str], ground: Grounder) -> Iterator[models.Recommendation]:
     for span in filter(None, map(ground.span, pointers)):
-        text = split_lead_in(span.text)[1] or span.text
+        block = span.fragments[0].entry.block if len(span.fragments) == 1 else None
+        text = span.text.removeprefix(f"{block.label} ") if block and block.label else span.text  # a paragraph's number
+        text = split_lead_in(text)[1] or text
         yield models.Recommendation(text=text, clauses=tuple(clauses_in(span, ground)), where=ground.where(span))
 
 

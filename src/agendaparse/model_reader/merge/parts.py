@@ -20,6 +20,7 @@ from agendaparse.model_reader.merge.records import (
     name_key,
     text_key,
     with_evidence,
+    with_rules_lead_ins,
 )
 from agendaparse.model_reader.text import Entry, words_of
 
@@ -142,7 +143,13 @@ class _Merge:
             found = completed(
                 reading.recommendations.records, rules.recommendations, lambda one: text_key(one.text), "to"
             )
-            self._offer("recommendations", reading.recommendations, "reports", "recommendations", found)
+            self._offer(
+                "recommendations",
+                reading.recommendations,
+                "reports",
+                "recommendations",
+                with_rules_lead_ins(found, rules.recommendations),
+            )
         if reading.contacts is not None:
             fields = ("role", "telephone", "email")
             contacts = completed(

@@ -12,9 +12,11 @@ from agendaparse.model_reader.ground import Cite, ItemDraft
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
 
 KEY_WORDS = 3  # at the start of a title or text, by which two readings of it are matched
+MAX_LEAD_IN_WORDS = 5
 LOCATING_WORDS = 8  # by which a record of the rules is found in the text
 
 R = TypeVar("R", bound=models.Record)
+Worded = TypeVar("Worded", models.Resolution, models.Recommendation)
 
 
 def text_key(text: str | None) -> Hashable:
@@ -41,6 +43,25 @@ def completed(records: Sequence[R], rules: Sequence[R], key: Callable[[R], Hasha
         lacking = [name for name in fields if not getattr(records[index], name)]
         result[index] = records[index].model_copy(update={name: getattr(rules[partner], name) for name in lacking})
     return tuple(result)
+
+
+def with_rules_lead_ins(records: Sequence[Worded], rules: Sequence[Worded]) -> tuple[Worded, ...]:
+    """Where both readers end a text alike and start it only a few words apart, keep the rules' record.
+
+    Whether "The Committee" or "That" is part of a decision is a convention, which the rules apply consistently.
+    """
+
+    def is_same(one: Worded, other: Worded) -> bool:
+        shorter, longer = sorted((words_of(one.text), words_of(other.text)), key=len)
+        extra = len(longer) - len(shorter)
+        return extra <= min(MAX_LEAD_IN_WORDS, len(shorter)) and longer[extra:] == shorter
+
+    def kept(one: Worded) -> Worded:
+        pages = {citation.page for citation in one.where}
+        same = [other for other in rules if is_same(one, other) and any(at.page in pages for at in other.where)]
+        return same[0] if len(same) == 1 else one
+
+    return tuple(map(kept, records))
 
 
 def completed_agenda(
@@ -100,6 +121,7 @@ def _with_draft(base: models.MinuteItem, draft: ItemDraft) -> models.MinuteItem:
     item = base.model_copy(update={"number": heading.number, "title": heading.title, "level": heading.level, **records})
     return item.model_copy(
         update={
+            "resolutions": with_rules_lead_ins(item.resolutions, base.resolutions),
             "motions": completed(item.motions, base.motions, lambda one: name_key(one.proposer), "label", "struck"),
             "actions": completed(item.actions, base.actions, lambda one: text_key(one.text), "due"),
         }
