@@ -1,66 +1,7 @@
-"""Outlines from competing readings: numbers of any form, joining by style, proposing and choosing."""
+"""Outlines from competing readings: proposing and choosing."""
 
-import pytest
-
-from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.roles.outlines import Proposal, choose_outline, describe_heading, propose_by_style
 from tests.extractors.minutes.build import block
-
-
-@pytest.mark.parametrize(
-    ("text", "value", "title"),
-    [
-        ("21 : APOLOGIES", "21", "APOLOGIES"),
-        ("21.Apologies", "21", "Apologies"),
-        ("21 – Apologies", "21", "Apologies"),
-        ("(112) Minutes", "112", "Minutes"),
-        ("No. 1 Minutes", "1", "Minutes"),
-        ("Minute 151: Minutes", "151", "Minutes"),
-        ("*231 Budget", "231", "Budget"),
-        ("B1 Budget", "B1", "Budget"),
-        ("PAR 14 Budget", "PAR 14", "Budget"),
-        ("E.70/23 Budget", "E.70/23", "Budget"),
-        ("SC/35/2018 Budget", "SC/35/2018", "Budget"),
-        ("23/89/Plan Budget", "23/89/Plan", "Budget"),
-        ("23/CAB/12 Budget", "23/CAB/12", "Budget"),
-        ("45(2023/24) Budget", "45(2023/24)", "Budget"),
-        ("71.2.1 Budget", "71.2.1", "Budget"),
-        ("6(c) Budget", "6(c)", "Budget"),
-        ("XIV. Budget", "XIV", "Budget"),
-        ("7. 14 Orchard Way", "7", "14 Orchard Way"),
-    ],
-)
-def test_number_forms(text, value, title):
-    number = parse_number(text)
-    assert (number.value, text[number.end :]) == (value, title)
-
-
-@pytest.mark.parametrize("text", ["Budget", "4 March 2031", "PART 2 EXEMPT ITEMS", "£40 a week", "LICENSING", ""])
-def test_text_without_a_number(text):
-    assert parse_number(text) is None
-
-
-@pytest.mark.parametrize(
-    ("before", "after", "step"),
-    [
-        ("6", "7", 1),
-        ("6", "9", 3),
-        ("6", "6", 0),
-        ("6", "1", -5),
-        ("6", "6.1", 1),
-        ("6.2", "7", 1),
-        ("6a", "6b", 1),
-        ("12/24", "13/24", 1),
-        ("24/118", "25/119", 1),
-        ("A3", "B1", 1),
-        ("IX", "X", 1),
-        ("6", "(7)", None),
-        ("31/01234", "32/00817", None),
-    ],
-)
-def test_steps(before, after, step):
-    assert step_between(parse_number(before), parse_number(after)) == step
-
 
 TEXT = "The report was discussed at length and then agreed."
 

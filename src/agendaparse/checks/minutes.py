@@ -57,7 +57,8 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
 
     It is a warning if an item may have been missed or invented, and `info` if the paper itself is misnumbered.
     """
-    numbered = [_Numbered(item, *parts) for item in minutes.items if (parts := _stem_and_count(item.number))]
+    items = (item for item in minutes.items if not item.level)  # sub-items may count from 1 under each item
+    numbered = [_Numbered(item, *parts) for item in items if (parts := _stem_and_count(item.number))]
     for at, (before, one) in enumerate(pairwise(numbered)):
         if one.stem != before.stem or one.serial == before.serial + 1:
             continue

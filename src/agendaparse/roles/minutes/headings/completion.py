@@ -28,10 +28,11 @@ MAX_TITLE_CHARS = 250
 _by_index = attrgetter("index")
 
 
-def propose_by_business(blocks: Sequence[Block], business: Business) -> Iterator[Proposal]:
+def propose_by_business(
+    blocks: Sequence[Block], titles: Sequence[HeadingCandidate], business: Business
+) -> Iterator[Proposal]:
     """Propose the numbered titles that have a motion or decision under them, whatever their style."""
-    titles = [one for one in _numbered_titles(blocks, business) if one.index not in business.not_headings]
-    titles = [one for one in titles if not one.value.islower()]
+    titles = [one for one in titles if one.index not in business.not_headings and not one.value.islower()]
     for form in dict.fromkeys(_form(blocks, one) for one in titles):
         alike = [one for one in titles if _form(blocks, one) == form]
         decided = business.under(map(_by_index, alike))
@@ -41,14 +42,17 @@ def propose_by_business(blocks: Sequence[Block], business: Business) -> Iterator
 
 
 def with_numbered_items(
-    blocks: Sequence[Block], headings: Sequence[HeadingCandidate], business: Business
+    blocks: Sequence[Block],
+    headings: Sequence[HeadingCandidate],
+    titles: Sequence[HeadingCandidate],
+    business: Business,
 ) -> list[HeadingCandidate]:
-    """Remove the lists from a numbered outline, add its other numbered items and sub-items."""
+    """Remove the lists from a numbered outline, and add its other items and sub-items from `numbered_titles`."""
     if 2 * sum(one.number is not None for one in headings) <= len(headings):
         return list(headings)
     items = _without_lists(blocks, headings, business)
     taken = {one.index for one in items}
-    titles = [one for one in _numbered_titles(blocks, business) if one.index not in taken]
+    titles = [one for one in titles if one.index not in taken]
     items = sorted([*items, *_out_of_order(blocks, items, titles, business)], key=_by_index)
     taken = {one.index for one in items}
     titles = [one for one in titles if one.index not in taken and one.index not in business.in_motions]
@@ -59,7 +63,7 @@ def with_numbered_items(
     return sorted([*items, *parts], key=_by_index)
 
 
-def _numbered_titles(blocks: Sequence[Block], business: Business) -> list[HeadingCandidate]:
+def numbered_titles(blocks: Sequence[Block], business: Business) -> list[HeadingCandidate]:
     """Every block that is a number and a title, whatever its style."""
     found = [
         replace(describe_heading(blocks, index), number=block.number, title=block.text)

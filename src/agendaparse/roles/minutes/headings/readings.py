@@ -10,7 +10,12 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.business import Business
-from agendaparse.roles.minutes.headings.completion import propose_by_business, with_levels, with_numbered_items
+from agendaparse.roles.minutes.headings.completion import (
+    numbered_titles,
+    propose_by_business,
+    with_levels,
+    with_numbered_items,
+)
 from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
@@ -44,6 +49,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     """
     business = Business(blocks)
     excluded = business.not_headings | business.numbered_paragraphs
+    titles = numbered_titles(blocks, business)
 
     def label(copies: list[Block]) -> list[Block]:
         assign_roles(copies, excluded)
@@ -52,7 +58,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     labelled = label([_copy(block) for block in blocks])
     by_rules = _proposal_of(labelled)
     is_listed = any(block.role is LISTED_ITEM for block in blocks)
-    challengers = [] if is_listed else _challengers(blocks, labelled, business)
+    challengers = [] if is_listed else _challengers(blocks, labelled, titles, business)
     if not is_listed and (subjects := _proposal_of(blocks).headings):
         unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
         challengers = _around_forms(blocks, subjects, _proposal_of(label(unmarked)), challengers)
@@ -60,7 +66,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     def complete(headings: Headings) -> Headings:
         if is_listed:
             return with_levels(headings)
-        numbered = with_numbered_items(blocks, headings, business)
+        numbered = with_numbered_items(blocks, headings, titles, business)
         return with_levels(with_unnumbered_items(blocks, labelled, numbered, business))
 
     choice = choose_outline(
@@ -122,11 +128,13 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
     return Proposal("rules", tuple(headings))
 
 
-def _challengers(blocks: Sequence[Block], labelled: Sequence[Block], business: Business) -> list[Proposal]:
+def _challengers(
+    blocks: Sequence[Block], labelled: Sequence[Block], titles: Sequence[HeadingCandidate], business: Business
+) -> list[Proposal]:
     """The outlines that the business and the styles propose; `labelled` shows where the attendance is."""
     attendance = next((index for index, block in enumerate(labelled) if block.has_role(RoleName.ATTENDANCE_LABEL)), -1)
     excluded = business.not_headings | business.numbered_paragraphs
-    by_business = list(propose_by_business(blocks, business))
+    by_business = list(propose_by_business(blocks, titles, business))
     is_numbered = any(len(one.headings) >= MIN_CERTAIN_LENGTH for one in by_business)
 
     def is_excluded(candidate: HeadingCandidate) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.vocabulary import cached
 
 MAX_FIELD_CHARS = 80  # of a label such as "Wards affected"
 
@@ -34,6 +35,7 @@ _CLAUSE_START = regex.compile(r"\W*(?:$|(?i:that|to)\b)")
 _THAT_CLAUSE = regex.compile(r"that\s+\w", regex.IGNORECASE)
 
 
+@cached(maxsize=2048)  # every reading of the outline asks about the same titles
 def labels_decision(text: str) -> bool:
     """Whether a text labels a part of the record of a decision: "Decision taken by", "Reasons for the decision"."""
     text = text.rstrip(" :")
