@@ -219,3 +219,13 @@ def test_a_table_after_a_complete_resolution_is_not_part_of_it():
 )
 def test_the_text_of_a_decision_is_complete(text, decision):
     assert [one.text for one in item_of(text).resolutions] == [decision]
+
+
+def test_a_footnote_between_two_clauses_is_no_part_of_the_resolution():
+    minutes = minutes_of(
+        "**PRESENT: Councillors Ann Ash (Chair) and Ben Elm**\n**1. HALL**\nRESOLVED that:\n(a) the hall be let; and\n"
+        "¹The lease was signed in 2021.\n(b) the rent be raised.\n**2. ROADS**\nNothing."
+    )
+    assert [one.text for one in minutes.items[0].resolutions] == [
+        "that: (a) the hall be let; and (b) the rent be raised."
+    ]
