@@ -98,8 +98,8 @@ def find_motion_blocks(body: Sequence[Block], attending: Sequence[PersonText]) -
     found: list[MotionBlock] = []
     at = free = 0  # `free` is the first row that no earlier motion has taken
     while at < len(rows):
-        head = _Head(rows, at)
-        motion = _motion(rows, head, free, attending) if head.end > at else None
+        head = _Head(rows, at) if rows[at].tokens else None
+        motion = _motion(rows, head, free, attending) if head is not None and head.end > at else None
         if motion is None:
             at += 1
             continue
