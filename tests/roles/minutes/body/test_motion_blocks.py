@@ -88,6 +88,7 @@ def test_under_a_cue_the_wording_is_a_resolution_too(text):
         ("Resolution | Moved Councillor Ash, seconded Councillor Elm that it be let. | Carried", "original Ash carried", ["that it be let."]),
         ("Motion by Ash, second by Elm, to let the pier. Motion carried 5-0.", "original Ash carried 5-0", []),
         ("**RESOLVED:** | Harbours/Roads", "", []),
+        (f"Council resolution | Ash/Elm | {LET} | The terms are as follows: | Rent | fixed the same | Councillor Fir left the meeting.", "original Ash carried", [f"{LET} The terms are as follows: Rent fixed the same"]),
         (f"Harbours/Roads | {LET} | Members agreed with the report.", "", []),
     ],
 )  # fmt: skip

@@ -262,6 +262,8 @@ def _wording_below(rows: Sequence[_Row], start: int) -> tuple[int, bool]:
     if not is_marked:
         return start, False
     first, *rest = (row.block for row in rows[start:end])
+    if any(block.text.endswith("as follows:") for block in (first, *rest[:1])):  # a schedule, whatever its wording
+        return end, False
     return start + 1 + len(Continuation(first, first.full_text, frozenset(), lambda _: False).read(rest)), False
 
 
@@ -304,7 +306,8 @@ def _ends_wording(row: _Row) -> bool:
     is_note = is_afterword(block.text) and not block.text.lower().startswith("note")
     caption, colon, _ = block.text.partition(":")
     is_section = bool(colon) and caption.isupper() and " " in caption and not is_operative(block.text)
-    return block.label is None and (is_narrative(block.text) or is_note or is_section or _has_decision_cue(block))
+    starts_sentence = block.label is None and not block.text[:1].islower()
+    return starts_sentence and (is_narrative(block.text) or is_note or is_section or _has_decision_cue(block))
 
 
 def _starts_with_that(block: Block) -> bool:
