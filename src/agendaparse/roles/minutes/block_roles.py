@@ -168,8 +168,6 @@ def _role_in_motion(blocks: Sequence[Block], index: int) -> Role | None:
     if parts == {Part.OUTCOME} and not cues_in(blocks[index]):
         return Role(RoleName.VOTE, "an outcome on a line of its own")
     below = blocks[index + 1].text if index + 1 < len(blocks) else ""
-    if parts == {Part.ADVICE} and below[:5].lower() == "that ":
-        return Role(RoleName.PARAGRAPH, "the caption of a recommendation")
     if parts and parts <= {Part.CAPTION, Part.SERIAL}:
         parts = parts_of(below)
     return Role(RoleName.MOTION, "names the movers, or is their caption") if Part.MOVER in parts else None

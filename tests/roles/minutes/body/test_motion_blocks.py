@@ -57,7 +57,7 @@ def test_the_parts_of_a_motion_are_read_in_any_order(text):
         f"Resolution | Moved Councillor Ash, seconded Councillor Elm and resolved | {LET}",
         f"**RECOMMENDATION** | {LET} | Moved: | Ann Ash | Seconded: | Ben Elm | Carried",
         f"{LET} | Resolved minute number 31/MDC/012 | Councillor Ash / Councillor Elm. Carried",
-        f"Officer's Recommendation | That the pier be sold. | Council resolution | Ash/Elm | {LET} | Carried",
+        f"**Officer's Recommendation** | That the pier be sold. | Council resolution | Ash/Elm | {LET} | Carried",
         f"Proposed by Councillor Ash | Seconded by Councillor Elm | AND AGREED | “{LET}”",
     ],
 )

@@ -60,6 +60,7 @@ class Business:
             *self.in_motions,
             *contents,
             *outcomes,
+            *_advice_captions(blocks),
             *(index for index, block in enumerate(blocks) if _is_caption(block)),
             *serial_numbers(blocks),
             *_recurring_labels(blocks),
@@ -170,6 +171,12 @@ def _table_of_contents(blocks: Sequence[Block], end: int) -> range:
     entries = sorted(index for index in listed if index - 1 in listed or index + 1 in listed)
     is_contents = len(entries) >= MIN_CONTENTS_ENTRIES and all(last[keys[index]] > entries[-1] for index in entries)
     return range(entries[0], entries[-1] + 1) if is_contents else range(0)
+
+
+def _advice_captions(blocks: Sequence[Block]) -> set[int]:
+    """The captions such as "Officer's Recommendation" that are above the wording of a recommendation."""
+    above = ((index, block) for index, (block, below) in enumerate(pairwise(blocks)) if _WORDING.match(below.text))
+    return {index for index, block in above if block.label is None and parts_of(block.text) == {Part.ADVICE}}
 
 
 def _recurring_labels(blocks: Sequence[Block]) -> set[int]:

@@ -17,6 +17,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.debates.narrative import is_narrative, is_operative
 from agendaparse.grammar.numbers.heading_numbers import step_between
 from agendaparse.grammar.numbers.labels import Label
+from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.business import MIN_LABEL_REPEATS, Business
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, emphasis_of, title_end
@@ -70,6 +71,7 @@ def numbered_titles(blocks: Sequence[Block], business: Business) -> list[Heading
         for index, block in enumerate(blocks)
         if block.number is not None and block.role is None and _is_title(block)
         if index in business.in_motions or index not in business.not_headings
+        if not (index and is_standalone_cue(blocks[index - 1]))  # the first clause of a decision
     ]
     repeats = Counter(one.title for one in found)
     return [one for one in found if repeats[one.title] < MIN_LABEL_REPEATS]
