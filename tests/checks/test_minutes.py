@@ -41,6 +41,8 @@ def test_gaps_and_misprints():
         (("1", "1", "3"), "", "info"),
         (("1", "2", "2", "3"), "", "warning"),
         (("7", "8", "2", "9"), "", "warning"),
+        (tuple("1233456789"), "", "info"),
+        (tuple("12334556789"), "", "warning"),
     ],
 )
 def test_a_gap_is_a_warning_unless_the_paper_is_misnumbered(numbers, printed, severity):

@@ -26,6 +26,7 @@ from agendaparse.split import Paper
 MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result
 MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
 MAX_LABEL_WORDS = 2  # a longer label may include names
+MAX_UNCLAIMED_IN_MINUTES = 0.3  # share of the words; a front sheet often has more, in its notes for the public
 QUOTED_WORDS = 8
 
 _PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
@@ -82,6 +83,8 @@ def _check_paper(paper: Paper, index: RecordIndex, roles: SourceRoles, ctx: Cont
         name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
         message = f"{unclaimed} words of the {name} are in no typed record: “{start} …”"
         ctx.add_diagnostic("unclaimed-text", message, lost, counts={"unclaimed": unclaimed, "words": words})
+        if paper.kind == "minutes" and unclaimed > MAX_UNCLAIMED_IN_MINUTES * words:
+            ctx.diagnostics[-1] = ctx.diagnostics[-1].model_copy(update={"severity": "warning"})
     return Coverage() if paper.kind == "other" else Coverage(words, unclaimed)
 
 

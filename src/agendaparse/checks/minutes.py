@@ -25,6 +25,7 @@ _POSSIBLE_ITEM_NUMBER = regex.compile(
     """
 )
 MAX_MISSING = 20  # a longer jump is a new series
+MIN_ITEMS_AROUND_REPEAT = 10  # in so long a sequence, one repeated number is the writer's slip
 
 
 def check_minutes(minutes: Sequence[Minutes], sections: Iterable[Section] = ()) -> list[Diagnostic]:
@@ -59,12 +60,14 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
     """
     items = (item for item in minutes.items if not item.level)  # sub-items may count from 1 under each item
     numbered = [_Numbered(item, *parts) for item in items if (parts := _stem_and_count(item.number))]
+    breaks = [one.serial - before.serial for before, one in pairwise(numbered) if one.serial != before.serial + 1]
+    is_slip = breaks == [0] and len(numbered) >= MIN_ITEMS_AROUND_REPEAT
     for at, (before, one) in enumerate(pairwise(numbered)):
         if one.stem != before.stem or one.serial == before.serial + 1:
             continue
         if (message := _gap_message(before.item, one.item, before.serial, one.serial)) is not None:
             is_misprint = _has_misprint(numbered[max(0, at - 1) : at + 3]) or _is_skipped(before, one, blocks)
-            severity: Severity = "info" if is_misprint else "warning"
+            severity: Severity = "info" if is_slip or is_misprint else "warning"
             yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=one.item.where)
 
 

@@ -8,13 +8,14 @@ from agendaparse.checks.coverage import Coverage
 from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
 
-# The warnings that most often mean wrong facts, in that order. Errors come before them and other warnings after.
+# The warnings that most often mean wrong facts, in that order; `tests/gate/review_flag.py` gives the rate of each.
+# Errors come before them and other warnings after.
 _MOST_SERIOUS = (
-    "nothing-recognised", "items-unreadable", "heading-unclaimed", "table-unclaimed", "field-missing",
-    "decision-unclaimed",
-    "value-implausible", "attendance-unaccounted", "vote-unclaimed", "application-unclaimed", "motion-unclaimed",
-    "declaration-unclaimed", "outline-uncertain", "section-uncertain", "minute-number-gap", "vote-count-mismatch",
-    "rag-summary-mismatch", "attendance-uncertain",
+    "nothing-recognised", "items-unreadable", "section-uncertain", "decision-unclaimed", "heading-unclaimed",
+    "outline-uncertain", "attendance-conflict", "motion-unclaimed", "vote-unclaimed", "vote-count-mismatch",
+    "attendance-unaccounted", "unclaimed-text", "table-unclaimed", "value-implausible", "agenda-number-gap",
+    "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed", "attendance-uncertain",
+    "rag-summary-mismatch",
 )  # fmt: skip
 
 

@@ -21,7 +21,10 @@ NAMES_SHOWN = 6
 
 
 def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` if two scored nearly alike."""
+    """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` if two scored nearly alike.
+
+    One item more or fewer is only `info`, because most of the result then holds either way.
+    """
     if choice is None:
         return []
     kind = paper.kind.replace("_", " ")
@@ -34,6 +37,7 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
     return [
         Diagnostic(
             code="outline-uncertain",
+            severity="info" if abs(used - other) == 1 else "warning",
             message=f"{used} items were found in the {kind}, but an outline with {other} is about as likely.",
             where=(ctx.cite_box(paper.first_page),),
             counts={"items": used, "alternative": other},

@@ -8,8 +8,8 @@ from typing import Literal
 Severity = Literal["info", "warning", "error"]
 """How much a diagnostic matters.
 
-`info`: a choice worth knowing about. `warning`: a value may be wrong, or the document contradicts itself. `error`:
-something printed is missing from the result.
+`info`: a choice or a misprint worth knowing about. `warning`: the result may be wrong. `error`: something printed is
+missing from the result.
 """
 
 

@@ -49,9 +49,15 @@ ENTRIES = (
     ),
     CatalogueEntry(
         "ocr-used",
-        "warning",
+        "info",
         "The text of a page was recognised by OCR, so letters and digits may be wrong.",
         "Check names, numbers and dates against the page before you rely on them.",
+    ),
+    CatalogueEntry(
+        "ocr-uncertain",
+        "warning",
+        "OCR read a page or picture with a confidence below 90 %, or gave none, so words may be wrong or missing.",
+        "Compare the result with the page given in `where`, or parse a better scan.",
     ),
     CatalogueEntry(
         "pages-skipped",

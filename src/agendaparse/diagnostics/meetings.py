@@ -71,13 +71,13 @@ ENTRIES = (
     ),
     CatalogueEntry(
         "date-weekday-mismatch",
-        "warning",
+        "info",
         "The printed day of the week does not match the printed date. The date is used.",
         "Check the date against the council's calendar of meetings.",
     ),
     CatalogueEntry(
         "date-year-inferred",
-        "warning",
+        "info",
         "The meeting's date is printed without a year. The year was taken from other dates in the paper.",
         "Check the year against the council's calendar of meetings.",
     ),
@@ -89,7 +89,7 @@ ENTRIES = (
     ),
     CatalogueEntry(
         "agenda-number-gap",
-        "info",
+        "warning",
         "The agenda's item numbers skip or repeat a number.",
         "Check the numbering on the front sheet. If it has no gap, an item was missed.",
     ),

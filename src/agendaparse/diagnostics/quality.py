@@ -6,7 +6,8 @@ ENTRIES = (
     CatalogueEntry(
         "unclaimed-text",
         "info",
-        "Some text is in no typed record, such as an agenda item, a minute or a report.",
+        "Some text is in no typed record, such as an agenda item, a minute or a report. It is a `warning` if that is "
+        "over 30 % of a set of minutes.",
         "Read it in `Section.blocks` or on the page given in `where`. Report it as a bug if it should be a record.",
     ),
     CatalogueEntry(
@@ -36,7 +37,8 @@ ENTRIES = (
     CatalogueEntry(
         "outline-uncertain",
         "warning",
-        "Another set of headings fits the paper about as well as the items that were returned.",
+        "Another set of headings fits the paper about as well as the items that were returned. It is only `info` if it "
+        "has one item more or fewer.",
         "Compare the items with the headings on the page.",
     ),
     CatalogueEntry(

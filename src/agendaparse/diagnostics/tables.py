@@ -24,19 +24,19 @@ ENTRIES = (
     ),
     CatalogueEntry(
         "status-from-wrong-column",
-        "warning",
+        "info",
         "A row's status is printed outside the status column, and was read from there.",
         "Compare the row's `cells` with the page.",
     ),
     CatalogueEntry(
         "status-conflict",
-        "warning",
+        "info",
         "A row's word, colour and icon give different statuses. `status_source` says which was used.",
         "Look at the cell on the page given in `where`.",
     ),
     CatalogueEntry(
         "direction-conflict",
-        "warning",
+        "info",
         "A row's words, arrow and the arrow's alternative text give different directions of travel. They take "
         "precedence in that order.",
         "Look at the arrow on the page given in `where`.",

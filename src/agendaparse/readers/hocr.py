@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_float
 from agendaparse.readers.html.reader import tree_of
+from agendaparse.readers.scan.notices import with_warning
 from agendaparse.readers.scan.words import Word, mean_confidence
 
 A4_HEIGHT = 842.0  # points; assumed if the file gives no resolution
@@ -180,9 +181,8 @@ def _add_page(document: Document, width: float, height: float, scale: float, wor
     if found:
         confidence = mean_confidence([word for word in found if word.confidence])
         suffix = f" with a confidence of {confidence:.0f}%" if confidence else ""
-        document.notes.append(
-            Notice("ocr-used", f"The text of page {page.number} was recognised{suffix}.", page.number)
-        )
+        used = Notice("ocr-used", f"The text of page {page.number} was recognised{suffix}.", page.number)
+        document.notes.extend(with_warning(used, confidence))
 
 
 def _scale(height: float) -> float:

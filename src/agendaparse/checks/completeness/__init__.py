@@ -23,7 +23,7 @@ def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
     found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
     for minutes, blocks in with_blocks(pack.minutes, pack.sections, "minutes"):
         found += [*check_minutes_outline(minutes, blocks), *check_attendees(minutes, blocks)]
-        found += [*check_decisions(minutes, blocks), *check_motions(minutes)]
+        found += [*check_decisions(minutes, blocks), *check_motions(minutes, blocks)]
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
         found += check_report(report, blocks)
     return [*found, *check_tables(pack)]

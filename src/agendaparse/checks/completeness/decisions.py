@@ -82,8 +82,9 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
 
 
 def _check_narrated_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
-    """In minutes without any resolution, report paragraphs that read like decisions."""
-    paragraphs = [one for item in minutes.items for one in item.paragraphs if _NARRATED_DECISION.match(one.text)]
+    """In minutes without any resolution, report paragraphs that read like decisions. A decided motion is one."""
+    undecided = (item for item in minutes.items if not any(motion.outcome for motion in item.motions))
+    paragraphs = [one for item in undecided for one in item.paragraphs if _NARRATED_DECISION.match(one.text)]
     if len(paragraphs) >= MIN_NARRATED_DECISIONS:
         yield Diagnostic(
             code="decision-unclaimed",

@@ -8,7 +8,7 @@ from itertools import pairwise
 from agendaparse.checks.completeness.findings import implausible, missing_fields
 from agendaparse.checks.completeness.headings import check_headings
 from agendaparse.checks.completeness.printed import is_open_meeting, lines_of
-from agendaparse.checks.completeness.values import check_bodies, check_names
+from agendaparse.checks.completeness.values import check_bodies, check_names, check_titles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.names.person import name_shaped
@@ -64,6 +64,7 @@ def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
     if meeting is not None:
         yield from check_bodies(meeting.committee, meeting.council, sheet.where)
     yield from check_names(member.person for member in pack.membership)
+    yield from check_titles(pack.agenda)
     yield from check_headings(pack.agenda, sheet.blocks, "agenda")
     for item in pack.agenda:
         if _NOT_IN_TITLE.search(item.title):

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from agendaparse.checks.completeness.findings import implausible, missing_fields
 from agendaparse.checks.completeness.headings import check_headings
 from agendaparse.checks.completeness.printed import Blocks, is_open_meeting
-from agendaparse.checks.completeness.values import check_bodies
+from agendaparse.checks.completeness.values import check_bodies, check_titles
 from agendaparse.models import Diagnostic, Minutes
 
 MIN_EMPTY_ITEMS = 3
@@ -22,6 +22,7 @@ def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnost
     yield from missing_fields("minutes", values, minutes.where)
     yield from check_bodies(minutes.committee, minutes.council, minutes.where)
     yield from _check_empty_items(minutes)
+    yield from check_titles(minutes.items)
     yield from check_headings(minutes.items, blocks, "minutes")
     yield from _check_number_prefix(minutes, blocks)
     for item in minutes.items:

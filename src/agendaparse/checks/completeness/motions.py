@@ -7,7 +7,7 @@ from collections.abc import Set as AbstractSet
 from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import implausible, unclaimed
-from agendaparse.checks.completeness.printed import count_cues
+from agendaparse.checks.completeness.printed import Blocks, count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.text import contains_any, words_in
@@ -18,6 +18,8 @@ MIN_LISTED_VOTERS = 3
 MIN_SURNAME_SHARE = 0.2  # of the words in a list of voters
 MAX_SIDE_LABEL_CHARS = 45  # of a line that only names a side, with the voters on the next
 VOTING_VERB_CHARS = 120  # searched at the start of a list of voters
+MIN_UNREAD = 3  # cues in a set of minutes
+MIN_READ_SHARE = 0.75  # of the cues
 
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "for the motion", "for the amendment")
 _NAMED_SECONDER = regex.compile(
@@ -70,16 +72,37 @@ _TALLY = regex.compile(
 _SIDE_LABEL = regex.compile(
     r"\W{0,3}(?:those )?(?:voting )?(?:for|against|abst\w+|ayes|noes|in favour)\b", regex.IGNORECASE
 )
+# These assume no sentence around them, so they are only compared with the totals of a set of minutes.
+_ANY_SECONDER = regex.compile(r"\bseconde[dr]\b|\b2nd(?:\ by\b|\ ?:)", regex.IGNORECASE)
+_ANY_CARRIED = regex.compile(
+    r"\bCARRIED\b|\bCarried\b(?!\ (?i:forward|out|over))|(?i:\bmotion\ (?:was\ )?(?:carried|passed|adopted|approved))"
+)
+_ANY_AYES = regex.compile(r"^(?:yeas?|ayes?|(?:voting\ )?in\ favou?r)\ ?[:(–\t-]", regex.IGNORECASE)
 
 
-def check_motions(minutes: Minutes) -> Iterator[Diagnostic]:
+def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report wording of a motion, an outcome, a count or a list of voters that no record accounts for."""
+    yield from _check_totals(minutes, list(lines_of(blocks)))
     surnames = {word for one in minutes.attendance for word in words_in(one.person.name.partition(",")[0].lower())[-1:]}
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
         yield from _check_movers_and_outcomes(item, texts)
         if finding := _check_counts(item, texts) or _check_voters(item, texts, surnames):
             yield finding
+
+
+def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic]:
+    """Report minutes whose motions or votes are printed in a style that is mostly not understood."""
+    motions = [motion for item in minutes.items for motion in item.motions]
+    for code, what, cues, records in (
+        ("motion-unclaimed", "a seconder", count_cues(_ANY_SECONDER, lines, ("seconde", "2nd")), "seconder"),
+        ("motion-unclaimed", "an outcome", count_cues(_ANY_CARRIED, lines, ("carried", "motion")), "outcome"),
+        ("vote-unclaimed", "a vote", count_cues(_ANY_AYES, lines, ("yea", "aye", "favo")), "vote"),
+    ):
+        found = sum(getattr(motion, records) is not None for motion in motions)
+        if cues - found >= MIN_UNREAD and found < MIN_READ_SHARE * cues:
+            message = f"The minutes mention {what} {cues} times, but only {found} of their motions have one."
+            yield Diagnostic(code=code, message=message, where=minutes.where[:1], counts={"cues": cues, "found": found})
 
 
 def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:

@@ -5,18 +5,34 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.checks.completeness.printed import count_cues, lines_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.models import AgendaPack, Diagnostic, Section
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
+MIN_PROCEEDINGS = 2  # a report may quote one decision
+
+_PROCEEDINGS_WORDS = ("carried", "seconde", "present", "meeting")
+_PROCEEDINGS = regex.compile(
+    r"""
+      \bCARRIED\b | ^Carried\W*$
+    | (?<!\b(?i:be|to)\b.{0,80})(?i:seconded\ by)\s\p{Lu}                    # but not "to be seconded by"
+    | ^(?i:(?:members\ |councillors\ )?present)\ ?(?::|$)                   # Members present:
+    | \b(?i:meeting\ (?:was\ )?(?:closed|adjourned|ended|concluded)\ at)\b   # The meeting closed at
+    """,
+    regex.VERBOSE,
+)
 
 
 def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
-    """Report a file without records, and papers that may be part of the paper before them."""
+    """Report a file without records, minutes taken for another kind, and papers that may be part of the one before."""
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
         if (words := sum(len(section.text.split()) for section in pack.sections)) >= MIN_WORDS:
             message = f"No meeting, minutes, report, RAG table or work plan was found in {words} words of text."
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": words})
         return
+    for section in () if pack.minutes else pack.sections:
+        yield from _check_kind(section)
     records = [section for section in pack.sections if section.kind in ("minutes", "report")]
     if not pack.agenda and len(records) > 1 and not _are_complete_minutes(pack):
         second = records[1]
@@ -25,6 +41,15 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
             f"The {second.kind} {quoted(second.title or '')} may be part of the paper before it."
         )
         yield Diagnostic(code="section-uncertain", message=message, where=second.where[:1])
+
+
+def _check_kind(section: Section) -> Iterator[Diagnostic]:
+    """Report a paper that records what a meeting did, although it was not parsed as minutes."""
+    if section.kind in ("front_sheet", "report", "other"):
+        cues = count_cues(_PROCEEDINGS, lines_of(section.blocks), _PROCEEDINGS_WORDS)
+        if cues >= MIN_PROCEEDINGS:
+            message = f"This paper was parsed as {section.kind.replace('_', ' ')}, but {cues} lines read like minutes."
+            yield Diagnostic(code="section-uncertain", message=message, where=section.where[:1], counts={"cues": cues})
 
 
 def _are_complete_minutes(pack: AgendaPack) -> bool:

@@ -57,6 +57,7 @@ _LEAD_IN = regex.compile(
 _NOT_TITLE_LINE = regex.compile(r"(?i:report|part \w{1,3}\b|.*recommend)|\p{Ll}|.*:")
 _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
 _COMMITTEE = regex.compile(r"\b(?:committee|cabinet|panel|board|executive|report\ to)\b", regex.IGNORECASE)
+_ONE_DECISION_TAKER = regex.compile(r"\b(?:delegated decision|decision (?:to be )?taken by)\b", regex.IGNORECASE)
 _AMOUNT = regex.compile(r"[-(£$€ ]{0,4}\d[\d,. ]{2,18}[)km]?")
 _NOT_A_TITLE = regex.compile(
     r"""
@@ -94,7 +95,7 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     is_statement = _is_statement(report, blocks)
     expected = {"title": report.title} if is_statement else _expected_fields(report, lines)
     yield from missing_fields("report", expected, report.where)
-    yield from _check_title(report, blocks)
+    yield from _check_title(report, () if is_statement else blocks)  # a statement's second line is its period
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
     for contact in report.contact_officers:
@@ -128,7 +129,7 @@ def _expected_fields(report: Report, lines: list[str]) -> dict[str, object]:
     return {
         "title": report.title,
         "date": report.date or not (sparse or _DATE.search(top)),
-        "committee": report.committee or not (sparse or _COMMITTEE.search(top)),
+        "committee": report.committee or _ONE_DECISION_TAKER.search(top) or not (sparse or _COMMITTEE.search(top)),
         "recommendations": report.recommendations or not (sparse or any(map(_RECOMMENDATIONS.match, starts))),
         "key decision": report.key_decision is not None or not _prints(_KEY_DECISION, lines, "key"),
         "contact officer": has_contact or not _prints_contact(lines, starts),
@@ -145,7 +146,8 @@ def _prints(pattern: regex.Pattern[str], lines: list[str], word: str) -> bool:
 
 def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     title = report.title or ""
-    if len(title.split()) > MAX_TITLE_WORDS or _LABEL_IN_TITLE.search(title):
+    is_long = len(title.split()) > MAX_TITLE_WORDS and not report.applications  # whose proposal is its title
+    if is_long or _LABEL_IN_TITLE.search(title):
         yield implausible("report title", title, "contains other parts of the title block", report.where)
     elif title and (_NOT_A_TITLE.match(title) or key_of(title) in (key_of(report.committee), key_of(report.author))):
         yield implausible("report title", title, "looks like a label, a heading, a post or a committee", report.where)

@@ -1,16 +1,18 @@
-"""Tests of whether a value can be what its field says: the name of a person or a body, or a decision."""
+"""Tests of whether a value can be what its field says: the name of a person or a body, a title, or a decision."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import implausible
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import words_in
-from agendaparse.models import Contact, Diagnostic, Evidence, Person
+from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
 
 MAX_BODY_WORDS = 14
 MAX_NAME_WORDS = 3  # not counting initials, honorifics and particles
+MIN_ODD_TITLES = 2
+ODD_TITLE_SHARE = 0.1  # of the items
 
 _NOT_IN_BODY_NAME = regex.compile(
     r"""
@@ -25,9 +27,17 @@ _BODY_WORD = regex.compile(
     r"""
       c[oy]mmitt|council|cabinet|executive|board|panel|commission|forum|group|party|authority|meeting|assembly
     | scrutiny|partnership|trust|member|leader|mayor|holder|decision|court|conference|body|hearing|association
-    | district|area|pwyllgor|coiste|cyngor|bwrdd|comhairle|consortium|fund
+    | district|area|corporation|pwyllgor|coiste|cyngor|bwrdd|comhairle|consortium|fund
     """,
     regex.IGNORECASE | regex.VERBOSE,
+)
+_NOT_A_TITLE = regex.compile(
+    r"""
+      \p{Ll}+\b                                 # the rest of a sentence
+    | \d\d?[.:]\d\d\b | \P{L}+$                 # a time, or no words
+    | (?i:moved|seconded|carried|resolved)\b    # a part of a motion
+    """,
+    regex.VERBOSE,
 )
 _NOT_COUNTED_IN_NAMES = frozenset(
     """
@@ -58,6 +68,15 @@ def check_bodies(committee: str | None, council: str | None, where: Evidence) ->
 def is_cut_short(text: str) -> bool:
     """Whether a decision ends where a sentence cannot: with a colon, a comma or a word such as "and"."""
     return text.rstrip("-– ").endswith((":", ";", ",", " and", " or", " the", " of", " that"))
+
+
+def check_titles(items: Sequence[AgendaItem | MinuteItem]) -> Iterator[Diagnostic]:
+    """Report an outline in which several titles are times, fragments of sentences or parts of motions."""
+    titles = ((one, (one.title or "").rstrip(":;-– ")) for one in items)
+    odd = [one for one, title in titles if _NOT_A_TITLE.match(title) or is_cut_short(title)]
+    if len(odd) >= max(MIN_ODD_TITLES, ODD_TITLE_SHARE * len(items)):
+        why = f"is one of {len(odd)} that do not look like titles"
+        yield implausible("item title", odd[0].title or "", why, odd[0].where)
 
 
 def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:

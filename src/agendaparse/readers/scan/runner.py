@@ -16,6 +16,7 @@ from agendaparse.limits import MAX_OCR_PIXELS
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
 from agendaparse.readers.scan.image import render
+from agendaparse.readers.scan.notices import with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
@@ -95,7 +96,7 @@ def read_pictures(
             continue
         _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
         message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
-        yield Notice("ocr-used", message, page.number, box)
+        yield from with_warning(Notice("ocr-used", message, page.number, box), read.confidence or 0)
 
 
 def _paste(picture: Page, page: Page, left: float, top: float) -> None:
@@ -137,9 +138,8 @@ def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEn
     page.shapes, page.confidence = read.shapes, read.confidence
     yield from stamps
     confidence = f"with a confidence of {page.confidence:.0f}%"
-    yield Notice(
-        "ocr-used", f"The text of PDF page {page.number} was recognised by {engine.name} {confidence}.", page.number
-    )
+    message = f"The text of PDF page {page.number} was recognised by {engine.name} {confidence}."
+    yield from with_warning(Notice("ocr-used", message, page.number), read.confidence)
 
 
 def _lies_on(box: Box, other: Box) -> bool:
