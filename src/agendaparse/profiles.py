@@ -245,6 +245,20 @@ class Profile(_TomlTable):
         """Return every name and alias of a committee, with the name that it stands for."""
         return _meanings({name: (name, *aliases) for name, aliases in self.committees.items()})
 
+    def entries(self) -> Iterator[tuple[str, str, tuple[str, ...]]]:
+        """Yield each word, name and example that is looked for in papers: its key, itself, and its spellings.
+
+        The members come last, because a few papers seldom name them all.
+        """
+        for table, words in self:
+            if isinstance(words, _WordTable):
+                yield from ((f"{table}.{meaning}", word, (word,)) for word, meaning in words.meanings().items())
+        yield from (("item_examples", example, (example,)) for example in self.item_examples)
+        for name, aliases in self.committees.items():
+            yield "committees", name, (name, *aliases)
+            yield from (("committees", alias, (alias,)) for alias in aliases)
+        yield from (("members", name, _spellings(name)) for name in self.members)
+
     @model_validator(mode="after")
     def _check_names(self) -> Self:
         for key, table in (("committees", self.committees), ("people", self.people)):

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from agendaparse.profiles import Profile
     from agendaparse.readers import Ocr
 
-_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left"})
+_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left", "unmatched"})
 ANSWERS_FOLDER: Final = "answers"
 """The folder of an archive that holds a language model's answers."""
 MODELLED: Final = "+model-"
@@ -119,7 +119,8 @@ class Waiting:
 class Outcome:
     """The result of a job.
 
-    The fields are columns of `files`, except `pictured` (some pages need OCR) and `left` (the file is not a paper).
+    The fields are columns of `files`, except `pictured` (some pages need OCR), `left` (the file is not a paper) and
+    `unmatched` (the profile's entries that it does not print).
     Their names are stored in the staging folder, so they must stay compatible between versions.
     """
 
@@ -138,6 +139,7 @@ class Outcome:
     pictured: bool = False
     left: bool = False
     needs_review: bool | None = None
+    unmatched: Sequence[str] | None = None
 
     @property
     def retry(self) -> bool:

@@ -30,6 +30,7 @@ from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, remove_failures
+from agendaparse.checks.profile_entries import UnmatchedEntries
 from agendaparse.errors import SourceError
 
 if TYPE_CHECKING:
@@ -66,6 +67,8 @@ class Summary:
         dropped: "a profile" or "OCR" → number of files that were stored with it, and parsed again without.
         model: The requests and tokens, if the run named a model.
         without_council: How many of the archive's papers have no council, if more than one in ten have none.
+        unmatched_entries: The entries of the profile that match nothing in the files parsed. It is empty if files were
+            skipped or the run was interrupted, because the entries may match in the others.
     """
 
     parsed: int = 0
@@ -85,6 +88,7 @@ class Summary:
     dropped: dict[str, int] = field(default_factory=dict)
     model: Usage | None = None
     without_council: int = 0
+    unmatched_entries: tuple[str, ...] = ()
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -134,7 +138,7 @@ class BatchRun:
         """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need."""
         self._waiting = waiting
         self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
-        self._summary = Summary()
+        self._summary, self._unmatched = Summary(), UnmatchedEntries()
         self._known = KnownFiles(setup.version)
         self._warned: set[str] = set()
         self._stop = threading.Event()
@@ -194,6 +198,7 @@ class BatchRun:
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
                 self._summary.without_council = many_without_council(load_catalogue(store))
+                self._summary.unmatched_entries = () if plan.skipped else self._unmatched.entries
                 delete_unread(catalogue)
                 end_run(store)
             self._summary.interrupted = self._stop.is_set()
@@ -299,6 +304,7 @@ class BatchRun:
             self._retries.append((outcome.job, chunk))
             return
         self._summary.count(outcome)
+        self._unmatched.add(outcome.unmatched)
         if outcome.status == "parsed":
             self._summary.upgraded += outcome.job.id in self._known.from_older_parser
             for option in self._known.dropped.get(outcome.job.id, ()):

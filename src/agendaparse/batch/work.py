@@ -19,6 +19,7 @@ from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
+from agendaparse.checks.profile_entries import unmatched_in
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
 from agendaparse.models import AgendaPack
 from agendaparse.readers import FORMS
@@ -99,6 +100,7 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         outcome = Outcome(
             job, "parsed", version, pages=pack.source.page_count, form=form, pictured=pictured,
             needs_review=None if pack.quality is None else pack.quality.needs_review,
+            unmatched=unmatched_in(pack, setup.profile),
         )  # fmt: skip
     outcome = _with_measurements(outcome, attempt, time.monotonic() - started)
     setup.store.write(staged_name(job.id), outcome.to_json())

@@ -111,6 +111,8 @@ def batch(
 
 def _closing_lines(summary: Summary, archive: str, council: str | None) -> Iterator[str]:
     """Describe what a run did, and what needs attention."""
+    from agendaparse.checks.profile_entries import describe_unmatched
+
     reasons = "".join(f", {number} {reason}" for reason, number in sorted(summary.failed.items()))
     yield (
         f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
@@ -121,6 +123,8 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     if summary.left:
         kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
         yield f"Skipped because they are not papers: {kinds}."
+    if summary.unmatched_entries:
+        yield describe_unmatched(summary.unmatched_entries)
     if summary.pictured:
         papers = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
         yield f"{papers} scanned pages that need OCR. {INSTALL if ocr_missing() else 'Run again without --no-ocr.'}"

@@ -20,7 +20,7 @@ from agendaparse.cli.model import (
 )
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
 from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
-from agendaparse.cli.reading import ParseOptions
+from agendaparse.cli.reading import ParseOptions, reporting_unmatched
 from agendaparse.display.console import print_message
 from agendaparse.errors import AgendaParseError
 from agendaparse.pipeline.model_options import ModelOptions
@@ -69,13 +69,14 @@ def check(
         model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
         max_requests=max_requests, concurrent_requests=concurrent_requests,
     )  # fmt: skip
-    with exit_codes(), reporting_reader(model_options) as reader:
+    with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
         from agendaparse.triage import check as check_sources
 
         target, output_format = Output(output, sources), choose_format(format, output, "text")
         options = ParseOptions(
-            password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile), reader=reader
-        )
+            password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile), reader=reader,
+            unmatched=unmatched,
+        )  # fmt: skip
         report = check_sources(*sources, parser=options.parse, password=password)
         with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
             if output_format == "text":

@@ -31,7 +31,7 @@ from agendaparse.cli.options import (
     page_range,
 )
 from agendaparse.cli.output import Output, OutputOption, TableFormatOption, choose_format, exit_codes
-from agendaparse.cli.reading import ParseOptions, write_each
+from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_each
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
 from agendaparse.pipeline.model_options import ModelOptions
@@ -103,7 +103,7 @@ def parse(
         model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
         max_requests=max_requests, concurrent_requests=concurrent_requests,
     )  # fmt: skip
-    with exit_codes() as status, reporting_reader(model_options) as reader:
+    with exit_codes() as status, reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
         format = _checked_format(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
         options = ParseOptions(
             page_range(pages),
@@ -116,6 +116,7 @@ def parse(
             _part_names(parts),
             profile=load_profile(profile),
             reader=reader,
+            unmatched=unmatched,
         )
         target = Output(output, files)
         if merge and len(files) > 1:

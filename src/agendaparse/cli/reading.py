@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +15,7 @@ from agendaparse.cli.output import ExitStatus, Output
 from agendaparse.errors import AgendaParseError, ModelError, UsageError
 
 if TYPE_CHECKING:
+    from agendaparse.checks.profile_entries import UnmatchedEntries
     from agendaparse.model_reader.reader import ModelReader
     from agendaparse.models import AgendaPack, PartName
     from agendaparse.profiles import Profile
@@ -33,16 +35,18 @@ class ParseOptions:
     parts: tuple[PartName, ...] | None = None
     profile: Profile | None = None
     reader: ModelReader | None = None
+    unmatched: UnmatchedEntries | None = None
 
     def parse(self, file: str | list[str]) -> AgendaPack:
         """Parse a file, or several as one pack; "-" is standard input."""
         from agendaparse.api import parse
+        from agendaparse.checks.profile_entries import unmatched_in
         from agendaparse.display.console import PageBar
 
         files = file if isinstance(file, list) else [file]
         sources = [sys.stdin.buffer if name == "-" else name for name in files]
         with PageBar(Path(files[0]).name) as bar:
-            return parse(
+            pack = parse(
                 sources if isinstance(file, list) else sources[0],
                 form=self.form,
                 password=self.password,
@@ -56,6 +60,21 @@ class ParseOptions:
                 profile=self.profile,
                 model=self.reader,
             )
+        if self.unmatched is not None:
+            self.unmatched.add(unmatched_in(pack, self.profile))
+        return pack
+
+
+@contextmanager
+def reporting_unmatched() -> Iterator[UnmatchedEntries]:
+    """Collect the profile entries that match nothing in a command's papers, and print them when it ends."""
+    from agendaparse.checks.profile_entries import UnmatchedEntries, describe_unmatched
+    from agendaparse.display.console import print_message
+
+    unmatched = UnmatchedEntries()
+    yield unmatched
+    if unmatched.entries:
+        print_message(describe_unmatched(unmatched.entries))
 
 
 def write_each(

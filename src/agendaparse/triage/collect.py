@@ -20,6 +20,7 @@ from agendaparse.archive.inputs.found import ARCHIVE_DESCRIPTOR, ZIP, FoundFile,
 from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.archive.open import open_archive
 from agendaparse.arguments import checks_types, wrong_type
+from agendaparse.checks.profile_entries import UnmatchedEntries, unmatched_in
 from agendaparse.checks.quality import warnings_in
 from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
 from agendaparse.models import AgendaPack
@@ -73,7 +74,7 @@ def check(
     loaded = None if profile is None else as_profile(profile)
     with reader_of(model_options) as reader:
         default = partial(_parse, password=password, profile=loaded, model=reader)
-        return _check(sources, _FileChecker(parser or default, password))
+        return _check(sources, _FileChecker(parser or default, password, loaded))
 
 
 def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], files: _FileChecker) -> CheckReport:
@@ -88,7 +89,7 @@ def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], fil
             papers += _from_archive(source)
         else:
             raise wrong_type(check, "sources", source)
-    return CheckReport(tuple(papers), tuple(files.skipped))
+    return CheckReport(tuple(papers), tuple(files.skipped), files.unmatched.entries)
 
 
 @dataclass
@@ -97,7 +98,9 @@ class _FileChecker:
 
     parser: Parser
     password: str | None
+    profile: Profile | None = None
     skipped: list[str] = field(default_factory=list)
+    unmatched: UnmatchedEntries = field(default_factory=UnmatchedEntries)
 
     def in_path(self, path: Path, *, named: bool = False) -> Iterator[CheckedPaper]:
         """Check an archive, a folder, a zip file or a file."""
@@ -161,6 +164,7 @@ class _FileChecker:
             else:
                 yield _failed(file.source, error)
         else:
+            self.unmatched.add(unmatched_in(pack, self.profile))
             review = partial(_on_disk, partial(_review_paper, self.parser, self.password), file)
             yield _from_pack(pack, file.source, load, review)
 

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.models import AgendaPack, Diagnostic
 
@@ -71,10 +72,12 @@ class CheckReport:
     Attributes:
         papers: Every paper that was checked, in the order it was found.
         skipped: The files in folders and zip files that are neither papers nor results.
+        unmatched_entries: The entries of the profile that match nothing in the papers that were parsed.
     """
 
     papers: tuple[CheckedPaper, ...]
     skipped: tuple[str, ...] = ()
+    unmatched_entries: tuple[str, ...] = ()
 
     @cached_property
     def needing_review(self) -> tuple[CheckedPaper, ...]:
@@ -110,6 +113,8 @@ class CheckReport:
             lines += ["", f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again."]
         if self.skipped:
             lines += ["", f"Skipped because they are not papers or results: {len(self.skipped):,}."]
+        if self.unmatched_entries:
+            lines += ["", describe_unmatched(self.unmatched_entries)]
         return "\n".join(lines)
 
 
