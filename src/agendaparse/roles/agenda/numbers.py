@@ -196,8 +196,12 @@ def _leading_numbers(entries: Sequence[Block], start: int) -> Iterator[tuple[int
 
 
 def _unlabelled_number(text: str) -> Label | None:
+    """The number at the start of a text. A decimal that layout left there is a time or a measurement: "6.30 pm"."""
     number = parse_number(text)
-    return number if number and _TITLE_START.match(text, number.end) and not starts_with_date(text) else None
+    if number is None or number.kind == "decimal" or starts_with_date(text):
+        return None
+    is_phrase = text[number.end : number.end + 1].islower() and number.kind != "number"  # "2030/31 budget"
+    return number if _TITLE_START.match(text, number.end) and not is_phrase else None
 
 
 def _leading_letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label]]:
