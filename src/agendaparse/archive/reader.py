@@ -1,4 +1,4 @@
-"""Read an archive: its tables, SQL, search, meetings, people and RAG histories."""
+"""Read an archive: its tables, SQL, search, timelines, meetings, people and RAG histories."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.search import SearchIndex, SearchResults
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.text_chunks import archive_chunks
+from agendaparse.archive.query.timeline import Timeline, find_timeline
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
@@ -200,6 +201,17 @@ class Archive(NotebookDisplay):
         )  # fmt: skip
 
     @checks_types()
+    def timeline(self, subject: Hit | str) -> Timeline | None:
+        """Follow a matter from meeting to meeting: its reports, recommendations, votes and decisions.
+
+        Args:
+            subject: A hit from `search`, an `item_id` or a `matter_id`.
+
+        Returns:
+            The timeline, or None if the hit belongs to no item or the id is unknown.
+        """
+        return find_timeline(self.tables, subject)
+
     def rag_history(
         self,
         ref: str | None = None,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 import time
 from collections.abc import Callable
@@ -12,6 +11,7 @@ from importlib import import_module
 from typing import Any, TypeVar
 
 from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.urls import with_url
 from agendaparse.archive.build.writer import remove_files, set_council, write_chunk
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
@@ -21,7 +21,6 @@ from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setu
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.checks.profile_entries import unmatched_in
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
-from agendaparse.models import AgendaPack
 from agendaparse.readers import FORMS
 
 T = TypeVar("T")
@@ -44,7 +43,6 @@ _PRELOADED_MODULES = {
         "agendaparse.roles.report",
     )
 }
-_CREDENTIALS = re.compile(r"^(\w+://)[^/?#:@]*:[^/?#@]*@")
 _UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)
 
 
@@ -81,7 +79,7 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
         file = fetch(job.source, job.name, setup.budget.seconds)
-        pack = _with_url(
+        pack = with_url(
             _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled), job.source
         )
         data = compress(pack.to_json())
@@ -201,14 +199,6 @@ def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
 
 def _with_measurements(outcome: Outcome, attempt: int, seconds: float) -> Outcome:
     return replace(outcome, attempts=attempt, seconds=round(seconds, 3), peak_mb=_peak_mb())
-
-
-def _with_url(pack: AgendaPack, source: str) -> AgendaPack:
-    """Record the URL that a file came from, without a user name and password. A member of a zip file has none."""
-    if "://" not in source or source.startswith(("zip://", "file://")):
-        return pack
-    url = _CREDENTIALS.sub(r"\1", source)
-    return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url})})
 
 
 def _with_hash(job: Job, sha: str) -> Job:

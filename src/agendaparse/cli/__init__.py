@@ -15,7 +15,7 @@ from typing import Annotated
 import typer
 
 from agendaparse import __version__
-from agendaparse.cli import archive, batch, check, explain, inspect, parse, review
+from agendaparse.cli import archive, batch, check, explain, inspect, parse, review, timeline
 from agendaparse.version import PARSER_VERSION
 
 ALLOCATIONS_PER_COLLECTION = 100_000
@@ -66,6 +66,6 @@ def main(
 
 for command in (
     parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, check.check,
-    archive.query, archive.search, archive.export, explain.schema, explain.explain,
+    archive.query, archive.search, timeline.timeline, archive.export, explain.schema, explain.explain,
 ):  # fmt: skip
     app.command()(command)

@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import singledispatch
 from typing import cast
 
 from lxml.html import HtmlElement
 from lxml.html.builder import E
 
+from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.history import RagHistory
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.people import ArchivedPerson
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.search import Hit, SearchResults
+from agendaparse.archive.query.timeline import Timeline
 from agendaparse.archive.reader import Archive
 from agendaparse.display.parts import ATTENDED, DECISIONS, StatusCell, joined, page_name
 from agendaparse.display.status import status_word
@@ -136,6 +139,22 @@ def _history(history: RagHistory) -> HtmlElement:
     heading = ("date", "period", "status", "actual", "target", "commentary", "page")
     about = joined((history.committee, history.council))
     return E.div(E.h4(joined((history.ref, history.title))), E.p({"class": "faint"}, about), table(heading, rows))
+
+
+@_view.register
+def _timeline(timeline: Timeline) -> HtmlElement:
+    rows = [
+        (*((str(event.date or ""), event.committee) if event.kind == "item" else ("", "")),
+         joined((event.kind, event.outcome)), _shortened(event.text or ""), _linked(event.citation))
+        for event in timeline.events
+    ]  # fmt: skip
+    heading = ("date", "body", "step", "text", "page")
+    return E.div(E.h4(joined((timeline.title, timeline.council))), table(heading, rows))
+
+
+def _linked(cited: Citation) -> HtmlElement | str:
+    text = str(replace(cited, url=None))
+    return E.a(text, href=cited.link) if (cited.link or "").startswith(("http://", "https://")) else text
 
 
 def _status_cell(status: str | None) -> StatusCell:

@@ -21,7 +21,7 @@ from agendaparse.document.layout import DocumentLayout, PageLayout
 from agendaparse.document.notice import Notice
 from agendaparse.document.position import Position
 from agendaparse.document.role import Role, RoleName
-from agendaparse.document.source import Document, OutlineEntry, Page
+from agendaparse.document.source import Document, ItemLink, OutlineEntry, Page
 from agendaparse.document.spans import Spans
 from agendaparse.document.tags import Tag
 
@@ -36,6 +36,7 @@ __all__ = [
     "FurnitureKind",
     "Image",
     "Item",
+    "ItemLink",
     "Line",
     "Link",
     "Notice",

@@ -91,6 +91,16 @@ class Page:
         return not self.runs and sum(1 for _ in glyphs) >= MIN_OUTLINED_GLYPHS
 
 
+@dataclass(frozen=True, slots=True)
+class ItemLink:
+    """A link to a document in a row of a web page's table of items, with the number and title of that row."""
+
+    number: str | None
+    item_title: str
+    title: str
+    url: str
+
+
 @dataclass(slots=True)
 class Document:
     """What a reader passes to layout.
@@ -114,6 +124,8 @@ class Document:
         drawn: Whether graphics, such as table borders, are known.
         furniture: Headers and footers, if the format stores them separately; None if layout must find them.
         notes: Problems with the file itself.
+        url: The address that a saved web page gives for itself.
+        item_links: The links to documents in its table of items.
     """
 
     name: str
@@ -133,3 +145,5 @@ class Document:
     drawn: bool = True
     furniture: list[Furniture] | None = None
     notes: list[Notice] = field(default_factory=list)
+    url: str | None = None
+    item_links: list[ItemLink] = field(default_factory=list)

@@ -209,9 +209,9 @@ def is_link_to(link: ItemDocument, paper: Paper) -> bool:
 
 
 def url_of(name: str, links: Iterable[ItemDocument]) -> str | None:
-    """Return the full URL of the only link that leads to a file of some name."""
+    """Return the target of the only link that leads to a file of some name."""
     urls = {link.url for link in links if address_key(name) in link_keys(link.title, link.url)}
-    return url if len(urls) == 1 and (url := urls.pop()).startswith(("http://", "https://")) else None
+    return urls.pop() if len(urls) == 1 else None
 
 
 def link_keys(title: str, url: str) -> set[str]:

@@ -15,6 +15,7 @@ from agendaparse.extractors import (
     extract_rag_tables,
     extract_work_plans,
 )
+from agendaparse.extractors.agenda.documents import with_documents
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.resolve import resolve_meeting, resolve_minutes, resolve_tables
 from agendaparse.extractors.section_text import joins_among
@@ -48,7 +49,7 @@ def extract_pack(
         source=_source(document),
         meeting=meeting if "meeting" in parts else None,
         membership=members or (),
-        agenda=agenda if "agenda" in parts else (),
+        agenda=with_documents(agenda, document.item_links) if "agenda" in parts else (),
         minutes=resolve_minutes(minutes, meeting),
         rag_tables=resolve_tables(extract_rag_tables(rag_tables or (), ctx), reports),
         reports=reports if "reports" in parts else (),
@@ -97,6 +98,7 @@ def _source(document: Document) -> models.Source:
     return models.Source(
         name=document.name or None,
         sha256=document.sha256,
+        url=document.url,
         media_type=document.media_type,
         page_count=document.page_count or None,
         title=document.properties.get("Title") or None,

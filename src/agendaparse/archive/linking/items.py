@@ -10,6 +10,7 @@ from typing import NamedTuple
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.meeting_context import context_of_file
 from agendaparse.archive.build.rows import file_columns
+from agendaparse.archive.build.urls import with_url
 from agendaparse.archive.build.writer import LINKED_COLUMNS
 from agendaparse.archive.linking.files import Meeting
 from agendaparse.archive.linking.placement import Member
@@ -88,13 +89,9 @@ class LinkedItems:
 
 def _load(store: Store, member: Member) -> AgendaPack | None:
     try:
-        pack = read_pack(store, member.file.json)
+        return with_url(read_pack(store, member.file.json), member.file.row["source"] or "")
     except (OSError, ValueError):
         return None
-    source = member.file.row["source"] or ""
-    if pack.source.url is None and source.startswith(("http://", "https://")):
-        return pack.model_copy(update={"source": pack.source.model_copy(update={"url": source})})
-    return pack
 
 
 def _link(meeting: Meeting, match: Match) -> ItemLink:
@@ -104,7 +101,8 @@ def _link(meeting: Meeting, match: Match) -> ItemLink:
 def _url(row: Row, pack: AgendaPack, match: Match | None) -> str | None:
     """Where a file is published: where it was fetched, or where the page of its meeting links to it."""
     links = [link for entry in match.item.entries for link in entry.documents] if match else []
-    return pack.source.url or url_of(row["name"] or "", links)
+    urls = (pack.source.url, url_of(row["name"] or "", links))
+    return next((url for url in urls if url and url.startswith(("http://", "https://"))), None)
 
 
 def _meeting_columns(meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None) -> Row:

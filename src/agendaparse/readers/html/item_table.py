@@ -1,7 +1,7 @@
 """Read the item table of a meeting page: one row for each item, with its agenda text, decision and minutes.
 
 The parts of a row are separated by the labels that the publishing system prints ("Decision:", "Minutes:"). Its links
-to files and to other pages belong to none of them.
+to files are kept apart from these, and its links to other pages are dropped.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.readers.html.links import FILE_SIZE, document_links
 from agendaparse.readers.html.tables import cell_text, rows_of
 
 if TYPE_CHECKING:
@@ -41,13 +42,6 @@ _ITEM_HEADER = regex.compile(r"item|title|agenda items?|description|business|det
 _MINUTES_HEADER = regex.compile(r"minutes?|resolutions?|decisions?|penderfyniad", regex.IGNORECASE)
 _PART_LABEL = regex.compile(
     r"(?:draft |public )?(?:minutes?|(?P<decision>decisions?|resolution|penderfyniad)|cofnodion)\s*:", regex.IGNORECASE
-)
-_FILE_SIZE = regex.compile(
-    r"""\s*+,?\s*+
-    (?: (?:pdf\ icon\ )? \(?(?:PDF|DOCX?|XLSX?|PPTX?|RTF|HTML?)\s*,?\s*\d+(?:\.\d+)?\s*[KM]B\)?    # "PDF 154 KB"
-      | \(\s*\d+(?:\.\d+)?\s*[KM]B\s*\)                                                            # "(99Kb)"
-    )""",
-    regex.IGNORECASE | regex.VERBOSE,
 )
 _DOCUMENTS_LABEL = regex.compile(
     r"(?:additional|supporting) documents?:?|(?:report )?documents?:|dogfennau (?:ychwanegol|ategol):?",
@@ -80,6 +74,7 @@ class ItemRow:
         decision: The text under "Decision:".
         minutes: The text under "Minutes:".
         shortened: Whether the page has only a link to some of its decision or minutes.
+        documents: The text and target of each link to a document.
     """
 
     number: str | None
@@ -88,6 +83,7 @@ class ItemRow:
     decision: list[Item] = field(default_factory=list)
     minutes: list[Item] = field(default_factory=list)
     shortened: bool = False
+    documents: list[tuple[str, str]] = field(default_factory=list)
 
 
 def read_item_table(table: HtmlElement, read_cell: CellReader) -> list[ItemRow]:
@@ -115,7 +111,7 @@ def _read_named_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellRead
         printed = cell_text(row[0])
         has_number_cell = len(row) > 1 and len(printed) <= MAX_NUMBER_CHARS
         number = (_parse_number(printed) or printed.removesuffix(".") or None) if has_number_cell else None
-        items.append(_split_row(number, _contents(row[has_number_cell:], read_cell)))
+        items.append(_split_row(number, _contents(row[has_number_cell:], read_cell), row))
     return items if any(item.number or item.minutes or item.decision for item in items) else []
 
 
@@ -125,8 +121,8 @@ def _read_unnamed_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellRe
     if len(numbers) < 2:
         return []
     contents = [read_cell(row[1]) for row in rows]
-    items = [_split_row(number, content) for number, content in zip(numbers, contents, strict=True)]
-    has_papers = any(_FILE_SIZE.search(part.text) for content in contents for part in content[1:])
+    items = [_split_row(*row) for row in zip(numbers, contents, rows, strict=True)]
+    has_papers = any(FILE_SIZE.search(part.text) for content in contents for part in content[1:])
     has_minutes = any(item.minutes or item.decision for item in items)
     return items if has_minutes or ((headed or has_papers) and any(numbers)) else []
 
@@ -163,9 +159,9 @@ def _contents(cells: Sequence[HtmlElement], read_cell: CellReader) -> list[Item]
     return [item for cell in cells for item in read_cell(cell)]
 
 
-def _split_row(number: str | None, content: Sequence[Item]) -> ItemRow:
+def _split_row(number: str | None, content: Sequence[Item], cells: Sequence[HtmlElement]) -> ItemRow:
     """Split the content of a row at its labels."""
-    row = ItemRow(number)
+    row = ItemRow(number, documents=document_links(cells))
     part = row.description
     for item in _without_links(content):
         if isinstance(item, Table):
@@ -206,7 +202,7 @@ def _without_links(content: Sequence[Item]) -> Iterator[Item]:
         elif after_title and _DOCUMENTS_LABEL.fullmatch(item.text):
             in_documents = True
         elif not (in_documents and item.bullet):
-            text = _FILE_SIZE.sub("", item.text).strip()
+            text = FILE_SIZE.sub("", item.text).strip()
             if text == item.text:
                 yield item
             elif text and not after_title:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from lxml import etree
 from lxml import html as lxml_html
 
-from agendaparse.document import Document
+from agendaparse.document import Document, ItemLink
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
@@ -15,6 +15,7 @@ from agendaparse.readers.html.blackouts import remove_blackouts
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
 from agendaparse.readers.html.item_page import as_meeting_page
+from agendaparse.readers.html.links import page_url, resolved
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
@@ -63,6 +64,13 @@ def read_html(text: str) -> Document:
         document.notes.append(invisible_words(blacked_out))
     flow = HtmlFlow(as_meeting_page(_content(root)))
     document.items = flow.items
+    document.url = page_url(text, root)
+    document.item_links = [
+        ItemLink(row.number, row.title.text, title, resolved(target, root, document.url))
+        for row in flow.meeting.rows
+        for title, target in row.documents
+        if row.title is not None
+    ]
     document.notes += flow.meeting.notices()
     document.page_count = flow.page_count
     document.paged = flow.page is not None
