@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 import unicodedata
-from functools import cache
+from functools import cache, lru_cache
 
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
@@ -52,6 +52,7 @@ _WELSH_COUNCIL = regex.compile(rf"Cyngor (?P<kind>{'|'.join(_WELSH_KINDS)}) (?P<
 _WELSH_AND = regex.compile(r"\bac?\b", regex.IGNORECASE)
 
 
+@lru_cache(maxsize=4096)
 def canonical_name(name: str | None) -> str | None:
     """Return the archive's name for a council or committee, whatever its printed case, punctuation and formality."""
     if not name:
@@ -67,6 +68,7 @@ def canonical_name(name: str | None) -> str | None:
     return plain
 
 
+@lru_cache(maxsize=4096)
 def committee_name(committee: str | None, council: str | None) -> str | None:
     """Return a committee's name without its council's name. "Full Council" becomes the name of the council."""
     name = canonical_name(committee)
@@ -81,6 +83,7 @@ def is_whole_council(committee: str) -> bool:
     return normalise_name(committee) in _WHOLE_COUNCIL
 
 
+@lru_cache(maxsize=4096)
 def meeting_key(council: str | None, committee: str | None, date: dt.date | None) -> str | None:
     """Return the key that all documents of a meeting share: "council|committee|date", or None if a part is unknown.
 
@@ -92,6 +95,7 @@ def meeting_key(council: str | None, committee: str | None, date: dt.date | None
     return f"{normalise_name(council)}|{normalise_name(committee)}|{date.isoformat()}"
 
 
+@lru_cache(maxsize=4096)
 def person_key(name: str) -> str:
     """Return a name without case, punctuation and honorifics: "Dr. Reed" gives "reed".
 

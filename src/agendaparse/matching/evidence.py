@@ -6,7 +6,7 @@ import math
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import PurePosixPath
 from typing import Final
 from urllib.parse import unquote, urlsplit
@@ -48,6 +48,7 @@ WEIGHTS: Final = {
 }
 MIN_TITLE_SIMILARITY = 0.4  # below this, titles share a word by chance
 APPENDIX_TITLE_FACTOR = 0.6  # an appendix has its own subject, which may be that of another item
+EXACT_LISTING_FACTOR = 1.5
 MIN_PREFIX_WORDS = 2
 _MINUTES_WORDS = frozenset({"minute", "cofnodion"})
 _PREVIOUS_WORDS = frozenset(
@@ -61,6 +62,16 @@ class Dossier:
 
     item: Item
     papers: list[Paper] = field(default_factory=list)
+
+    @cached_property
+    def titles(self) -> list[Terms]:
+        """The terms of the item's titles."""
+        return list(dict.fromkeys(map(terms_of, self.item.titles)))
+
+    @cached_property
+    def references(self) -> frozenset[str]:
+        """The decision and application numbers in the item's titles."""
+        return references_in(self.item.titles)
 
     @cached_property
     def page_count(self) -> int | None:
@@ -102,7 +113,7 @@ class Scorer:
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
         item = dossier.item
-        number = paper.named_number or (None if self.is_reprint(paper) else paper.number)
+        number = paper.named_number or (paper.number if paper.number and not self.is_reprint(paper) else None)
         clues = {
             "link": float(any(is_link_to(link, paper) for entry in item.entries for link in entry.documents)),
             "item number": float(bool(number and item.number and number_key(number) == number_key(item.number))),
@@ -110,10 +121,11 @@ class Scorer:
         if paper.minutes is not None and paper.heading is None:
             return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
         factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
-        title = self._best(paper.subjects, map(terms_of, item.titles))
-        described = max((self._share(terms, terms_of(item.description)) for terms in paper.subjects), default=0.0)
+        title = self._best(paper.subjects, dossier.titles)
+        description = terms_of(item.description)
+        described = max((self._share(terms, description) for terms in paper.subjects if description), default=0.0)
         clues |= {
-            "reference": _has_reference(paper, references_in(item.titles)),
+            "reference": _has_reference(paper, dossier.references),
             "title": factor * title,
             "description": factor * described * (described >= MIN_TITLE_SIMILARITY),
             "file name": float(not title and has_acronym(paper.name, item.title or "")),
@@ -129,7 +141,7 @@ class Scorer:
         references = frozenset(reference for one in main for reference in one.references)
         clues = {
             "listed": listed,
-            "reference": _has_reference(paper, references - references_in(dossier.item.titles)),
+            "reference": _has_reference(paper, references - dossier.references),
             "file name": float(any(_same_prefix(paper.name, one.name, self._common) for one in dossier.papers)),
             "pages": self._room(paper, dossier),
         }
@@ -147,10 +159,10 @@ class Scorer:
             for one in paper.reports[:1]
         )
 
-    def _best(self, titles: Iterable[Terms], others: Iterable[Terms]) -> float:
+    def _best(self, titles: Sequence[Terms], others: Iterable[Terms]) -> float:
         """The highest similarity of two titles; 0 if it could be chance."""
-        own = [terms - self._common for terms in titles]
-        best = max((similarity(one, other - self._common) for other in others for one in own), default=0.0)
+        pairs = ((one, other) for other in others for one in titles if not one.isdisjoint(other))
+        best = max((similarity(one - self._common, other - self._common) for one, other in pairs), default=0.0)
         return best if best >= MIN_TITLE_SIMILARITY else 0.0
 
     def _share(self, title: Terms, text: Terms) -> float:
@@ -159,7 +171,8 @@ class Scorer:
 
     def _listed(self, paper: Paper, entry: Listed) -> float:
         other_label = paper.label and entry.label and paper.label != entry.label
-        return self._best(paper.subjects, [entry.terms]) * (APPENDIX_TITLE_FACTOR if other_label else 1.0)
+        best = self._best(paper.subjects, [entry.terms])
+        return best * (APPENDIX_TITLE_FACTOR if other_label else EXACT_LISTING_FACTOR if best == 1 else 1.0)
 
     def _label(self, paper: Paper, dossier: Dossier) -> float:
         """About 1 if the item lacks an appendix with the paper's label, and up to 2 if a mention describes it."""
@@ -236,10 +249,14 @@ def _has_reference(paper: Paper, references: frozenset[str]) -> float:
 
 def _same_prefix(name: str, other: str, common: Terms) -> bool:
     """Whether two file names start with the same distinctive words."""
-    first, second = ([term for term in term_list(one) if term not in common] for one in (name, other))
-    prefix = first[:MIN_PREFIX_WORDS]
-    is_labelled = any(fold(one).startswith(("app", "annex")) for one in (name, other))
-    return len(prefix) == MIN_PREFIX_WORDS and prefix == second[:MIN_PREFIX_WORDS] and not is_labelled
+    prefix = _prefix(name, common)
+    return len(prefix) == MIN_PREFIX_WORDS and prefix == _prefix(other, common)
+
+
+@lru_cache(maxsize=1024)
+def _prefix(name: str, common: Terms) -> list[str]:
+    is_labelled = fold(name).startswith(("app", "annex"))
+    return [] if is_labelled else [term for term in term_list(name) if term not in common][:MIN_PREFIX_WORDS]
 
 
 def _comes_before(label: str, other: str) -> bool:

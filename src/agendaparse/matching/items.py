@@ -165,6 +165,8 @@ def _numbers_in(printed: str | None) -> tuple[str, ...]:
 
 def _align(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[int, Match]:
     """Pair entries with items: first those that clearly match, then the rest by their order between these."""
+    if not entries or not items:
+        return {}
     scores = _scores(entries, items)
     pairs: dict[int, int] = {}
     while clear := _clear_pairs(scores):

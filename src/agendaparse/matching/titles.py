@@ -13,10 +13,10 @@ from agendaparse.grammar.text import fold
 Terms = frozenset[str]
 
 NUMBER_WEIGHT = 0.4  # of a number, against 1 for a word: most titles of a meeting have the same year
-MIN_ACRONYM_CHARS = 3
 MIN_REFERENCE_DIGITS = 5  # a shorter reference could be any number in a file name
 
 _TOKEN = re.compile(r"[^\W\d_]+|\d+")
+_ACRONYM = re.compile(r"\b[A-Z]{3,}\b")
 _CENTURY = re.compile(r"(?<!\d)20(\d\d)(?:20)?(\d\d)?(?!\d)")  # "2031", "203132"
 _SMALL_WORDS = frozenset("a an and as at be by for from in is of on or s th st nd rd the to with ac y yr o i".split())
 _PAPER_WORDS = frozenset(
@@ -70,6 +70,7 @@ def spaced_name(stem: str) -> str:
     return " ".join(_JOINED_WORDS.sub(" ", stem).replace("_", " ").split())
 
 
+@lru_cache(maxsize=8192)
 def words_only(terms: Terms) -> Terms:
     """Return the terms that are not numbers."""
     return frozenset(term for term in terms if not term.isdecimal())
@@ -91,12 +92,13 @@ def share_in(title: Terms, text: Terms) -> float:
 
 
 def _weight(terms: Terms) -> float:
-    return sum(NUMBER_WEIGHT if term.isdecimal() else 1.0 for term in terms)
+    words = len(words_only(terms))
+    return words + NUMBER_WEIGHT * (len(terms) - words)
 
 
 def has_acronym(name: str, title: str) -> bool:
     """Whether a name has a word in upper case that is made of the initials of consecutive words of a title."""
-    acronyms = [word.lower() for word in _TOKEN.findall(name) if word.isupper() and len(word) >= MIN_ACRONYM_CHARS]
+    acronyms = [word.lower() for word in _ACRONYM.findall(name)]
     if not acronyms:
         return False
     initials = "".join(word[0] for word in _TOKEN.findall(fold(title)) if word not in _SMALL_WORDS)
@@ -105,8 +107,13 @@ def has_acronym(name: str, title: str) -> bool:
 
 def references_in(texts: Iterable[str | None]) -> frozenset[str]:
     """Return the decision or application number in each of some titles, in upper case."""
-    found = (find_reference(text) for text in texts if text)
-    return frozenset(one.upper() for one in found if one and sum(map(str.isdecimal, one)) >= MIN_REFERENCE_DIGITS)
+    return frozenset(filter(None, map(_reference, texts)))
+
+
+@lru_cache(maxsize=8192)
+def _reference(text: str | None) -> str | None:
+    found = find_reference(text) if text else None
+    return found.upper() if found and sum(map(str.isdecimal, found)) >= MIN_REFERENCE_DIGITS else None
 
 
 def has_reference(name: str, reference: str) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 from itertools import islice
 from typing import TYPE_CHECKING, Annotated, Any, Never, TypeVar
 
@@ -248,6 +249,7 @@ def _quoted(text: str) -> str:
     return repr(text if len(text) <= REPR_CHARS else text[: REPR_CHARS - 1].rsplit(" ", 1)[0] + "…")
 
 
+@lru_cache(maxsize=4096)
 def number_key(number: str) -> str:
     """Normalise a printed number for comparison: "5(b)", "5 b" and "05B." → "5b".
 

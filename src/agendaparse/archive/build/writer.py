@@ -10,7 +10,7 @@ import pyarrow.parquet as pq
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.meeting_context import context_of_file
-from agendaparse.archive.build.rows import file_columns, tables_of, to_arrow
+from agendaparse.archive.build.rows import file_columns, rows_of, to_arrow
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
@@ -19,6 +19,8 @@ from agendaparse.archive.storage.manifest import Catalogue, Manifest, ancestors,
 from agendaparse.archive.storage.migrations import read_pack, read_part, read_raw_part, upgrade, version_of
 
 Parts = dict[str, list[pa.Table]]
+
+_BATCH_ROWS = 2000  # that are converted to Arrow together, because each conversion has a fixed cost
 
 LINKED_COLUMNS = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
 """Columns of `files` that may come from other papers of the same council."""
@@ -40,6 +42,7 @@ def write_chunk(
         The ids of files that were left out because their JSON is unreadable. They must be parsed again.
     """
     parts: Parts = {name: [] for name in TABLES}
+    pending: dict[str, list[Row]] = {name: [] for name in TABLES}
     kept: list[Row] = []
     lost: list[str] = []
     previous = _previous_rows(store, replaces)
@@ -54,9 +57,11 @@ def write_chunk(
             lost.append(row["id"])
             continue
         context = context_of_file(pack, row)
-        for name, table in tables_of(pack, context).items():
-            parts[name].append(table)
+        for name, rows in rows_of(pack, context).items():
+            pending[name] += rows
+        _convert(pending, parts, _BATCH_ROWS)
         kept.append(row | file_columns(pack, context))
+    _convert(pending, parts, 1)
     if not kept:
         return lost
     parts["files"].append(to_arrow("files", kept))
@@ -65,6 +70,14 @@ def write_chunk(
         _carry_over(store, old, parts, packs, {row["id"] for row in kept})
     commit_tables(store, chunk, parts, replaces, run)
     return lost
+
+
+def _convert(pending: Mapping[str, list[Row]], parts: Parts, at_least: int) -> None:
+    """Move the rows of each table that has enough of them into its parts."""
+    for name, rows in pending.items():
+        if len(rows) >= at_least:
+            parts[name].append(to_arrow(name, rows))
+            rows.clear()
 
 
 def set_council(store: Store, files: Collection[str], council: str, run: str | None = None) -> None:

@@ -8,6 +8,7 @@ from urllib.parse import urljoin
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
+from agendaparse.grammar.values import has_digits
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -22,6 +23,7 @@ FILE_SIZE = regex.compile(
 _DOCUMENT_URL = regex.compile(
     r"\.(?:pdf|docx?|xlsx?|pptx?|rtf|odt)(?:$|[?#])|mgConvert2PDF\.aspx|Document\.ashx", regex.IGNORECASE
 )
+_ITEM_SUFFIX = regex.compile(r" ?, item \S{1,24}$")  # hidden text for screen readers
 _SAVED_FROM = regex.compile(r"<!-- saved from url=\(\d{4}\)(\S{1,2000}+)")  # as browsers write it
 _HEAD_CHARS = 4000
 
@@ -29,8 +31,9 @@ _HEAD_CHARS = 4000
 def page_url(markup: str, root: HtmlElement) -> str | None:
     """Return the address that a page gives for itself, or that the browser which saved it noted."""
     saved = _SAVED_FROM.search(markup, 0, _HEAD_CHARS)
-    stated = root.xpath("/*/head/link[@rel='canonical']/@href | /*/head/meta[@property='og:url']/@content")
-    return next((url for url in (saved[1] if saved else "", *map(str.strip, stated)) if _is_absolute(url)), None)
+    # A canonical address without the number or date of a meeting is that of the site's template.
+    stated = [url.strip() for url in root.xpath("/*/head/link[@rel='canonical']/@href") if has_digits(url)]
+    return next((url for url in (saved[1] if saved else "", *stated) if _is_absolute(url)), None)
 
 
 def resolved(link: str, root: HtmlElement, url: str | None) -> str:
@@ -47,9 +50,9 @@ def document_links(cells: Iterable[HtmlElement]) -> list[tuple[str, str]]:
     found: dict[str, str] = {}
     for link in (link for cell in cells for link in cell.iter("a")):
         target, text = (link.get("href") or "").strip(), normalise(link.text_content())
-        title = FILE_SIZE.sub("", text).strip()
-        if target and title and (title != text or _DOCUMENT_URL.search(target)):
-            found.setdefault(target, title)
+        title = _ITEM_SUFFIX.sub("", FILE_SIZE.sub("", text).strip())
+        if target and title and (FILE_SIZE.search(text) or _DOCUMENT_URL.search(target)):
+            found.setdefault(target.replace(" ", "%20"), title)
     return [(title, target) for target, title in found.items()]
 
 
