@@ -32,6 +32,7 @@ _COUNCILLOR_ROLES: Final = frozenset(
     "declarant portfolio_holder".split()
 )
 _OFFICER_ROLES: Final = frozenset({"officer", "contact"})
+_AWAY: Final = frozenset({"apologies", "absent"})
 _ROSTER_TABLES: Final = frozenset({"attendance", "members"})
 _MINUTED_TABLES: Final = frozenset({"motions", "votes", "declarations"})
 _LATER_INITIALS: Final = regex.compile(r"(?:(?<=\b[A-Z] )|(?<=\b[A-Z]\. )|(?<=\b[A-Z]\.))(?:[A-Z](?:\. ?| )){1,4}")
@@ -142,9 +143,12 @@ class _Spelling:
 
     @cached_property
     def rosters(self) -> set[tuple[str, str, bool]]:
-        """The attendance and membership lists that have this spelling. A list names each councillor once."""
+        """The attendance and membership lists that have this spelling. A list names each person once.
+
+        Apologies count as a list of their own, because minutes often have a member both there and among those present.
+        """
         return {
-            (mention.record_table, f"{mention.citation.pack}{mention.meeting_key}", bool(mention.office))
+            (mention.record_table, f"{mention.citation.pack}{mention.meeting_key}", mention.part in _AWAY)
             for mention in self.mentions
             if mention.record_table in _ROSTER_TABLES and mention.part != "substituted"
         }

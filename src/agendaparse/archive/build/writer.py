@@ -15,7 +15,14 @@ from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
 from agendaparse.archive.storage.lock import check_token
-from agendaparse.archive.storage.manifest import Catalogue, Manifest, ancestors, load_catalogue, new_chunk
+from agendaparse.archive.storage.manifest import (
+    Catalogue,
+    Manifest,
+    ancestors,
+    load_catalogue,
+    new_chunk,
+    read_manifest,
+)
 from agendaparse.archive.storage.migrations import read_pack, read_part, read_raw_part, upgrade, version_of
 
 Parts = dict[str, list[pa.Table]]
@@ -158,7 +165,7 @@ def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str
 
 def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:
     """Add a replaced chunk's rows for the packs and files that are not being rewritten."""
-    manifest = load_catalogue(store).chunks.get(chunk)
+    manifest = read_manifest(store, chunk)
     for name in manifest.tables if manifest else ():
         table = _full_part(store, name, chunk)
         column, gone = ("id", files) if name == "files" else ("pack", packs)

@@ -9,10 +9,10 @@ from typing import Final
 
 from agendaparse.archive.people import Aliases
 from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.manifest import LINK_STATES, new_chunk
 
 LINKER_REVISION: Final = 1
 """Raise it when the rules change, so that the next run links every archive again."""
-_NAME: Final = "linked.json"
 
 
 @dataclass(frozen=True)
@@ -33,9 +33,9 @@ class LinkState:
 
     @classmethod
     def load(cls, store: Store) -> LinkState:
-        """Read the state. If it is missing, damaged or from other rules, nothing counts as linked."""
+        """Read the latest state. If it is missing, damaged or from other rules, nothing counts as linked."""
         try:
-            stored = json.loads(store.read(_NAME))
+            stored = json.loads(store.read(max(store.names(LINK_STATES))))
             if stored["revision"] != LINKER_REVISION:
                 return cls(aliases=stored["aliases"])
             return cls(LINKER_REVISION, stored["chunks"], stored["meetings"], stored["aliases"])
@@ -44,4 +44,6 @@ class LinkState:
 
     def save(self, store: Store) -> None:
         """Write the state."""
-        store.write(_NAME, json.dumps(asdict(self), sort_keys=True).encode(), flush=True)
+        store.write(
+            f"{LINK_STATES}/{new_chunk('')}.json", json.dumps(asdict(self), sort_keys=True).encode(), flush=True
+        )

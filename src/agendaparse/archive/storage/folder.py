@@ -6,6 +6,7 @@ manifests/CHUNK.json                  the contents of a chunk; a chunk without o
 tables/TABLE/CHUNK.parquet            its rows
 packs/AB/HASH-VERSION.json.zst        the full JSON of each pack
 corrections/HASH.json                 the corrections that every run applies to a paper
+linked/TIME.json                      what had been linked when a run ended
 runs/BEGAN, runs/BEGAN.ended          markers for the start and end of each run
 staging/FILE.json                     outcomes of finished files whose chunk is not yet committed
 ```
@@ -67,7 +68,7 @@ class Store:
         """The fsspec filesystem."""
         return self._location[0]
 
-    @property
+    @cached_property
     def local(self) -> Path | None:
         """The folder on the local disk, or None for a remote archive."""
         return Path(self._location[1]) if "file" in self._protocols else None
@@ -101,6 +102,9 @@ class Store:
 
     def read(self, name: str) -> bytes:
         """Return the content of a file."""
+        if self.local is not None:
+            with open(self.path(name), "rb") as file:  # several times faster than through fsspec
+                return file.read()
         with self._remote_errors():
             data: bytes = self.filesystem.cat_file(self.path(name))
         return data

@@ -9,9 +9,9 @@ from __future__ import annotations
 import datetime as dt
 import json
 import secrets
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import asdict, dataclass, field, fields, replace
+from dataclasses import asdict, dataclass, field, fields
 from typing import Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
@@ -19,6 +19,7 @@ from agendaparse.archive.storage.folder import Store, check_version, part_name
 from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
 
+LINK_STATES: Final = "linked"
 _RUNS: Final = "runs"
 _ENDED: Final = ".ended"
 _TIME_FORMAT: Final = "%Y%m%dT%H%M%S%f"
@@ -144,7 +145,10 @@ def vacuum(store: Store, catalogue: Catalogue) -> int:
     Returns:
         The number of files deleted.
     """
-    gone = catalogue.replaced
+    return _delete_chunks(store, catalogue.replaced) + _delete(store, list(store.names(LINK_STATES))[:-1])
+
+
+def _delete_chunks(store: Store, gone: Collection[str]) -> int:
     parts = [name for name in store.names("tables") if name.rpartition("/")[2].removesuffix(".parquet") in gone]
     manifests = [name for name in store.names("manifests") if name.rpartition("/")[2].removesuffix(".json") in gone]
     return _delete(store, [*parts, *manifests])
@@ -158,17 +162,21 @@ def delete_unread(before: Catalogue) -> None:
     """
     store = before.store
     if store.local is not None and not was_read_during_run(store):
-        now = load_catalogue(store)
-        vacuum(store, replace(now, replaced=now.replaced - before.replaced - before.chunks.keys()))
+        _delete_chunks(store, load_catalogue(store).replaced - before.replaced - before.chunks.keys())
 
 
 def ancestors(store: Store, chunks: Iterable[str]) -> tuple[str, ...]:
     """Return some chunks and those still on disk that they replace, which must stay replaced if these are deleted."""
     found = dict.fromkeys(chunks)
-    for name in [f"manifests/{chunk}.json" for chunk in found]:
-        earlier = _read(store.read(name)).replaces if store.exists(name) else ()
-        found |= dict.fromkeys(chunk for chunk in earlier if store.exists(f"manifests/{chunk}.json"))
+    for manifest in filter(None, [read_manifest(store, chunk) for chunk in found]):
+        found |= dict.fromkeys(chunk for chunk in manifest.replaces if store.exists(f"manifests/{chunk}.json"))
     return tuple(found)
+
+
+def read_manifest(store: Store, chunk: str) -> Manifest | None:
+    """Read the manifest of one chunk, whether or not it has been replaced; None if there is none."""
+    name = f"manifests/{chunk}.json"
+    return _read(store.read(name)) if store.exists(name) else None
 
 
 def _delete(store: Store, names: Iterable[str]) -> int:

@@ -54,18 +54,25 @@ def upgrade(
     for version in range(version_of(table.schema), to):
         if step := steps.get(version, {}).get(name):
             table = step(table)
-    schema = TABLES[name].schema
+    return _conform(table, TABLES[name].schema)
+
+
+def _conform(table: pa.Table, schema: pa.Schema) -> pa.Table:
+    """Give a table a schema. Missing columns are null."""
+    written = dict(zip(table.column_names, table.columns, strict=True))
+    found = (written[field.name] if field.name in written else pa.nulls(len(table), field.type) for field in schema)
     columns = [
-        table[field.name].cast(field.type) if field.name in table.schema.names else pa.nulls(len(table), field.type)
-        for field in schema
+        one if one.type == field.type else one.cast(field.type) for one, field in zip(found, schema, strict=True)
     ]
     return pa.Table.from_arrays(columns, schema=schema)
 
 
 def read_part(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
     """Read the given columns (all by default) of one part, in the current schema."""
-    found = upgrade(table, read_raw_part(store, table, chunk, columns))
-    return found if columns is None else found.select(list(columns))
+    found, schema = read_raw_part(store, table, chunk, columns), TABLES[table].schema
+    if columns is None or version_of(found.schema) < SCHEMA_VERSION:
+        found = upgrade(table, found)
+    return found if columns is None else _conform(found, pa.schema(map(schema.field, columns), schema.metadata))
 
 
 def read_parts(catalogue: Catalogue, table: str, columns: Collection[str] | None = None) -> Iterator[pa.Table]:
@@ -78,8 +85,8 @@ def read_raw_part(store: Store, table: str, chunk: str, columns: Collection[str]
     """Read one part without migrating it. `columns` is ignored for an older format, whose migration may need others."""
     file = pq.ParquetFile(pa.BufferReader(store.read(part_name(table, chunk))))
     if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
-        return file.read()
-    return file.read([name for name in file.schema_arrow.names if name in columns])
+        return file.read(use_threads=False)  # parts are small
+    return file.read([name for name in file.schema_arrow.names if name in columns], use_threads=False)
 
 
 def read_pack(store: Store, name: str) -> AgendaPack:

@@ -1,0 +1,59 @@
+"""The queries of `docs/queries.md` on the separately published papers of six real meetings of a county.
+
+The expected answers were read by a model from the printed minutes.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter
+
+import pytest
+
+import agendaparse
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.storage.folder import open_store
+from tests.archive.small import store_pack
+from tests.conftest import ROOT, SHARED
+from tests.corpus import parsed
+
+COLLECTION = SHARED.parent / "meetings" / "kent"
+QUERY = re.compile(r'^##+ ([^\n]+)\n(?:(?!^#).)*?^\$ agendaparse query ashcombe-archive "(.*?)"', re.M | re.S)
+QUERIES = dict(QUERY.findall((ROOT / "docs/queries.md").read_text("utf8")))
+
+pytestmark = [pytest.mark.slow, pytest.mark.skipif(not COLLECTION.is_dir(), reason="the shared papers are missing")]
+
+
+def test_the_documented_queries_give_the_printed_answers(tmp_path):
+    gold = json.loads((COLLECTION / "gold.json").read_text("utf8"))
+    store = open_store(tmp_path, create=True)
+    paths = sorted((COLLECTION / "papers").rglob("*.pdf"))
+    write_chunk(store, "c1", [store_pack(store, parsed(one), str(one)) | {"council": gold["council"]} for one in paths])
+    update_links(store)
+    # Two councillors have the same initial and surname, and roll calls give only "Mr" or "Ms" and the surname.
+    (she,) = (name for name in gold["people"] if name.startswith("Ms ") and f"Mr {name[3:]}" in gold["people"])
+    he = f"Mr {she[3:]}"
+    values = {"Environment Committee": "Cabinet", "2031": "2025", "Ivor Dunmore": she, "weir street": "section 25"}
+    with agendaparse.open_archive(tmp_path) as archive:
+        answers = {
+            question: archive.sql(re.sub("|".join(values), lambda found: values[found[0]], sql)).fetchall()
+            for question, sql in QUERIES.items()
+        }
+        budget = archive.timeline(archive.search("capital programme", kind="resolution", since="2025-02-13")[0])
+
+    attended = dict(answers["Who attended how often?"])
+    assert (attended[she], attended[he]) == (4, 3)
+    rates = {name: tuple(rest) for name, *rest in answers["Attendance rates"]}
+    assert (rates[she], rates[he]) == ((4, 4, 100), (3, 4, 75))
+    decided = Counter(str(date) for date, _ in answers["What did a committee decide in a year?"])
+    assert decided == {"2025-01-09": 5, "2025-01-30": 6}
+    assert Counter(part for *_, part in answers["How did a councillor vote?"]) == {"aye": 14, "abstention": 7, "no": 1}
+    assert {outcome for _, outcome in answers["What became of recommendations that mention a word?"]} == {"carried"}
+    assert [str(date) for name, date, _ in answers["Who declared which interest?"] if name == she] == ["2025-02-13"]
+    assert {str(date) for date, *_ in answers["Which key decisions were there, and whose are they?"]} == {"2025-01-30"}
+    assert answers["Which motions were lost by one vote?"] == []
+    assert answers["Which reports were never decided?"] == []
+    decisions = [(str(event.date), event.committee) for event in budget.events if event.kind == "decision"]
+    assert decisions == [("2025-01-30", "Cabinet"), ("2025-02-13", gold["council"])]
