@@ -39,7 +39,7 @@ def minute_keys(*minutes, agenda=ITEMS):
         ([("81", "Library Fees and Charges"), ("82", "Library Opening Hours")], ["6", "5"]),  # taken out of order
         ([("81", "Rivers (30/00142)")], ["4"]),
         ([("81", "Oriau Agor y Llyfrgell", "5")], ["5"]),
-        ([("81", "Library Opening Hours", "6")], ["5"]),  # a misprinted number
+        ([("81", "Mill Lane Flood Wall", "6")], ["4"]),  # a misprinted number
         ([("81", "Library")], ["minute 81"]),  # two items fit
         ([("81", "Mill Lane Flood Wall (30/00999)")], ["minute 81"]),
         ([("4", "Mill Lane Flood Wall"), ("5", "Reading Rooms"), ("6", "Library Fees and Charges")], ["4", "5", "6"]),
@@ -97,9 +97,8 @@ def numbers(*files, agenda=ITEMS):
     return keys[1:]
 
 
-WALL = report(
-    "r1.pdf", "Flood Wall, Mill Lane", "The buttresses lean over the towpath.", appendices=("Appendix A - Soil Survey",)
-)
+LEANING = "Three brick buttresses lean over the towpath, and their footings crumble after each winter storm."
+WALL = report("r1.pdf", "Flood Wall, Mill Lane", LEANING, appendices=("Appendix A - Soil Survey",))
 HOURS = report("r2.pdf", "Library Opening Hours", "Readers asked for evenings.", appendices=("Appendix A - Rota",))
 
 
@@ -108,14 +107,15 @@ HOURS = report("r2.pdf", "Library Opening Hours", "Readers asked for evenings.",
     [
         (file("Appendix A Soil Survey.pdf"), "4"),
         (file("Appendix A.pdf"), None),  # both reports list one
-        (file("Appendix A.pdf", "Buttresses by the towpath."), "4"),
+        (file("Appendix A.pdf", LEANING), "4"),
         (file("30-00142 EqIA.pdf"), "4"),
         (file("3000142 Record of Decision.pdf"), "4"),
         (file("Item 6 Schedule.pdf"), "6"),
         (file("Schedule.pdf", folder="Item 06"), "6"),
         (file("6 - Amendment.pdf"), None),
         (file("Library.pdf"), None),
-        (report("r3.pdf", "Ferry Timetable", "The buttresses lean over the towpath."), None),
+        (file("Dates.pdf", kind="work_plan"), "7"),
+        (report("r3.pdf", "Ferry Timetable", LEANING), None),
         (report("Appendix A Rota.pdf", "Staff", agenda_item="4", date=dt.date(2030, 1, 8)), "5"),  # a reprint
         (earlier_minutes("Cabinet", 7), "2"),
         (earlier_minutes("Harbour Board", 14), "3"),

@@ -11,6 +11,7 @@ from pathlib import PurePosixPath
 from typing import Final
 from urllib.parse import unquote, urlsplit
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.items import Item
@@ -42,6 +43,7 @@ WEIGHTS: Final = {
     "listed": 1.0,  # times the similarity to an entry in a report's list of appendices
     "text": 1.0,  # times the cosine similarity to the item's other papers and its minute
     "description": 0.5,  # times the share of the title that is in the text under the item
+    "kind": 0.45,  # a work plan or an application, and the item is the usual one for those
     "file name": 0.4,  # it starts like the name of another file of the item, or abbreviates the item's title
     "label": 0.35,  # the item lacks an appendix with this label, which its report or its other appendices imply
     "pages": 0.2,  # for it if only this item's page range has room for it, and against it if this has none
@@ -49,10 +51,13 @@ WEIGHTS: Final = {
 MIN_TITLE_SIMILARITY = 0.4  # below this, titles share a word by chance
 APPENDIX_TITLE_FACTOR = 0.6  # an appendix has its own subject, which may be that of another item
 EXACT_LISTING_FACTOR = 1.5
+MIN_SHARED_WORDS = 8  # with fewer, the similarity of two texts is scaled down
 MIN_PREFIX_WORDS = 2
-_MINUTES_WORDS = frozenset({"minute", "cofnodion"})
+_ABOUT_MINUTES = regex.compile(
+    r"\b(?:minutes?|cofnodion|notes|record of (?:the )?(?:\w+ )?meeting)\b", regex.IGNORECASE
+)
 _PREVIOUS_WORDS = frozenset(
-    "minute cofnodion meeting previous last held approval approve approved confirm confirmation correct record".split()
+    "minute note cofnodion meeting previous last held approval approve approved confirm confirmation correct record".split()
 )
 
 
@@ -122,11 +127,12 @@ class Scorer:
             return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
         factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
         title = self._best(paper.subjects, dossier.titles)
-        description = terms_of(item.description)
+        description = frozenset() if is_procedural(item.title) else terms_of(item.description)
         described = max((self._share(terms, description) for terms in paper.subjects if description), default=0.0)
         clues |= {
             "reference": _has_reference(paper, dossier.references),
             "title": factor * title,
+            "kind": float(any(usual <= terms for usual in paper.usual_items for terms in dossier.titles)),
             "description": factor * described * (described >= MIN_TITLE_SIMILARITY),
             "file name": float(not title and has_acronym(paper.name, item.title or "")),
         }
@@ -134,9 +140,9 @@ class Scorer:
 
     def shared_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the other papers of the item."""
-        if is_procedural(dossier.item.title) and not dossier.papers and not dossier.page_count:
+        main, is_procedure = dossier.main_papers, is_procedural(dossier.item.title)
+        if is_procedure and not dossier.papers and not dossier.page_count:
             return {}
-        main = dossier.main_papers
         listed = max((self._listed(paper, entry) for one in main for entry in one.listed), default=0.0)
         references = frozenset(reference for one in main for reference in one.references)
         clues = {
@@ -146,7 +152,8 @@ class Scorer:
             "pages": self._room(paper, dossier),
         }
         # A report to the meeting says what it is about, and minutes are about everything.
-        if not (paper.is_main_report and main) and (paper.minutes is None or paper.heading):
+        is_summary = (paper.is_main_report and main) or (paper.minutes is not None and not paper.heading)
+        if not is_summary and not (is_procedure and not dossier.page_count):
             self._content = self._content or _Content(self._dossiers)
             clues |= {"label": self._label(paper, dossier), "text": self._content.cosine(paper, dossier)}
         return _weighted(clues)
@@ -206,14 +213,14 @@ class Scorer:
         terms, body = terms_of(text), terms_of(minutes.committee) - self._common - {"committee"}
         is_own = same_body(minutes.committee, self._meeting.committee)
         names_body = not is_own and bool(body) and body <= terms
-        if not (terms_of(item.title) & _MINUTES_WORDS or (names_body and terms & _MINUTES_WORDS)):
+        if not (_ABOUT_MINUTES.search(item.title or "") or (names_body and _ABOUT_MINUTES.search(text))):
             return 0.4 * names_body
         dates = {found.date for found in find_dates(text, default_year=minutes.date.year if minutes.date else None)}
         is_dated = minutes.date in dates
         other_words = words_only(terms_of(item.title)) - _PREVIOUS_WORDS - self._common
         is_usual = is_own and (is_procedural(item.title) or not other_words)
         is_previous = is_usual and (is_dated or not dates)
-        return 0.2 + 0.5 * is_dated + 0.6 * names_body + 0.4 * is_previous + 0.2 * (is_own and not other_words)
+        return 0.2 + 0.9 * is_dated + 0.6 * names_body + 0.4 * is_previous + 0.2 * (is_own and not other_words)
 
 
 def is_link_to(link: ItemDocument, paper: Paper) -> bool:
@@ -283,7 +290,8 @@ class _Content:
         if paper not in self._vectors:
             self._vectors[paper] = self._vector(paper.words)
         own, other = self._vectors[paper], self._vectors[dossier]
-        return math.fsum(own[word] * other[word] for word in own.keys() & other.keys())
+        shared = own.keys() & other.keys()
+        return math.fsum(own[word] * other[word] for word in shared) * min(len(shared) / MIN_SHARED_WORDS, 1.0)
 
     def _vector(self, words: Counter[str]) -> dict[str, float]:
         weights = {

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import folded_words
-from agendaparse.matching.titles import Terms, references_in, share_in, similarity, terms_of, words_only
+from agendaparse.matching.titles import references_in, similarity, terms_of, words_only
 from agendaparse.models import AgendaItem, MinuteItem, Minutes, Report
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
@@ -195,7 +195,12 @@ def _scores(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[tuple[int,
     for index, entry in enumerate(entries):
         numbers = map(number_key, (*entry.stated[:1], *entry.printed[:1]))
         keys = (*words_only(terms_of(entry.title)), *references_in([entry.title]), *numbers)
-        for other in {found for key in keys for found in by_term.get(key, ())}:
+        candidates = sorted({found for key in keys for found in by_term.get(key, ())})
+        named = [other for other in candidates if _is_part_of(entry, items[other])]
+        is_joint = len(named) > 1 and terms_of(entry.title) <= frozenset().union(
+            *(terms_of(items[i].title) for i in named)
+        )
+        for other in named[:1] if is_joint and not entry.stated and not _has_own_item(entry, items) else candidates:
             scores[index, other] = sum(_clues(entry, items[other]).values())
     return scores
 
@@ -279,14 +284,22 @@ def _taken_together(
         stated = set(map(number_key, entry.stated))
         rest = terms_of(entry.title) - terms_of(match.item.title)
         others = [
-            item for item in free if item in following or number_key(item.number or "") in stated or _names(rest, item)
+            item
+            for item in free
+            if item in following
+            or number_key(item.number or "") in stated
+            or (_is_part_of(entry, item) and bool(rest & terms_of(item.title)))
         ]
         if others:
             free = [item for item in free if item not in others]
             yield index, sorted([match.item, *others], key=items.index)
 
 
-def _names(rest_of_title: Terms, item: Item) -> bool:
-    """Whether the part of a minute's title that its own item does not explain is the title of another item."""
+def _is_part_of(entry: _Entry, item: Item) -> bool:
+    """Whether the title of a minute has the whole title of an item, and more."""
     terms = terms_of(item.title)
-    return len(words_only(terms)) > 1 and share_in(terms, rest_of_title) == 1
+    return len(words_only(terms)) > 1 and terms < terms_of(entry.title)
+
+
+def _has_own_item(entry: _Entry, items: Sequence[Item]) -> bool:
+    return any(terms_of(item.title) == terms_of(entry.title) for item in items)

@@ -21,6 +21,8 @@ MAX_TEXT_CHARS = 200_000  # of a paper, in which mentions of appendices are look
 CONTENT_CHARS = 20_000  # of a paper, whose words are compared with those of others
 MENTION_CHARS = 120  # on each side of "Appendix B" in running text
 
+_WORK_PLAN_TITLES = ("Work Programme", "Work Plan", "Forward Plan")
+_APPLICATION_TITLES = ("Planning Applications", "Applications for Determination", "Development Management")
 _LABEL_TEXT = r"(?:\d{1,2}[a-z]?|[a-z]|[ivx]{2,4})\b"
 _LABEL = regex.compile(
     rf"(?<![a-z])(?:{APPENDIX}|{APPENDICES}|app(?:x|\b|(?=\d))\.?)[\s_-]*({_LABEL_TEXT})", regex.IGNORECASE
@@ -112,6 +114,13 @@ class Paper:
     def subjects(self) -> list[Terms]:
         """The terms of each of its titles and names, without its label as an appendix."""
         return [terms for text in (*self.titles, self.name, self.folder) if (terms := subject_of(text))]
+
+    @cached_property
+    def usual_items(self) -> list[Terms]:
+        """The terms of the usual titles of the item for its kind of paper."""
+        if any(section.kind == "work_plan" for section in self.sections[:1]):
+            return list(map(terms_of, _WORK_PLAN_TITLES))
+        return list(map(terms_of, _APPLICATION_TITLES)) if any(one.applications for one in self.reports) else []
 
     @cached_property
     def listed(self) -> list[Listed]:

@@ -32,13 +32,13 @@ _STANDING = regex.compile(
     (?: ap+ologies | substitut | attendance\b | welcome\b | introductions?$ | prayers | housekeeping | membership\b
       | (?:election|appointment)\ of\ (?:the\ |an?\ )?(?:vice|deputy|chair|mayor|convener)
       | (?:members?'?s?\ )?(?:declar|disclos)\w+ .{0,60} interest | (?:members'?\ )?interests?$ | dispensations?
-      | (?:(?:approval|confirmation|signing)\ of\ (?:the\ )?|previous\ )?minutes\b | matters\ arising
+      | (?:(?:approval|confirmation|signing)\ of\ (?:the\ )?|previous\ )?minutes?\b | matters\ arising
       | (?:public|members?'?s?)\ (?:question|participation|forum|speaking|session|comment|time) | open\ forum
       | questions\b | petitions$ | deputations$ | correspondence
       | (?:\w+'?s?\ )?(?:announcements?|communications)$
       | .{0,60}\b(?:urgent\ (?:business|items?|matters?) | urgent\W*$ | any\ other\ | late\ items)
       | other\ (?:business|matters|items) | a\.?o\.?b\b
-      | exclusion\ of | exempt\ (?:items|information|business) | .{0,20}\b(?:next|future|forthcoming)\ .{0,20}meeting
+      | exclusion\ of | .{0,40}\bexclude\ the\ | exempt\ (?:items|information|business) | .{0,20}\b(?:next|future|forthcoming)\ .{0,20}meeting
       | ymddiheuriadau | datgan | cofnodion | croeso
     )""",
     regex.VERBOSE,

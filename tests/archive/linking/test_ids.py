@@ -185,7 +185,7 @@ def test_adding_a_meeting_loads_only_the_files_of_its_meetings(tmp_path, monkeyp
     update_links(store)
     before, loaded, read = set(load_catalogue(store).chunks_with("files")), [], items.read_pack
     generated.add_meetings(store, range(40, 41))
-    monkeypatch.setattr(items, "read_pack", lambda *arguments: loaded.append(arguments) or read(*arguments))
+    monkeypatch.setattr(items, "read_pack", lambda *arguments: loaded.append(arguments[1]) or read(*arguments))
     update_links(store)
     assert len(set(loaded)) == generated.FILES_PER_MEETING
     assert before <= set(load_catalogue(store).chunks)
@@ -215,7 +215,8 @@ def test_a_run_deletes_the_chunks_that_linking_replaced_unless_they_are_read(tmp
 
 
 PAGE = """<html><head>{head}</head><body><h1>Elmbury District Council</h1><h2>Cabinet - Tuesday 4 June 2030</h2>
-<table id="mgItemTable"><tr><td>1.</td><td><p><b>Apologies</b></p><p><a href="mgUserInfo.aspx?UID=1">Ann Ash</a></p></td></tr>
+<table id="mgItemTable"><tr><td>1.</td><td><p><b>Apologies</b></p>
+<p><a href="mgUserInfo.aspx?UID=1">Ann Ash</a></p></td></tr>
 <tr><td>2.</td><td><p><a href="documents/s7/Lease Report.pdf"><b>Pier</b> PDF 90 KB</a></p><p>Additional documents:</p>
 <ul><li><a href="mgConvert2PDF.aspx?ID=8">Drawings, item 2. PDF 2 MB</a></li></ul></td></tr></table></body></html>"""
 SITE = "https://elmbury.example"
