@@ -51,22 +51,27 @@ class _Rounds:
         self._matches: dict[Paper, Match] = {}
 
     def run(self) -> dict[Paper, Match]:
-        """Match the papers that name their item, then the rest with less and less evidence."""
+        """Match the papers that name their item, then the other reports, then the rest."""
         self._accept({paper: clues for paper, clues in self._own.items() if _names_item(paper, clues)})
         self._use_leading_numbers()
-        level, clues = 0, self._all_clues()
-        while clues and level < len(THRESHOLDS):
-            if self._accept(clues, *THRESHOLDS[level]):
-                level, clues = 0, self._all_clues()
-            else:
-                level += 1
+        self._match_rest(reports_only=True)
+        self._match_rest(reports_only=False)
         return self._matches
 
-    def _all_clues(self) -> dict[Paper, dict[Dossier, Clues]]:
+    def _match_rest(self, *, reports_only: bool) -> None:
+        level, clues = 0, self._all_clues(reports_only)
+        while clues and level < len(THRESHOLDS):
+            if self._accept(clues, *THRESHOLDS[level]):
+                level, clues = 0, self._all_clues(reports_only)
+            else:
+                level += 1
+
+    def _all_clues(self, reports_only: bool) -> dict[Paper, dict[Dossier, Clues]]:
         self._scorer.start_round()
         return {
             paper: {dossier: self._scorer.shared_clues(paper, dossier) | clues for dossier, clues in own.items()}
             for paper, own in self._own.items()
+            if paper.is_main_report or not reports_only
         }
 
     def _accept(

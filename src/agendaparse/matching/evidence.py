@@ -53,9 +53,7 @@ APPENDIX_TITLE_FACTOR = 0.6  # an appendix has its own subject, which may be tha
 EXACT_LISTING_FACTOR = 1.5
 MIN_SHARED_WORDS = 8  # with fewer, the similarity of two texts is scaled down
 MIN_PREFIX_WORDS = 2
-_ABOUT_MINUTES = regex.compile(
-    r"\b(?:minutes?|cofnodion|notes|record of (?:the )?(?:\w+ )?meeting)\b", regex.IGNORECASE
-)
+_ABOUT_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion|notes)\b", regex.IGNORECASE)
 _PREVIOUS_WORDS = frozenset(
     "minute note cofnodion meeting previous last held approval approve approved confirm confirmation correct record".split()
 )

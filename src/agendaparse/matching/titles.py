@@ -38,7 +38,8 @@ _STANDING = regex.compile(
       | (?:\w+'?s?\ )?(?:announcements?|communications)$
       | .{0,60}\b(?:urgent\ (?:business|items?|matters?) | urgent\W*$ | any\ other\ | late\ items)
       | other\ (?:business|matters|items) | a\.?o\.?b\b
-      | exclusion\ of | .{0,40}\bexclude\ the\ | exempt\ (?:items|information|business) | .{0,20}\b(?:next|future|forthcoming)\ .{0,20}meeting
+      | exclusion\ of | .{0,40}\bexclude\ the\b | exempt\ (?:items|information|business)
+      | .{0,20}\b(?:next|future|forthcoming)\ .{0,20}meeting
       | ymddiheuriadau | datgan | cofnodion | croeso
     )""",
     regex.VERBOSE,
