@@ -11,6 +11,7 @@ import pyarrow as pa
 from agendaparse.archive.build.meeting_context import context_of
 from agendaparse.archive.build.rows import file_columns, tables_of, to_arrow
 from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
 from agendaparse.archive.query.tables import combine_meetings
 from agendaparse.models import AgendaPack, TextChunk
 
@@ -53,7 +54,7 @@ class ArchiveRows:
 
 
 class PackRows:
-    """The rows that an archive of only these packs would have."""
+    """The rows that an archive of only these packs would have before it is linked."""
 
     def __init__(self, *packs: AgendaPack) -> None:
         """Build the rows of the packs. A pack that is given twice is included once."""
@@ -74,6 +75,8 @@ class PackRows:
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
+        if table == "decisions":
+            return iter(combine_decisions({name: list(rows(self, name)) for name in DECISION_SOURCES}).to_batches())
         if table == "meetings":
             meetings = [tables[table] for tables in self._tables if table in tables]
             return iter(combine_meetings(pa.concat_tables(meetings)).to_batches() if meetings else [])

@@ -73,7 +73,7 @@ class Timeline(NotebookDisplay):
 
 def find_timeline(tables: Tables, subject: Hit | str) -> Timeline | None:
     """Build the timeline of a hit, an item or a matter; see `Archive.timeline`."""
-    key = subject if isinstance(subject, str) else _item_of(tables, subject)
+    key = subject if isinstance(subject, str) else subject.item_id
     items = tables["items"].filter((pc.field("id") == key) | (pc.field("matter_id") == key)).rows() if key else []
     if not items:
         return None
@@ -91,14 +91,6 @@ def find_timeline(tables: Tables, subject: Hit | str) -> Timeline | None:
         for item, kind, row, text, outcome in steps
     )
     return Timeline(matter, items[0]["council"], items[0]["title"], tuple(events))
-
-
-def _item_of(tables: Tables, hit: Hit) -> str | None:
-    if hit.record is None or "item_id" not in tables[f"all_{hit.record_table}"].columns:
-        return None
-    return next(
-        (row["item_id"] for row in tables[f"all_{hit.record_table}"].where(id=hit.record).rows("item_id")), None
-    )
 
 
 def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], list[Row]]:
