@@ -16,7 +16,7 @@ from agendaparse.archive.query.history import RagHistory, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import ArchivedPerson, find_people
 from agendaparse.archive.query.results import NotebookDisplay
-from agendaparse.archive.query.search import SearchIndex, SearchResults
+from agendaparse.archive.query.search import Hit, SearchIndex, SearchResults
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.query.timeline import Timeline, find_timeline

@@ -55,7 +55,7 @@ MIN_SHARED_WORDS = 8  # with fewer, the similarity of two texts is scaled down
 MIN_PREFIX_WORDS = 2
 _ABOUT_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion|notes)\b", regex.IGNORECASE)
 _PREVIOUS_WORDS = frozenset(
-    "minute note cofnodion meeting previous last held approval approve approved confirm confirmation correct record".split()
+    "minute note cofnodion meeting previous last held approval approve approved confirm confirmation record".split()
 )
 
 
