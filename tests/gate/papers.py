@@ -16,7 +16,7 @@ from fixtures.render.stored import stored
 from tests.conftest import ROOT, SHARED
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
-SUITES = ("packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults")
+SUITES = ("packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider")
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
 
