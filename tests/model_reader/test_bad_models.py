@@ -14,6 +14,8 @@ from agendaparse import models
 from agendaparse.model_reader.answer import PaperAnswer, strict_schema
 from agendaparse.model_reader.text import words_of
 from agendaparse.models.texts import texts_in
+from tests.conftest import FIXTURES
+from tests.corpus import parsed
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, Scripted, codes, parse, pointed, records
 
 RULES = agendaparse.parse(MINUTES.encode(), form="markdown")
@@ -41,6 +43,7 @@ def failing(request):
         ({"kind": "minutes"}, "model-rejected"),
         ({"kind": "minutes", "council": "", "date": "", "attendance": [], "items": []}, "model-rejected"),
         ({"kind": "minutes", "committee": "@The Clerk", "items": MINUTES_ANSWER["items"][:1]}, "model-rejected"),
+        ({"kind": "report", "recommendations": ["@be painted."] * 9}, "model-rejected"),
         (INVENTED, "model-rejected"),
     ],
     ids=lambda value: str(value)[:40] if not callable(value) else "function",
@@ -121,3 +124,41 @@ def test_no_answer_yields_text_that_is_not_printed(answer, paper):
     assert [text for text in set(found) - CLOSED_WORDS - own if f" {' '.join(words_of(text))} " not in printed] == []
     assert "extractor-failed" not in [one.code for one in pack.diagnostics]
     agendaparse.AgendaPack.from_json(pack.to_json())
+
+
+def with_motion(**changes):
+    answer = deepcopy(MINUTES_ANSWER)
+    answer["items"][1]["motions"][0] |= changes
+    return answer
+
+
+def test_a_repeated_record_counts_once(tmp_path):
+    answer = with_motion(unanimous_words="@CARRIED")
+    answer["items"][1]["motions"] *= 3
+    (motion,) = parse(MINUTES, answer | {"items": answer["items"] * 2}, tmp_path).minutes[0].item(2).motions
+    assert not motion.vote.unanimous
+
+
+@pytest.mark.parametrize(
+    "answer",
+    [
+        with_motion(mover="@Fir^Elm moved", outcome="lost", outcome_words="@The motion", ayes=None, noes=None),
+        MINUTES_ANSWER | {"date": "@1 April 2030"},
+    ],
+    ids=["outcome", "date"],
+)
+def test_a_contradiction_of_the_rules_is_flagged(tmp_path, answer):
+    pack = parse(MINUTES.replace("for six years", "since 1 April 2030"), answer, tmp_path)
+    assert "model-disagrees" in pack.quality.reasons
+
+
+@pytest.mark.parametrize("kinds", [{1: "front_sheet"}, {1: "front_sheet", 2: "appendix"}, {1: "appendix"}])
+def test_wrong_starts_lose_no_paper(tmp_path, kinds):
+    def model(request):
+        words = {page: request.text.partition(f"=== page {page} ===\n")[2].partition("\n")[0] for page in kinds}
+        return {"papers": [{"page": page, "kind": kind, "first_words": words[page]} for page, kind in kinds.items()]}
+
+    path = FIXTURES / "packs" / "ashcombe-schools-forum" / "pack.pdf"
+    pack = agendaparse.parse(path, model=model, answers=tmp_path)
+    assert (pack.agenda, len(pack.minutes[0].items)) == (parsed(path).agenda, len(parsed(path).minutes[0].items))
+    assert "model-rejected" in codes(pack)

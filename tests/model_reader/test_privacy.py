@@ -21,6 +21,11 @@ from tests.readers.pdf.build import pdf_of, text
         "NOT FOR PUBLICATION by virtue of paragraph 3",
         "This report is not for publication because it names tenants.",
         "Public Excluded Minutes",
+        "CONFIDENTIAL REPORT TO CABINET",
+        "Minutes of the Staffing Committee (Confidential)",
+        "Staffing Committee - NOT FOR PUBLICATION",
+        "Part II Minutes - Exempt",
+        "This report contains exempt information and is not for publication.",
     ],
 )
 def test_markings(mark):
@@ -33,6 +38,8 @@ def test_markings(mark):
         "Classification: Unrestricted",
         "Exempt: No",
         "Exempt items",
+        "7. Confidential minutes",
+        "Non-exempt report",
         "Private hire fees",
         "Closed Session",
         "Appendix 2 is not for publication.",

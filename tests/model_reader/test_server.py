@@ -80,7 +80,8 @@ def test_a_passing_error_is_retried(ask, status):
     ("response", "requests", "advice"),
     [
         (error(500, f"Bad header {KEY}"), 3, "server's log"),
-        (error(429, "Slow down"), 3, "--concurrent-requests"),
+        (error(429, "Too many tokens per minute"), 3, "--concurrent-requests"),
+        (error(403, "Flagged by moderation"), 1, "HTTP 403"),
         (error(400, "This model's maximum context length is 4096 tokens"), 1, "32,000 tokens"),
         (completion('{"kind": "min', "length"), 1, "cut off"),
         (completion(None), 1, "empty"),

@@ -81,3 +81,17 @@ def test_options_that_do_not_fit(options, monkeypatch):
     monkeypatch.delenv("AGENDAPARSE_MODEL_URL", raising=False)
     with pytest.raises(UsageError):
         agendaparse.parse(PAPER, **options)
+
+
+def test_a_bad_reply_does_not_replace_an_answer(tmp_path):
+    first = parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path)
+    assert parse(UNFAMILIAR, lambda request: "Sorry.", tmp_path) == first
+
+
+def test_a_model_replaces_an_answer_file_once(tmp_path):
+    agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path)
+    (request,) = tmp_path.iterdir()
+    request.with_name(request.name.replace("request.md", "answer.json")).write_text("I cannot.", "utf8")
+    model = Scripted(UNFAMILIAR_ANSWER)
+    assert [parse(UNFAMILIAR, model, tmp_path).sections[0].model.name for _ in range(2)] == ["Scripted"] * 2
+    assert len(model.requests) == 1

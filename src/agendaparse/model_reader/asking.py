@@ -122,6 +122,9 @@ class Asker:
         self._count(reply, failed=answer.answer is None)
         if reply.cut_off and answer.answer is None:  # not stored: the limit is the server's, and can be raised
             return Unanswered("model-failed", "The reply was cut off. Raise the server's limits on context and output.")
+        earlier = self._store.get(request) if answer.answer is None else None
+        if answer.answer is None and (not reply.text.strip() or (earlier and earlier.answer is not None)):
+            return Unanswered("model-failed", f"The model's reply was not used: {answer.problem}. Try another model.")
         self._store.put(request, answer)
         return None
 

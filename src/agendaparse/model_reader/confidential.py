@@ -8,6 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 
 TOP_BLOCKS = 3  # of any page, which can be a protective marking
 TITLE_BLOCKS = 25  # of the first page of a paper
+MAX_TITLE_WORDS = 12
 MAX_MARK_CHARS = 400  # a marking may give its ground
 
 _MARK = r"""
@@ -31,6 +32,13 @@ _MARKING = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_STATEMENT = regex.compile(
+    r"""(?:this|these)\ (?:report|paper|document|minutes|appendix)\ (?:is|are|contains?)
+        \ (?:(?:strictly\ )?confidential|exempt|not\ for\ publication)\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+# A sentence, a numbered item, a question on a form, or the heading of the items that an open paper only lists.
+_NOT_A_TITLE = regex.compile(r"^\W*\d|[.?]$|\b(?:items?|business|matters?|exclusion|open|public)\b", regex.IGNORECASE)
 _PRIVATE_PACK = regex.compile(r"\((?:private|restricted)\b", regex.IGNORECASE)
 _ANSWERED_NO = regex.compile(r"[:?–—-]\s*(?:no|none|n/a|not applicable)\b\W*$", regex.IGNORECASE)
 _MARK_IN_MARGIN = regex.compile(
@@ -57,4 +65,7 @@ def is_marked_title(title: str) -> bool:
 
 def is_marking(text: str) -> bool:
     """Whether a text is a protective marking, as opposed to a sentence that mentions one."""
-    return _MARKING.fullmatch(text[:MAX_MARK_CHARS]) is not None and _ANSWERED_NO.search(text[-30:]) is None
+    start = text[:MAX_MARK_CHARS]
+    is_title = len(start.split()) <= MAX_TITLE_WORDS and _NOT_A_TITLE.search(start) is None
+    found = _MARKING.fullmatch(start) or _STATEMENT.match(start) or (is_title and _MARK_IN_MARGIN.search(start))
+    return bool(found) and _ANSWERED_NO.search(text[-30:]) is None

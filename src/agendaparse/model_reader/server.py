@@ -33,6 +33,7 @@ _UNKNOWN_MODEL = regex.compile(
     regex.IGNORECASE,
 )
 _BAD_KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
+_CONTENT_REFUSED = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.IGNORECASE)
 _LARGER_CONTEXT = "Give the model a context of 32,000 tokens or more, or use a model that has one."
 
 
@@ -131,8 +132,8 @@ class Server:
 
     def _raise_unless_options_refused(self, status: int, text: str, *, last: bool) -> None:
         """Raise the error for a status. Servers refuse an option that they lack with 400 or 422, and some with 500."""
-        if status in (401, 403) or _BAD_KEY.search(text):  # their messages may quote a part of the key
-            raise ModelError(
+        if status == 401 or (status == 403 and not _CONTENT_REFUSED.search(text)) or _BAD_KEY.search(text):
+            raise ModelError(  # without the server's message, which may quote a part of the key
                 f"{self._host} refused the key (HTTP {status}).",
                 remedy=f"Set {KEY_VARIABLE} to a key that may use {self._model!r}.",
             ) from None
@@ -145,7 +146,7 @@ class Server:
             raise ModelError(
                 f"The account at {self._host} has no credit left.", remedy="Add credit, and run the command again."
             ) from None
-        if status == 413 or _TOO_LONG.search(text):
+        if status != 429 and (status == 413 or _TOO_LONG.search(text)):
             raise NoReplyError(f"The request is too long for the model. {_LARGER_CONTEXT}") from None
         if status == 429:
             raise NoReplyError(f"{self._host} limits the rate of requests. Lower --concurrent-requests.") from None

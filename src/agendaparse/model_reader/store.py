@@ -29,7 +29,7 @@ class StoredAnswer(BaseModel):
     Attributes:
         format: The version of this form.
         model: The name of the model.
-        digest: The hash of the reply, which shows whether an answer file was edited.
+        digest: The hash of the answer file when this was stored, which shows whether that file is new or edited.
         answer: The answer; None if the reply was not one.
         problem: Why the reply was not an answer.
         selectors: The selector of each pointer that was found.
@@ -120,7 +120,8 @@ class AnswerStore:
         return stored
 
     def put(self, request: Request, answer: StoredAnswer) -> None:
-        """Store an answer."""
+        """Store an answer. It replaces that of an answer file, until the file is edited."""
+        answer = answer.model_copy(update={"digest": _digest(self._text(f"{request.key}.answer.json") or "")})
         for folder in self.folders:
             folder.write(_stored_name(request), answer.model_dump_json().encode())
 

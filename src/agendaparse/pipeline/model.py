@@ -18,7 +18,8 @@ from agendaparse.model_reader import confidential
 from agendaparse.model_reader.answer import PaperAnswer, StartsAnswer
 from agendaparse.model_reader.asking import Unanswered
 from agendaparse.model_reader.ground import Cite, Grounder, Reading, ground_paper, ground_starts
-from agendaparse.model_reader.merge import FRONT_KINDS, is_other_kind, merge_paper
+from agendaparse.model_reader.merge import FRONT_KINDS, is_other_kind, merge_paper, merge_starts, rejection_of
+from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import WINDOW_PAGES, Window, paper_windows, starts_windows
@@ -28,9 +29,6 @@ from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Secti
 from agendaparse.pipeline.guide import Guide
 from agendaparse.pipeline.stages import Stages, context_of, run_stages
 from agendaparse.split import Paper
-
-MIN_SHARE_OF_PAPERS = 1 / 3  # of the rules' papers, below which a split omits most of a pack
-MAX_WRONG_PAPERS = 5  # that the rules may make of a single paper
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
 # The rules' warnings on their own reading of a part, which no longer apply when the model's is taken.
@@ -84,15 +82,19 @@ class _Run:
         if answers is None:
             return None
         starts = ground_starts([(StartsAnswer.model_validate(one.answer), ground) for one, ground in answers])
-        own = [paper for paper in rules.labelled.papers if paper.kind != "blank"]
-        omits = len(own) > MAX_WRONG_PAPERS and len(starts.records) < MIN_SHARE_OF_PAPERS * len(own)
-        if not starts.is_grounded or not starts.records or omits:
-            why = "it omits most of them" if starts.is_grounded else "its quotes are not on the pages that it names"
+        own = {one.first_page: pack for one, pack in zip(rules.labelled.papers, by_paper(rules.pack), strict=True)}
+        if why := rejection_of(starts, own):
             self._report("model-rejected", f"The starts of the papers were not taken: {why}.", rules.pack.sections[0])
             return None
-        self.uses = {page: ModelUse(name=answers[0][0].model, parts=("start", "kind")) for page, _ in starts.records}
-        unseen = {paper.first_page: paper.kind for paper in own if paper.first_page in self._not_sent()}
-        return unseen | dict(starts.records)
+        unseen = {page: one.sections[0].kind for page, one in own.items() if page in self._not_sent()}
+        proposed = unseen | dict(starts.records)
+        merged = merge_starts(proposed, own)
+        if pages := sorted({page for page, _ in proposed.items() ^ merged.items()}):
+            message = f"The rules' reading of the start of a paper was kept on PDF page {', '.join(map(str, pages))}."
+            self._report("model-rejected", message, rules.pack.sections[0])
+        use = ModelUse(name=answers[0][0].model, parts=("start", "kind"))
+        self.uses = {page: use for page, kind in starts.records if merged.get(page) == kind}
+        return merged
 
     def ask_about_papers(self, stages: Stages, parts: Collection[PartName] | None) -> None:
         """Ask about each paper that may have records, and ground the answers."""
@@ -126,6 +128,7 @@ class _Run:
             if page in self.readings and (kind := is_other_kind(self.readings[page][0], own)):
                 kinds[page] = kind
                 self._add_parts(page, self.uses[page].name, "kind")
+                self.diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
         return kinds
 
     def merge(self, pack: AgendaPack, first_pages: Sequence[int]) -> AgendaPack:

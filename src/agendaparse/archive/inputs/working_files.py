@@ -5,6 +5,7 @@ They are text, so their content alone would make them papers. A file that is nam
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from pathlib import PurePosixPath
 from typing import Final
@@ -19,6 +20,7 @@ _KIND_BY_EXTENSION: Final = {
 }
 _DOCUMENT_TYPES: Final = {*FORMS.values(), "application/zip"} - {FORMS["text"], FORMS["markdown"]}
 """The formats that no working file has. The first bytes of a Word file are those of a zip file."""
+_MODEL_FILE: Final = re.compile(r"[0-9a-f]{20}-[\w-]+\.(?:request\.md|answer\.json|stored\.json)")
 _REVIEW_PAGE_TAG: Final = b'<meta name="generator" content="agendaparse">'
 
 
@@ -32,6 +34,8 @@ def working_file_kind(name: str, read_head: Callable[[], bytes]) -> str | None:
         read_head: Returns its first bytes. It is called only if the name could be that of a working file.
     """
     extension = PurePosixPath(name.lower()).suffix
+    if _MODEL_FILE.fullmatch(name):
+        return "request or answer file"
     if extension == ".html":
         return "review page" if _REVIEW_PAGE_TAG in read_head() else None
     kind = "README file" if name.lower() in _README_NAMES else _KIND_BY_EXTENSION.get(extension)

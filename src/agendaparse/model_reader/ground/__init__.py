@@ -1,7 +1,7 @@
 """Grounding: from the pointers of an answer to cited records whose values are cut from the document."""
 
 from agendaparse.model_reader.ground.minutes import ItemDraft
-from agendaparse.model_reader.ground.paper import Part, Reading, ground_paper, ground_starts
+from agendaparse.model_reader.ground.paper import Field, Part, Reading, ground_paper, ground_starts
 from agendaparse.model_reader.ground.values import Cite, Grounder
 
-__all__ = ["Cite", "Grounder", "ItemDraft", "Part", "Reading", "ground_paper", "ground_starts"]
+__all__ = ["Cite", "Field", "Grounder", "ItemDraft", "Part", "Reading", "ground_paper", "ground_starts"]

@@ -14,7 +14,7 @@ from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
 from agendaparse.grammar.debates.decisions import opening_cue
-from agendaparse.grammar.debates.votes import outcome_of
+from agendaparse.grammar.debates.votes import VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import parse_role
 from agendaparse.model_reader import answer
 from agendaparse.model_reader.ground import values
@@ -122,7 +122,8 @@ def join_windows(windows: Sequence[tuple[Sequence[ItemDraft], int | None]]) -> l
                 joined[-1] = replace(joined[-1], records=records)
             else:
                 joined.append(replace(draft, records=records))
-    return sorted(joined, key=lambda draft: draft.start)
+    once = {draft.start: draft for draft in reversed(joined)}  # of two minutes at one heading, the first
+    return [once[start] for start in sorted(once)]
 
 
 def _is_between(placed: Placed, covered: Position | None, until: int | None) -> bool:
@@ -138,7 +139,7 @@ def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[
         "applications": ground_application,
     }
     return {
-        name: [placed for one in given if (placed := read(one, ground))]
+        name: list(dict.fromkeys(placed for one in given if (placed := read(one, ground))))
         for name, read in readers.items()
         if (given := getattr(item, name)) is not None
     }
@@ -205,6 +206,8 @@ def _motion(one: answer.Motion, ground: Grounder) -> Placed | None:
 
 def _vote(one: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, list[Span]]:
     unanimous = ground.span(one.unanimous_words)
+    if unanimous is not None and not (parse_vote(f"carried {unanimous.text}") or VoteText()).unanimous:
+        unanimous = None
     sides, spans = {}, [unanimous] if unanimous else []
     for name, side in (("ayes", one.ayes), ("noes", one.noes), ("abstentions", one.abstentions)):
         if side is not None:

@@ -119,13 +119,13 @@ def _part(
     select: Callable[[answer.PaperAnswer], Sequence[A] | None],
     ground_all: Callable[[Sequence[A], Grounder], Iterable[T]],
 ) -> Part[T] | None:
-    """Ground one part over all windows, and count its pointers."""
+    """Ground one part over all windows, and count its pointers. What an answer repeats counts once."""
     given = [(found, ground) for one, ground in answered if (found := select(one)) is not None]
     records: list[T] = []
     pointers = missing = 0
     for found, ground in given:
         before = ground.pointers, ground.missing
-        records += ground_all(found, ground)
+        records += ground_all(list({repr(one): one for one in found}.values()), ground)
         pointers, missing = pointers + ground.pointers - before[0], missing + ground.missing - before[1]
     return Part(records, pointers, missing) if given else None
 

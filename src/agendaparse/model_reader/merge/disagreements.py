@@ -1,50 +1,91 @@
-"""Report where the two readers disagree on a decision, a vote or an attendance status."""
+"""Report where the two readers disagree on a decision, a vote, a status or a field of the heading.
+
+Two values that contradict each other are a warning. If one reader only found more, the diagnostic is `info`: that is
+usual on the papers for which a model is wanted (`docs/accuracy.md` has the counts).
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import zip_longest
 
 from agendaparse import models
 from agendaparse.model_reader.ground.minutes import ABSENT
 from agendaparse.model_reader.merge.records import aligned, name_key, same_items, text_key
+from agendaparse.model_reader.text import words_of
 
 QUOTED_CHARS = 60
 
+Worded = Sequence[models.Resolution] | Sequence[models.Recommendation]
+
 
 def on_attendance(ours: Sequence[models.Attendance], rules: Sequence[models.Attendance]) -> Iterator[models.Diagnostic]:
-    """Compare the status of each person whom both list. Papers seldom distinguish officers from other guests."""
+    """Compare each person whom the rules list, and the chair. Papers seldom distinguish officers from other guests."""
     statuses: dict[object, list[str]] = {}
-    for one in rules:
-        statuses.setdefault(name_key(one.person), []).append(one.status)
     for one in ours:
-        theirs = statuses.get(name_key(one.person), [one.status])
-        if one.status not in theirs and {one.status, *theirs} != {"officer", "also_present"}:
-            is_opposite = (one.status in ABSENT) != (theirs[0] in ABSENT)
-            yield _diagnostic(f"The status of {one.person.name}", one.status, theirs[0], one.where, serious=is_opposite)
+        statuses.setdefault(name_key(one.person), []).append(one.status)
+    for one in rules:
+        found = statuses.get(name_key(one.person), [])
+        if one.status not in found and {one.status, *found} != {"officer", "also_present"}:
+            is_opposite = bool(found) and (one.status in ABSENT) != (found[0] in ABSENT)
+            subject = f"The status of {one.person.name}"
+            yield _diagnostic(subject, next(iter(found), None), one.status, one.where, serious=is_opposite)
+    chairs = [next((one.person for one in found if one.role == "chair"), None) for found in (ours, rules)]
+    if chairs[1] is not None and name_key(chairs[0]) != name_key(chairs[1]):
+        yield _diagnostic("The chair", _name(chairs[0]), chairs[1].name, chairs[1].where, serious=chairs[0] is not None)
 
 
 def on_items(ours: Sequence[models.MinuteItem], rules: Sequence[models.MinuteItem]) -> Iterator[models.Diagnostic]:
     """Compare the resolutions and motions of each minute that both read with the same extent."""
     for index, partner in same_items(ours, rules).items():
         item, theirs = ours[index], rules[partner]
-        name = f"minute {item.number}" if item.number else f"the minute {_quoted(item.title)}"
-        keys = [[text_key(one.text) for one in found.resolutions] for found in (item, theirs)]
-        if keys[0] != keys[1]:
-            yield _diagnostic(f"The decisions of {name}", _decisions(item), _decisions(theirs), item.where)
+        name = f"minute {item.number}" if item.number else f"the minute {_quoted(item.title or '')}"
+        yield from on_texts(f"A decision in {name}", item.resolutions, theirs.resolutions)
         movers = ([name_key(one.proposer) for one in found.motions] for found in (item, theirs))
-        for first, second in aligned(*movers).items():
-            yield from _on_motion(name, item.motions[first], theirs.motions[second])
+        for first, second in _pairs(aligned(*movers), len(item.motions), len(theirs.motions)):
+            yield from _on_motion(
+                name, None if first is None else item.motions[first], None if second is None else theirs.motions[second]
+            )
 
 
-def _on_motion(name: str, ours: models.Motion, rules: models.Motion) -> Iterator[models.Diagnostic]:
+def on_texts(subject: str, ours: Worded, rules: Worded) -> Iterator[models.Diagnostic]:
+    """Compare resolutions, or recommendations."""
+    partners = aligned([text_key(one.text) for one in ours], [text_key(one.text) for one in rules])
+    for first, second in _pairs(partners, len(ours), len(rules)):
+        pair = None if first is None else ours[first], None if second is None else rules[second]
+        if None in pair or words_of(pair[0].text if pair[0] else "") != words_of(pair[1].text if pair[1] else ""):
+            texts = [_quoted(one.text) if one else None for one in pair]
+            yield _diagnostic(subject, texts[0], texts[1], next(one.where for one in pair if one))
+
+
+def on_field(name: str, ours: object, rules: object, where: tuple[models.Where, ...]) -> models.Diagnostic:
+    """Report a field of the heading to which the rules gave another value. Names are often only worded differently."""
+    values = [_quoted(one) if isinstance(one, str) else None if one is None else str(one) for one in (ours, rules)]
+    subject = f"The {name.replace('_', ' ')}"
+    return _diagnostic(subject, values[0], values[1], where, serious=name in ("date", "key_decision"))
+
+
+def _pairs(partners: dict[int, int], ours: int, theirs: int) -> list[tuple[int | None, int | None]]:
+    """The matched indexes of two lists, and then the others in order, with None where one list has more."""
+    left = ([n for n in range(ours) if n not in partners], [n for n in range(theirs) if n not in partners.values()])
+    return [*partners.items(), *zip_longest(*left)]
+
+
+def _on_motion(name: str, ours: models.Motion | None, rules: models.Motion | None) -> Iterator[models.Diagnostic]:
+    where = next(one.where for one in (ours, rules) if one)
+    if ours is None or rules is None:
+        yield _diagnostic(f"A motion in {name}", _described(ours), _described(rules), where)
+        return
+    if name_key(ours.proposer) != name_key(rules.proposer):
+        yield _diagnostic(f"A mover in {name}", _name(ours.proposer), _name(rules.proposer), where)
     if ours.outcome != rules.outcome:
         is_opposite = None not in (ours.outcome, rules.outcome)
-        yield _diagnostic(f"A motion's outcome in {name}", ours.outcome, rules.outcome, ours.where, serious=is_opposite)
+        yield _diagnostic(f"A motion's outcome in {name}", ours.outcome, rules.outcome, where, serious=is_opposite)
     counts = _counts(ours), _counts(rules)
     if counts[0] != counts[1]:
         is_opposite = any(None not in pair and pair[0] != pair[1] for pair in zip(*counts, strict=True))
         tallies = ["-".join("?" if count is None else str(count) for count in one) for one in counts]
-        yield _diagnostic(f"A vote in {name}", tallies[0], tallies[1], ours.where, serious=is_opposite)
+        yield _diagnostic(f"A vote in {name}", tallies[0], tallies[1], where, serious=is_opposite)
 
 
 def _counts(motion: models.Motion) -> list[int | None]:
@@ -53,12 +94,18 @@ def _counts(motion: models.Motion) -> list[int | None]:
     return [len(side.people) or None if side.count is None else side.count for side in sides]
 
 
-def _decisions(item: models.MinuteItem) -> str | None:
-    return " and ".join(_quoted(one.text) for one in item.resolutions) or None
+def _described(motion: models.Motion | None) -> str | None:
+    return f"one ({_name(motion.proposer) or 'no mover'}, {motion.outcome or 'no outcome'})" if motion else None
 
 
-def _quoted(text: str | None) -> str:
-    return f"“{(text or '')[:QUOTED_CHARS]}{'…' * (len(text or '') > QUOTED_CHARS)}”"
+def _name(person: models.Person | None) -> str | None:
+    return person.name if person else None
+
+
+def _quoted(text: str) -> str:
+    """A text in quotation marks. Of a long one, both ends, because two readings may differ at either."""
+    half = QUOTED_CHARS // 2
+    return f"“{text}”" if len(text) <= QUOTED_CHARS else f"“{text[:half]}…{text[-half:]}”"
 
 
 def _diagnostic(

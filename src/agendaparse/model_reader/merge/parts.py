@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from agendaparse import models
-from agendaparse.model_reader.ground import Cite, Part, Reading
+from agendaparse.model_reader.ground import Cite, Field, Part, Reading
 from agendaparse.model_reader.merge import disagreements
 from agendaparse.model_reader.merge.records import (
     completed,
@@ -25,6 +25,7 @@ from agendaparse.model_reader.merge.records import (
 from agendaparse.model_reader.text import Entry, words_of
 
 MIN_SHARE_OF_RULES = 0.5  # of the rules' records, below which a part omits most of the paper
+FEWER_CHECKS = "it passes fewer checks than the rules' reading"
 
 Check = Callable[[models.AgendaPack], int]
 """Counts the warnings that the checks raise on a pack."""
@@ -68,7 +69,7 @@ def is_other_kind(reading: Reading, rules: models.AgendaPack) -> models.SectionK
         "report": (reading.recommendations, reading.contacts),
     }
     found = sum(len(part.records) for part in own[kind] if part and part.is_grounded)
-    before = len(rules.agenda) + sum(len(one.items) + len(one.attendance) for one in rules.minutes)
+    before = len(rules.agenda) + sum(_size(one.items) + len(one.attendance) for one in rules.minutes)
     before += sum(len(one.recommendations) + len(one.contact_officers) for one in rules.reports)
     return kind if found > 1 and found >= MIN_SHARE_OF_RULES * before else None
 
@@ -143,13 +144,9 @@ class _Merge:
             found = completed(
                 reading.recommendations.records, rules.recommendations, lambda one: text_key(one.text), "to"
             )
-            self._offer(
-                "recommendations",
-                reading.recommendations,
-                "reports",
-                "recommendations",
-                with_rules_lead_ins(found, rules.recommendations),
-            )
+            found = with_rules_lead_ins(found, rules.recommendations)
+            self._offer("recommendations", reading.recommendations, "reports", "recommendations", found)
+            self.result.diagnostics += disagreements.on_texts("A recommendation", found, rules.recommendations)
         if reading.contacts is not None:
             fields = ("role", "telephone", "email")
             contacts = completed(
@@ -176,7 +173,7 @@ class _Merge:
         if gain <= 0 and _size(records) < MIN_SHARE_OF_RULES * _size(before):
             self.result.rejected[name] = "it omits most of what the rules found"
         elif gain < 0:
-            self.result.rejected[name] = "it passes fewer checks than the rules' reading"
+            self.result.rejected[name] = FEWER_CHECKS
         else:
             self.result.pack = candidate
             self.result.parts.append(name)
@@ -189,20 +186,27 @@ class _Merge:
         is_trusted = Part((), pointers, max(0, missing - 1)).is_grounded and (
             main in self.result.parts or not getattr(self.result.pack if main == "agenda" else record, main)
         )
-        changes: dict[str, object] = {}
         for one in heading.records:
             name = "commenced" if one.name == "time" and owner == "minutes" else one.name
-            if name not in type(record).model_fields:
-                continue
-            before = getattr(record, name)
-            if (is_trusted or (before is None and self.result.parts)) and not _is_same(one.value, before):
-                changes[name] = one.value
-                record = with_evidence(record, one.where)
-        if changes:
-            self.result.pack = self._with(owner, record.model_copy(update=changes))
-            self.result.parts += ["heading"] * ("heading" not in self.result.parts)
-        elif not self.result.parts and not is_trusted:
+            is_missing = getattr(record, name, "") is None
+            if name in type(record).model_fields and (is_trusted or (is_missing and self.result.parts)):
+                self._offer_field(owner, name, one)
+        if not self.result.parts and not is_trusted:
             self.result.rejected.setdefault(main, "it omits most of the paper")
+
+    def _offer_field(self, owner: str, name: str, field: Field) -> None:
+        record = self._record(owner)
+        before = getattr(record, name)
+        if _is_same(field.value, before):
+            return
+        if before is not None:
+            self.result.diagnostics.append(disagreements.on_field(name, field.value, before, field.where))
+        candidate = self._with(owner, with_evidence(record, field.where).model_copy(update={name: field.value}))
+        if self.check(candidate) > self.check(self._with(owner, record)):
+            self.result.rejected[name] = FEWER_CHECKS
+        else:
+            self.result.pack = candidate
+            self.result.parts += ["heading"] * ("heading" not in self.result.parts)
 
     def _record(self, owner: str) -> Any:
         """The record that owns a part: the pack, its meeting, or its one set of minutes or report."""
