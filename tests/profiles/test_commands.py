@@ -9,7 +9,6 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.batch import run_batch
-from agendaparse.batch.jobs import Job, Outcome, file_id
 from agendaparse.batch.plan import KnownFiles
 from agendaparse.batch.progress import Progress
 from agendaparse.cli import app
@@ -69,8 +68,7 @@ def test_batch_parses_again_when_the_profile_changes():
 
 
 def test_an_interrupted_run_with_another_profile_is_not_resumed():
-    job = Job(file_id("a.md", "0" * 64), "a.md", "a.md", "0" * 64)
     known = KnownFiles("1+profile-aa")
-    assert known.has_current_profile(Outcome(job, "parsed", "1+profile-aa+corrected-bb"))
-    assert not known.has_current_profile(Outcome(job, "parsed", "1+profile-cc"))
-    assert not known.has_current_profile(Outcome(job, "parsed", "1"))
+    assert known.has_current_options("1+profile-aa+corrected-bb")
+    assert not known.has_current_options("1+profile-cc")
+    assert not known.has_current_options("1")

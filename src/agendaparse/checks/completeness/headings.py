@@ -25,6 +25,7 @@ _DIGITS = regex.compile(r"\d+")
 _NOT_AN_ITEM = regex.compile(
     r"""\W*(?:
       (?:it\ was\ )?(?:resolved|recommend|agreed|noted|decision|carried|action)   # RESOLVED
+    | (?:\w+\ )?resolution\b                                                     # COUNCIL RESOLUTION
     | reasons?\b|motion\b|amendment                                              # REASONS FOR THE DECISION
     | (?:for|against|abstain|abstentions?)\b                                     # AGAINST (4)
     | present|in\ attendance                                                     # PRESENT
