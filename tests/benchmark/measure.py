@@ -160,9 +160,10 @@ def time_stages(clock: Clock, costs: Counter[str]) -> None:
 
 def measure_groups(clock: Clock, warm_up: list[str], groups: dict[str, dict[str, list[str]]]) -> dict[str, object]:
     """Run each group's tasks in turn on each of its files, after parsing other files to load the code."""
-    converters = {task for group in groups.values() for task in group["tasks"]} & {"markdown", *PEERS}
-    for path, task in product(warm_up, sorted(converters) or ["parse"]):
-        TASKS[task](path)
+    for path in warm_up:
+        parse(path)
+    for converter in {task for group in groups.values() for task in group["tasks"]} & {"markdown", *PEERS}:
+        TASKS[converter](warm_up[-1])
     stage_costs: Counter[str] = Counter()
     time_stages(clock, stage_costs)
     results: dict[str, object] = {}
