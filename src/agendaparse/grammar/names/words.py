@@ -100,7 +100,7 @@ JOB_WORDS: frozenset[str] = frozenset(
     headteacher practitioner editor journalist reporter partner trustee mace-bearer pcso member
     clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif weithredwr cyfreithiwr
     co-chair deputies whip tutor nurse archivist rfo
-    speaker attendant champion sheriff invitee reeve attorney recorder ceo cao cfo""".split()
+    speaker attendant sheriff invitee attorney recorder ceo cao cfo""".split()
 )
 """Words of which a job title contains at least one, in lower case."""
 
