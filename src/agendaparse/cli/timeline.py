@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
 
 MAX_TEXT_CHARS = 300  # of an event, in the text format
+HITS_PER_ITEM: Final = 50  # searched for each item up to the one that is wanted
 _COLUMNS: Final = ("date", "committee", "item_id", "kind", "text", "outcome")
 
 
@@ -24,7 +25,7 @@ def timeline(
     archive: ArchiveArgument,
     words: Annotated[list[str], typer.Argument(metavar="WORDS|ID", help="A search, an item_id or a matter_id.")],
     council: Annotated[str | None, typer.Option("--council", help="Only councils whose name has these words.")] = None,
-    hit: Annotated[int, typer.Option("--hit", min=1, metavar="N", help="Follow this hit of the search.")] = 1,
+    hit: Annotated[int, typer.Option("--hit", min=1, metavar="N", help="Follow the Nth item that `search` lists.")] = 1,
     format: TextFormatOption = None,
     output: OutputOption = None,
 ) -> None:
@@ -55,11 +56,11 @@ def timeline(
 
 
 def _find(archive: Archive, words: str, council: str | None, hit: int) -> Timeline | None:
-    """The timeline of an id, or else of a hit. If that has no item, the next hit that has one is used."""
+    """The timeline of an id, or else of a group of hits. If that has no linked item, the next group is used."""
     if found := archive.timeline(words):
         return found
-    hits = archive.search(words, council=council, limit=hit + 20)[hit - 1 :]
-    return next(filter(None, map(archive.timeline, hits)), None)
+    items = archive.search(words, council=council, limit=HITS_PER_ITEM * hit).by_item[hit - 1 :]
+    return next(filter(None, (archive.timeline(item.hits[0]) for item in items)), None)
 
 
 def _lines(found: Timeline) -> Iterator[str]:
