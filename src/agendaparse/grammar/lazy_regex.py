@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from functools import cached_property, lru_cache
+from itertools import groupby
 from typing import Any, cast
 
 import regex
@@ -71,9 +72,17 @@ def either(*forms: str) -> Pattern[str]:
 
 
 def any_of(words: Iterable[str]) -> str:
-    """Write a pattern that matches any of the words, longest first. A space in a word matches any white space."""
-    ordered = sorted(words, key=lambda word: (-len(word), word))  # the same text in every process, also for a set
-    return "|".join(regex.escape(word, literal_spaces=True).replace(" ", r"\s+") for word in ordered)
+    """Write a pattern that matches any of the words, longest first. A space in a word matches any white space.
+
+    Alternatives are tried one by one, so words are grouped by their first letter: `d(?:ame|r)|m(?:iss|rs|r)`.
+    """
+    ordered = sorted(words, key=lambda word: (word[:1].lower(), -len(word), word))  # the same text in every process
+    groups = groupby(ordered, key=lambda word: word[:1])
+    return "|".join(f"{_literal(first)}(?:{'|'.join(_literal(word[1:]) for word in group)})" for first, group in groups)
+
+
+def _literal(text: str) -> str:
+    return regex.escape(text, literal_spaces=True).replace(" ", r"\s+")
 
 
 def compile(pattern: str, flags: int = 0) -> Pattern[str]:
