@@ -15,9 +15,9 @@ from agendaparse.grammar.sentences import ends_clause, ends_mid_phrase
 
 OPEN_END_CHARS = 32  # at the end of a line, in which its last words are looked for
 
-_NEEDS_NEXT_WORD = regex.compile(
-    rf"""(?: \b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on) | &    # "the report of"
-           | (?<=\S\ )(?:{ANY_TITLE}|{SHORT_TITLE}\.)(?:\ \p{{Lu}}\.?)*   # "moved by Cllr J."
+_NEEDS_NEXT_WORD = regex.compile(  # searched from the end
+    rf"""(?r)(?: \b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on) | &    # "the report of"
+               | (?<=\S\ )(?:{ANY_TITLE}|{SHORT_TITLE}\.)(?:\ \p{{Lu}}\.?)*   # "moved by Cllr J."
         )$""",
     regex.VERBOSE,
 )

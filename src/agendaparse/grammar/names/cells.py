@@ -46,11 +46,11 @@ _OPEN_END = regex.compile(
 _POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue
 _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
-_TITLE_AT_END = regex.compile(
-    rf"""(?x) \b (?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt) $
-    | \b (?:Mrs?|Ms|Dr|Cllrs?|Crs?) \. $
-    | (?: \b(?:{OFFICE}|{HONORIFIC})\.? | [,;&] | \band ) \s (?:\p{{Lu}}\.\s?){{1,3}} $     # initials: "and Mrs. R."
-    """
+_TITLE_AT_END = regex.compile(  # searched from the end
+    rf"""(?rx) (?: \b (?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)
+    | \b (?:Mrs?|Ms|Dr|Cllrs?|Crs?) \.
+    | (?: \b(?:{OFFICE}|{HONORIFIC})\.? | [,;&] | \band ) \s (?:\p{{Lu}}\.\s?){{1,3}}       # initials: "and Mrs. R."
+    ) $"""
 )
 _SENTENCE = regex.compile(r"\b(?:was|were|is|are|had|has|have|that|would|should|will|\p{Ll}{3,}ed)\b")
 _TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?=(?P<next>[^,;]+))")
