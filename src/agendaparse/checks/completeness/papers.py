@@ -16,7 +16,7 @@ _PROCEEDINGS_WORDS = ("carried", "seconde", "present", "meeting")
 _PROCEEDINGS = regex.compile(
     r"""
       \bCARRIED\b | ^Carried\W*$
-    | (?<!\b(?i:be|to)\b.{0,80})(?i:seconded\ by)\s\p{Lu}                    # but not "to be seconded by"
+    | (?i:seconded(?<!\b(?:be|to)\b.{8,88})\ by)\s\p{Lu}                     # but not "to be seconded by"
     | ^(?i:(?:members\ |councillors\ )?present)\ ?(?::|$)                   # Members present:
     | \b(?i:meeting\ (?:was\ )?(?:closed|adjourned|ended|concluded)\ at)\b   # The meeting closed at
     """,
