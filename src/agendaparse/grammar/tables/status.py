@@ -183,6 +183,7 @@ class StatusText:
     previous: Status | None = None
 
 
+@cached(maxsize=4096)  # several rules test each cell, and a column has few distinct statuses
 def read_status(text: str, *, leading: bool = True) -> StatusText | None:
     """Read the status a cell states.
 
