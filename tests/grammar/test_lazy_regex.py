@@ -20,6 +20,15 @@ def test_a_lazy_pattern_behaves_like_a_compiled_one() -> None:
     assert pattern.pattern == r"item (\d+)"
 
 
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [("Mrs Ash", "Mrs"), ("mr  mayor", "mr  mayor"), ("Dr. Elm", "Dr."), ("Drs", "Dr"), ("A", "A"), ("Ms", None)],
+)
+def test_any_of_matches_the_longest_word_whatever_the_case_of_its_first_letter(text: str, found: str | None) -> None:
+    match = regex.match(lazy_regex.any_of(["Mr", "a", "dr", "mrs", "dr.", "Mr mayor"]), text, regex.IGNORECASE)
+    assert (match and match.group()) == found
+
+
 KEY = r"(?P<word>\p{Lu}\w+|(?:colour){e<=1})\s(?<=\s)\d", int(regex.IGNORECASE)
 
 
