@@ -15,6 +15,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import TypeVar
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document.blocks import Block, Cell, Item, Table
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
@@ -77,12 +78,8 @@ def with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
 
 def group_into_rows(things: Iterable[T], place: Callable[[T], Place] = attrgetter("page", "box")) -> list[list[T]]:
     """Group text cells, or anything else with a place, into rows: from the first page down, and from left to right."""
-    rows: list[list[tuple[Place, T]]] = []
-    for placed in sorted(((place(one), one) for one in things), key=lambda one: (one[0][0], one[0][1].mid_y)):
-        if rows and are_level(rows[-1][0][0], placed[0]):
-            rows[-1].append(placed)
-        else:
-            rows.append([placed])
+    from_top = sorted(((place(one), one) for one in things), key=lambda one: (one[0][0], one[0][1].mid_y))
+    rows = group_consecutive(from_top, lambda row, one: are_level(row[0][0], one[0]))
     return [[thing for _, thing in sorted(row, key=lambda one: one[0][1].x0)] for row in rows]
 
 

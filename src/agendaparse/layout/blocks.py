@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.continuation import completes_broken_word, continued_paragraph, is_next_line
@@ -126,10 +127,6 @@ def _finish(paragraph: OpenParagraph, page: int) -> Block:
 
 def _in_reading_order(paragraphs: Sequence[OpenParagraph]) -> list[OpenParagraph]:
     """Sort from top to bottom, and paragraphs that start in one row from left to right."""
-    rows: list[list[OpenParagraph]] = []
-    for paragraph in sorted(paragraphs, key=lambda one: one.top):
-        if rows and paragraph.top - rows[-1][0].top <= SAME_ROW_EM * rows[-1][0].size:
-            rows[-1].append(paragraph)
-        else:
-            rows.append([paragraph])
+    from_top = sorted(paragraphs, key=lambda one: one.top)
+    rows = group_consecutive(from_top, lambda row, one: one.top - row[0].top <= SAME_ROW_EM * row[0].size)
     return [paragraph for row in rows for paragraph in sorted(row, key=lambda one: one.segments[0].box.x0)]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.roles.papers.first_pages import (
     appendix_names,
@@ -67,12 +68,9 @@ def second_paper_page(layout: DocumentLayout, agenda_end: int) -> int | None:
 def cut_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> list[list[PageLayout]]:
     """The runs of pages between starts. A blank verso is a run of its own."""
     first_pages = {start.page for start in starts}
-    runs: list[list[PageLayout]] = []
-    for page in pages:
-        if not runs or page.number in first_pages or is_blank_verso(page) or is_blank_verso(runs[-1][-1]):
-            runs.append([])
-        runs[-1].append(page)
-    return runs
+    return group_consecutive(
+        pages, lambda run, page: not (page.number in first_pages or is_blank_verso(page) or is_blank_verso(run[-1]))
+    )
 
 
 def filler_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> set[int]:

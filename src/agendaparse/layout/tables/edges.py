@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from operator import itemgetter
 from typing import NamedTuple
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Box, Run, Shape
 
 SNAP = 3.0  # lines this close look like one: a double border, or the sides of neighbouring fills
@@ -121,12 +122,7 @@ def _decorates(rule: Box, words: dict[int, list[Box]]) -> bool:
 
 def _join_strokes(strokes: set[_Stroke]) -> list[Edge]:
     """Snap strokes to common positions, and join those that continue each other."""
-    groups: list[list[_Stroke]] = []
-    for stroke in sorted(strokes):
-        if groups and stroke[0] - groups[-1][0][0] <= SNAP:
-            groups[-1].append(stroke)
-        else:
-            groups.append([stroke])
+    groups = group_consecutive(sorted(strokes), lambda group, stroke: stroke[0] - group[0][0] <= SNAP)
     return [edge for group in groups for edge in _join_collinear(group) if edge.end - edge.start >= MIN_LENGTH]
 
 

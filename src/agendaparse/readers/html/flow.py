@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, BlockKind, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
@@ -135,12 +136,8 @@ class HtmlFlow:
         lines = [line for lines, _ in _paragraphs(cleaned(self._spans)) for line in lines if line]
         self._spans = []
         is_heading = sum(len(text_of(line).split()) for line in lines) <= MAX_HEADING_WORDS
-        parts: list[list[list[TextSpan]]] = [[]]
-        for line in lines:
-            if parts[-1] and starts_with_date(text_of(line)):  # the date and venue under the name of a meeting
-                parts.append([])
-            parts[-1].append(line)
-        for part in parts:
+        # A date starts a new part: the date and venue under the name of a meeting.
+        for part in group_consecutive(lines, lambda _, line: not starts_with_date(text_of(line))) or [[]]:
             self._add_block(part, elements.HEADING_LEVELS[element.tag] if is_heading else 0)
 
     def _list(self, element: HtmlElement, style: HtmlStyle) -> None:

@@ -11,6 +11,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import printed_length
@@ -99,12 +100,11 @@ def tab_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
     """The rows of a table with tabs, which has no header. A cell that is broken over two lines is joined."""
     rows = [line.rstrip(" \r\n").split("\t") for line in lines]
     width = max(map(len, rows))
-    joined: Rows = []
-    for row in rows:
-        if joined and len(joined[-1]) < width and len(joined[-1]) + len(row) - 1 <= width:
-            joined[-1] = [*joined[-1][:-1], f"{joined[-1][-1]} {row[0]}", *row[1:]]
-        else:
-            joined.append(row)
+    joined = join_consecutive(
+        rows,
+        lambda above, row: len(above) < width and len(above) + len(row) - 1 <= width,
+        lambda above, row: [*above[:-1], f"{above[-1]} {row[0]}", *row[1:]],
+    )
     return _without_rules(joined), False
 
 
@@ -128,12 +128,9 @@ def borderless_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
 
 def pipe_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
     """The rows of a pipe table, wherever its rules are."""
-    joined: list[str] = []
-    for line in map(str.strip, lines):
-        if joined and not line.startswith("|") and not joined[-1].endswith("|"):
-            joined[-1] += f" {line}"
-        else:
-            joined.append(line)
+    joined = join_consecutive(
+        map(str.strip, lines), lambda above, line: not (above.endswith("|") or line.startswith("|")), "{} {}".format
+    )
     return _with_header_flag([_PIPE.split(line.removeprefix("|").removesuffix("|")) for line in joined])
 
 

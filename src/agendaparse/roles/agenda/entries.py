@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
 from agendaparse.document.rows import group_into_rows, top_of
 from agendaparse.grammar import lazy_regex as regex
@@ -169,14 +170,11 @@ def _table_entries(table: Table, roles: dict[int, str], header_rows: set[int]) -
 
 def _with_wrapped_rows_joined(entries: Iterable[Block]) -> list[Block]:
     """Join the lines of a title that became rows of their own, as they may in a table found by alignment alone."""
-    joined: list[Block] = []
-    for entry in entries:
-        above = joined[-1] if joined else None
-        if above is None or entry.label is not None or entry.side_blocks or not is_next_line(above, entry):
-            joined.append(entry)
-        else:
-            joined[-1] = _join(above, entry)
-    return joined
+
+    def continues(above: Block, entry: Block) -> bool:
+        return entry.label is None and not entry.side_blocks and is_next_line(above, entry)
+
+    return join_consecutive(entries, continues, _join)
 
 
 def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Position) -> list[Block]:

@@ -12,6 +12,7 @@ from itertools import pairwise
 from math import sqrt
 from typing import NamedTuple
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.names.members import is_certain_member
@@ -84,11 +85,7 @@ def _without_other_lists(
     entries: Sequence[Block], series: Sequence[HeadingCandidate], names_part: Callable[[Block], bool]
 ) -> list[HeadingCandidate]:
     """Where the numbers restart, drop a run that is a list of members, or guidance beside an agenda with papers."""
-    runs: list[list[HeadingCandidate]] = []
-    for one in series:
-        if not runs or one.ordinal < int(runs[-1][-1].ordinal):
-            runs.append([])
-        runs[-1].append(one)
+    runs = group_consecutive(series, lambda run, one: one.ordinal >= int(run[-1].ordinal))
     has_papers = any(has_page_range(entries[one.index]) for one in series)
 
     def is_business(run: Sequence[HeadingCandidate]) -> bool:

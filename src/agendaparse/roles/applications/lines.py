@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
@@ -126,12 +127,11 @@ def _reference_in(cell: Cell) -> str | None:
 
 def with_values(lines: Iterable[FieldLine]) -> list[FieldLine]:
     """Join each label that is alone on its line to the line after it."""
-    joined: list[FieldLine] = []
-    for line in _under_column_headers(list(lines)):
-        if joined and joined[-1].field and not joined[-1].text and line.field is None:
-            joined[-1] = line._replace(field=joined[-1].field)
-        else:
-            joined.append(line)
+    joined = join_consecutive(
+        _under_column_headers(list(lines)),
+        lambda label, line: label.field and not label.text and line.field is None,
+        lambda label, line: line._replace(field=label.field),
+    )
     return [line for line in joined if line.text]
 
 

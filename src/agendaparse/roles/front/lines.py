@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import (
     Block,
     Box,
@@ -298,16 +299,15 @@ def _cut_at_labels(segment: Segment) -> list[Segment]:
     """Split a segment before the label of an adjacent column ("Town Hall, Tel:")."""
     if len(segment.runs) < 2 or ":" not in segment.text:
         return [segment]
-    groups: list[list[Run]] = [[]]
-    for run in segment.runs:
-        last = groups[-1][-1] if groups[-1] else None
-        is_separate = last is not None and run.box.x0 - last.box.x1 > LABEL_GAP_EM * run.style.size
-        if is_separate and run.text.rstrip().endswith(":") and is_contact_line(run.text.strip()):
-            groups.append([])
-        groups[-1].append(run)
+    groups = group_consecutive(segment.runs, lambda group, run: not _starts_contact_label(group[-1], run))
     if len(groups) < 2:
         return [segment]
     return [Segment(text_of(runs), Box.around(run.box for run in runs), runs) for runs in groups]
+
+
+def _starts_contact_label(before: Run, run: Run) -> bool:
+    is_separate = run.box.x0 - before.box.x1 > LABEL_GAP_EM * run.style.size
+    return is_separate and run.text.rstrip().endswith(":") and is_contact_line(run.text.strip())
 
 
 def join_line_texts(lines: Sequence[Block]) -> str:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from itertools import islice, pairwise
 from operator import attrgetter
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
@@ -138,9 +139,6 @@ def _clusters(
     candidates: Sequence[HeadingCandidate], position: Callable[[HeadingCandidate], float], tolerance: float
 ) -> list[tuple[HeadingCandidate, ...]]:
     """Cluster candidates by a horizontal position; each cluster is in reading order."""
-    clusters: list[list[HeadingCandidate]] = []
-    for one in sorted(candidates, key=position):
-        if not clusters or position(one) - position(clusters[-1][0]) > tolerance:
-            clusters.append([])
-        clusters[-1].append(one)
+    in_order = sorted(candidates, key=position)
+    clusters = group_consecutive(in_order, lambda cluster, one: position(one) - position(cluster[0]) <= tolerance)
     return [tuple(sorted(cluster, key=attrgetter("index"))) for cluster in clusters]

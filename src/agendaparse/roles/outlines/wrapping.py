@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import NamedTuple
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
@@ -48,14 +49,11 @@ def join_wrapped_titles(blocks: Sequence[Block], never_join: Callable[[Block], b
         never_join: Whether a block is never part of a title in this kind of paper, such as "RESOLVED" in minutes.
     """
     margin = _right_margin(blocks)
-    joined: list[Block] = []
-    for block in blocks:
-        title = joined[-1] if joined else None
-        if title is not None and _continues(title, block, margin) and not (never_join(block) or never_join(title)):
-            joined[-1] = _joined(title, block)
-        else:
-            joined.append(block)
-    return joined
+
+    def continues(title: Block, block: Block) -> bool:
+        return _continues(title, block, margin) and not (never_join(block) or never_join(title))
+
+    return join_consecutive(blocks, continues, _joined)
 
 
 def _right_margin(blocks: Sequence[Block]) -> float:

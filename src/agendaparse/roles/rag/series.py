@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Cell
 from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.grammar.tables.periods import counts_down, find_period, is_only_period
@@ -79,13 +80,7 @@ def _is_period(text: str) -> bool:
 
 def _group_by_measure(rows: Sequence[BodyRow], period: int) -> list[list[BodyRow]]:
     """Group consecutive rows whose cells left of the period are merged, repeated or blank."""
-    measures: list[list[BodyRow]] = []
-    for row in rows:
-        if measures and all(row.text(n) in ("", measures[-1][0].text(n)) for n in range(period)):
-            measures[-1].append(row)
-        else:
-            measures.append([row])
-    return measures
+    return group_consecutive(rows, lambda group, row: all(row.text(n) in ("", group[0].text(n)) for n in range(period)))
 
 
 def _latest_row(header: TableHeader, rows: Sequence[BodyRow], period: int) -> BodyRow | None:

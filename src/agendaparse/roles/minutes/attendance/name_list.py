@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, people_listed, split_long_name
@@ -161,18 +162,16 @@ def _is_unconfirmed_word(person: PersonText) -> bool:
 
 def _groups(lines: Sequence[ListLine]) -> list[list[ListLine]]:
     """Group each entry with a post on the line below it, and consecutive lines of running text with each other."""
-    groups: list[list[ListLine]] = []
-    for line in lines:
-        in_text = bool(groups) and not groups[-1][0].is_entry
-        if is_staff_label(line.text):
-            groups.append([line])
-        elif in_text and _ENDS_WITH_SEPARATOR.search(groups[-1][-1].text) and "\t" not in line.text and not line.status:
-            groups[-1].append(line)  # the last name of a running list
-        elif groups and not line.is_entry and (in_text or not line.is_names):
-            groups[-1].append(line)
-        else:
-            groups.append([line])
-    return groups
+    return group_consecutive(lines, _continues_group)
+
+
+def _continues_group(group: Sequence[ListLine], line: ListLine) -> bool:
+    if is_staff_label(line.text):
+        return False
+    in_text = not group[0].is_entry
+    if in_text and _ENDS_WITH_SEPARATOR.search(group[-1].text) and "\t" not in line.text and not line.status:
+        return True  # the last name of a running list
+    return not line.is_entry and (in_text or not line.is_names)
 
 
 def _running_text(office: str | None, lines: Sequence[ListLine]) -> str:

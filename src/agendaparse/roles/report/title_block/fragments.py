@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Box, Line, Run, Table
 from agendaparse.document.blocks import Segment
 from agendaparse.document.rows import group_into_rows
@@ -106,16 +107,14 @@ def in_reading_order(fragments: Sequence[Fragment]) -> list[Fragment]:
     return [fragment for row in rows for fragment in row]
 
 
-def _cut(line: Line) -> Iterator[Line]:
+def _cut(line: Line) -> list[Line]:
     """Cut a line at the gaps beside labels, dates and item numbers. Other gaps come from tabs and justified text."""
-    group: list[Segment] = []
-    for segment in (part for unsplit in line.segments if unsplit.text for part in _split_after_label(unsplit)):
-        if group and (_is_label_without_value(" ".join(one.text for one in group)) or _starts_field(segment.text)):
-            yield Line(line.page, group)
-            group = []
-        group.append(segment)
-    if group:
-        yield Line(line.page, group)
+    segments = (part for unsplit in line.segments if unsplit.text for part in _split_after_label(unsplit))
+    return [Line(line.page, group) for group in group_consecutive(segments, _is_in_fragment)]
+
+
+def _is_in_fragment(before: Sequence[Segment], segment: Segment) -> bool:
+    return not (_is_label_without_value(" ".join(one.text for one in before)) or _starts_field(segment.text))
 
 
 def _is_label_without_value(text: str) -> bool:

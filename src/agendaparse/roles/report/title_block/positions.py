@@ -14,6 +14,7 @@ from itertools import accumulate, pairwise
 from operator import add
 from typing import Literal
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Position
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
@@ -338,10 +339,4 @@ def _to_blocks(pairs: Sequence[_Pair], loose: Sequence[Fragment]) -> list[Block]
 
 def _paragraphs(values: Sequence[Fragment]) -> list[Fragment]:
     """Join the lines of a value that layout put in one block."""
-    joined: list[Fragment] = []
-    for value in values:
-        if joined and joined[-1].blocks[-1] is value.blocks[0]:
-            joined[-1] += value
-        else:
-            joined.append(value)
-    return joined
+    return join_consecutive(values, lambda above, below: above.blocks[-1] is below.blocks[0], Fragment.__add__)
