@@ -36,6 +36,21 @@ def ends_mid_phrase(text: str) -> bool:
     return _OPEN_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
 
 
+def has_open_bracket(text: str) -> bool:
+    """Return whether a text opens a round bracket that it does not close."""
+    return text.count("(") > text.count(")")
+
+
+def starts_in_brackets(text: str) -> bool:
+    """Return whether a text closes a round bracket before it opens one: "Officer, West)"."""
+    return ")" in text.partition("(")[0]
+
+
+def with_bracket_closed(text: str) -> str:
+    """Return a text with a closing bracket added if it was cut off inside brackets."""
+    return f"{text})" if has_open_bracket(text) else text
+
+
 def is_unfinished(text: str) -> bool:
     """Return whether a paragraph leads into the next: it ends in a colon, a comma or a word such as "that"."""
     return _LEAD_IN_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None

@@ -22,6 +22,7 @@ from agendaparse.grammar.names.rewrites import ROLE_BEFORE_NAME
 from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import CHAIR, FIRMS, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
+from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
@@ -181,7 +182,7 @@ def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bo
 
 def _continues_by_wording(above: str, below: str) -> bool | None:
     """Decide from open brackets, a final title or conjunction, or an unfinished sentence; None if there is none."""
-    if above.count("(") > above.count(")"):
+    if has_open_bracket(above):
         return ")" in below or not is_name_cell(below)
     if below.startswith("("):
         return not (ROLE_BEFORE_NAME.match(below) and ROLE_BEFORE_NAME.match(above))

@@ -23,6 +23,7 @@ from agendaparse.grammar.reports.meeting_lines import (
     is_date_line,
     title_case,
 )
+from agendaparse.grammar.sentences import with_bracket_closed
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -288,7 +289,7 @@ def read_decision_maker(value: str) -> str | None:
 
 def _body_name(text: str) -> str:
     name = _AFTER_BODY.sub("", _BEFORE_BODY.sub("", text)).strip(" -–—,:;|.")
-    return f"{name})" if name.count("(") > name.count(")") else name
+    return with_bracket_closed(name)
 
 
 def meeting_in_title(title: str) -> tuple[str | None, dt.date] | None:

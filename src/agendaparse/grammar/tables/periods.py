@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates, full_year
+from agendaparse.grammar.sentences import with_bracket_closed
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
@@ -142,7 +143,7 @@ def _label(text: str, tokens: list[regex.Match[str]]) -> str:
     for before, token in pairwise(tokens):
         between = text[before.end() : token.start()]
         label += (" " if _OTHER_WORDS.search(between) else between) + token.group()
-    return label + ")" * (label.count("(") > label.count(")"))
+    return with_bracket_closed(label)
 
 
 def counts_down(periods: Sequence[Period]) -> bool:
@@ -186,7 +187,7 @@ def periods_in(text: str) -> list[str]:
 
 def _balanced(text: str) -> str:
     """Close a bracket that the match left open, or drop one that it did not open."""
-    return f"{text})" if text.count("(") > text.count(")") else text if "(" in text else text.rstrip(")")
+    return with_bracket_closed(text) if "(" in text else text.rstrip(")")
 
 
 def dated_period_in(title: str) -> str | None:

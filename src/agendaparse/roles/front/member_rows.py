@@ -13,6 +13,7 @@ from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
+from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import join_lines
 
 SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
@@ -80,7 +81,7 @@ def _is_below(segment: TextCell, above: TextCell) -> bool:
 
 def _continues(above: TextCell, segment: TextCell) -> bool:
     text = segment.text
-    if above.text.count("(") > above.text.count(")") or text.startswith(("and ", "& ")):
+    if has_open_bracket(above.text) or text.startswith(("and ", "& ")):
         return True
     if text.startswith("("):
         return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()

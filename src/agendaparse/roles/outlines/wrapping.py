@@ -12,7 +12,7 @@ from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
-from agendaparse.grammar.sentences import ends_mid_phrase
+from agendaparse.grammar.sentences import ends_mid_phrase, has_open_bracket
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.roles.outlines.series import MAX_SMALL_STEP
@@ -82,7 +82,7 @@ def _wraps_into(title: Block, block: Block, margin: float) -> bool:
         <= left + MAX_HANGING_INDENT
     ):
         return False
-    unfinished = ends_mid_phrase(title.text) or title.text.count("(") > title.text.count(")")
+    unfinished = ends_mid_phrase(title.text) or has_open_bracket(title.text)
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
     slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT if same_page else 0.0) * (margin - left)
     return not next_word_fitted(title.lines[-1], block.lines[0], margin - slack)
@@ -107,7 +107,7 @@ def _has_style_of(title: Block, block: Block) -> bool:
 
 def _starts_new_entry(title: Block, block: Block) -> bool:
     """Whether the label of a block is a list label or the next number, rather than a year or house number."""
-    if title.text.count("(") > title.text.count(")") and block.full_text.count(")") > block.full_text.count("("):
+    if has_open_bracket(title.text) and block.full_text.count(")") > block.full_text.count("("):
         return False  # "(Agenda Item" over "7)"
     if block.label is not None and (block.label not in "-–—" if block.bullet else _LIST_LABEL.fullmatch(block.label)):
         return True

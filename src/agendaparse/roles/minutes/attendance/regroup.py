@@ -11,6 +11,7 @@ from itertools import takewhile, zip_longest
 
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
 from agendaparse.grammar.names.cells import is_description, is_one_person, is_titled
+from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 from agendaparse.roles.minutes.attendance.list_lines import has_verb
 from agendaparse.roles.minutes.attendance.sections import ListSection
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
@@ -51,7 +52,7 @@ def _runs_on(above: str, row: ListRow, *, is_last: bool) -> bool:
     text = row.text
     if _starts_paragraph(row) or has_verb(above) or has_verb(text):
         return False
-    if text.startswith(("(", ",")) or above.count("(") > above.count(")") or ")" in text.partition("(")[0]:
+    if text.startswith(("(", ",")) or has_open_bracket(above) or starts_in_brackets(text):
         return True
     if above.endswith((")", ".", ";")) or is_titled(text) or (is_one_person(above) and " " in above and " " in text):
         return False

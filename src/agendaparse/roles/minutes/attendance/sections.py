@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
 from agendaparse.grammar.names.parse import names_somebody, parse_role, starts_with_person
+from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
 MAX_LABEL_LINES = 4
@@ -73,7 +74,7 @@ def sections_of(rows: Sequence[ListRow]) -> list[ListSection]:
 
 def _continues_bracket(above: ListRow, row: ListRow) -> bool:
     """Whether a row closes a bracket of the row above, so that "Officer – West)" is the end of a post and no label."""
-    return above.text.count("(") > above.text.count(")") and ")" in row.spans[0].text.partition("(")[0]
+    return has_open_bracket(above.text) and starts_in_brackets(row.spans[0].text)
 
 
 def _with_labels_split(row: ListRow) -> list[ListSpan]:

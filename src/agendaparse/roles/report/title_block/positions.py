@@ -21,6 +21,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind
+from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order
 
@@ -117,7 +118,7 @@ def _possible_lines(chain: Sequence[Fragment], fragments: Sequence[Fragment]) ->
 
 def _is_in_remark(text: str, line: Fragment) -> bool:
     """Whether the last line of a label is in brackets."""
-    return line.text.startswith("(") or line.text.endswith(")") or text.count("(") > text.count(")")
+    return line.text.startswith("(") or line.text.endswith(")") or has_open_bracket(text)
 
 
 def _extends_label(text: str, line: Fragment, fragments: Sequence[Fragment], *, known: bool) -> bool:
