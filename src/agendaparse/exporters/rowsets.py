@@ -76,7 +76,9 @@ class PackRows:
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
         if table == "decisions":
-            return iter(combine_decisions({name: list(rows(self, name)) for name in DECISION_SOURCES}).to_batches())
+            sources = {name: list(rows(self, name)) for name in DECISION_SOURCES}
+            batches: list[pa.RecordBatch] = combine_decisions(sources).to_batches()
+            return iter(batches)
         if table == "meetings":
             meetings = [tables[table] for tables in self._tables if table in tables]
             return iter(combine_meetings(pa.concat_tables(meetings)).to_batches() if meetings else [])
