@@ -147,3 +147,18 @@ def test_only_flagged_papers_are_asked_about(tmp_path):
 def test_parts_have_the_values_of_a_full_parse(tmp_path):
     pack = parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path, parts=["minutes"])
     assert (pack.minutes, pack.sections) == (parse(UNFAMILIAR, UNFAMILIAR_ANSWER, tmp_path).minutes, ())
+
+
+def test_a_shorter_outline_that_spans_the_paper_is_taken(tmp_path):
+    """The rules take the actions for items, so the right answer has under half as many."""
+    topics = ("Rents", "Pier", "Hall")
+    actions = iter(range(1, 10))
+    body = "".join(
+        f"{topic} came next.\n\n"
+        + "".join(f"## {next(actions)}. Write to {who}\n\nSoon.\n\n" for who in ("Al", "Bo", "Cy"))
+        for topic in topics
+    )
+    paper = MINUTES.partition("## 1.")[0] + body
+    answer = {"kind": "minutes", "items": [{"title": f"@{topic}"} for topic in topics]}
+    assert len(agendaparse.parse(paper.encode(), form="markdown").minutes[0].items) == 9
+    assert tuple(item.title for item in parse(paper, answer, tmp_path).minutes[0].items) == topics

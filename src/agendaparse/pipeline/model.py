@@ -35,9 +35,16 @@ _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes"
 _SUPERSEDED = {
     "start": ("section-uncertain",),
     "kind": ("section-uncertain",),
-    "agenda": ("items-unreadable", "outline-uncertain", "agenda-number-gap", "section-uncertain"),
-    "items": ("items-unreadable", "outline-uncertain", "motion-outcome-conflict", "section-uncertain"),
-    "attendance": ("attendance-unaccounted",),
+    "agenda": ("items-unreadable", "outline-uncertain", "agenda-number-gap", "items-unreadable", "section-uncertain"),
+    "items": (
+        "items-unreadable",
+        "outline-uncertain",
+        "items-unreadable",
+        "motion-outcome-conflict",
+        "section-uncertain",
+    ),
+    "attendance": ("attendance-unaccounted", "attendance-uncertain"),
+    "heading": ("title-block-uncertain",),
 }
 
 
@@ -200,10 +207,11 @@ class _Run:
 
 
 def _needs_starts(rules: Stages) -> bool:
-    """Whether a document may be several papers whose starts no publishing system has stamped and bookmarked."""
+    """Whether a document may be several papers whose starts no publishing system has stamped, bookmarked and listed."""
     layout, papers = rules.layout, [paper for paper in rules.labelled.papers if paper.kind != "blank"]
     stamps = (one for page in layout.pages for one in page.furniture if one.kind == "page_stamp")
-    if any(stamps) and any(paper.bookmarked for paper in papers) and any(page.stamped_item for page in layout.pages):
+    is_marked = any(stamps) and any(paper.bookmarked for paper in papers)
+    if is_marked and any(item.pages for item in rules.pack.agenda):
         return False
     if not layout.paged:  # it can be cut only where the rules cut it, and a meeting page is rightly two papers
         return len(papers) > 1 and layout.source.media_type != "text/html"
@@ -230,7 +238,10 @@ def _is_marked(paper: Paper) -> bool:
 
 
 def _count_warnings(pack: AgendaPack) -> int:
-    return len(warnings_in([*check_minutes(pack.minutes, pack.sections), *check_completeness(pack)]))
+    """Count the signs of a bad reading. Papers do list a person as present and absent, and restart their numbers."""
+    found = warnings_in([*check_minutes(pack.minutes, pack.sections), *check_completeness(pack)])
+    codes = [one.code for one in found if one.code != "attendance-conflict"]
+    return len(codes) - max(0, codes.count("minute-number-gap") - 1)
 
 
 def _is_superseded(diagnostic: Diagnostic, sections: Sequence[Section]) -> bool:

@@ -37,11 +37,19 @@ Answered = Sequence[tuple[answer.PaperAnswer, Grounder]]
 
 @dataclass(frozen=True, slots=True)
 class Part(Generic[T]):
-    """The records of one part of a paper, with the number of its pointers and of those that were not found."""
+    """One part of a paper.
+
+    Attributes:
+        records: Its records.
+        pointers: The number of its pointers.
+        missing: The number of those that were not found.
+        reach: The share of the paper's entries up to its last pointer.
+    """
 
     records: Sequence[T]
     pointers: int
     missing: int
+    reach: float = 0.0
 
     @property
     def is_grounded(self) -> bool:
@@ -92,7 +100,7 @@ def ground_paper(answered: Answered) -> Reading:
         membership=_part(answered[:1], lambda one: one.membership, _members),
         agenda=_part(answered, lambda one: one.agenda, _agenda),
         attendance=attendance and replace(attendance, records=_once_each(attendance.records)),
-        items=Part(join_windows(items.records), items.pointers, items.missing) if items else None,
+        items=Part(join_windows(items.records), items.pointers, items.missing, items.reach) if items else None,
         recommendations=_part(answered, lambda one: one.recommendations, _recommendations),
         contacts=_part(answered, lambda one: one.contacts, _contacts),
         applications=_part(answered, lambda one: one.applications, _applications),
@@ -122,12 +130,14 @@ def _part(
     """Ground one part over all windows, and count its pointers. What an answer repeats counts once."""
     given = [(found, ground) for one, ground in answered if (found := select(one)) is not None]
     records: list[T] = []
-    pointers = missing = 0
+    pointers = missing = furthest = 0
     for found, ground in given:
-        before = ground.pointers, ground.missing
+        before, ground.furthest = (ground.pointers, ground.missing), 0
         records += ground_all(list({repr(one): one for one in found}.values()), ground)
         pointers, missing = pointers + ground.pointers - before[0], missing + ground.missing - before[1]
-    return Part(records, pointers, missing) if given else None
+        furthest = max(furthest, ground.furthest)
+    reach = furthest / max((entry.number for entry in answered[-1][1].window.entries), default=1)
+    return Part(records, pointers, missing, reach) if given else None
 
 
 def _heading(found: answer.PaperAnswer, ground: Grounder) -> Iterator[Field]:

@@ -38,13 +38,14 @@ class Grounder:
         window: The request and its text.
         pointers: The number of pointers read so far.
         missing: How many of them were not found, or did not select a value of the right type.
+        furthest: The number of the last entry in which one was found.
         conflicts: A diagnostic for each word from a closed list that the printed words contradict.
     """
 
     def __init__(self, window: Window, answer: StoredAnswer, cite: Cite) -> None:
         """Take an answer and the function that makes citations."""
         self.window = window
-        self.pointers = self.missing = 0
+        self.pointers = self.missing = self.furthest = 0
         self.conflicts: list[Diagnostic] = []
         self._text, self._selectors, self._cite = NumberedText(window.entries), answer.selectors, cite
 
@@ -63,6 +64,7 @@ class Grounder:
         if span is None or value is None:
             self.missing += 1
             return None, None
+        self.furthest = max(self.furthest, span.end.entry)
         return value, span
 
     def span(self, pointer: str | None) -> Span | None:

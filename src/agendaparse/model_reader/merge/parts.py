@@ -1,7 +1,7 @@
 """Choose, part by part, between the two readings of one paper.
 
 The model's part is taken if nearly all its pointers were found, it does not omit most of what the rules found, and it
-passes the checks at least as well. Otherwise the rules' part stays.
+raises no more warnings for each record. Otherwise the rules' part stays.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from agendaparse.model_reader.merge.records import (
     completed_agenda,
     completed_items,
     name_key,
+    same_items,
     text_key,
     with_evidence,
     with_rules_lead_ins,
@@ -25,6 +26,8 @@ from agendaparse.model_reader.merge.records import (
 from agendaparse.model_reader.text import Entry, words_of
 
 MIN_SHARE_OF_RULES = 0.5  # of the rules' records, below which a part omits most of the paper
+MIN_REACH = 0.5  # share of the paper that an outline spans
+MIN_ITEMS = 3  # from which a list says something about the whole paper
 FEWER_CHECKS = "it passes fewer checks than the rules' reading"
 
 Check = Callable[[models.AgendaPack], int]
@@ -169,10 +172,12 @@ class _Merge:
         if not part.is_grounded:
             self.result.rejected[name] = f"{part.missing} of its {part.pointers} quotes are not in the text"
             return
-        gain = self.check(self._with(owner, record)) - self.check(candidate)
-        if gain <= 0 and _size(records) < MIN_SHARE_OF_RULES * _size(before):
+        warnings, earlier = self.check(candidate), self.check(self._with(owner, record))
+        if warnings >= earlier and _omits_most(records, before, part.reach):
             self.result.rejected[name] = "it omits most of what the rules found"
-        elif gain < 0:
+        elif warnings > earlier + _is_other_outline(records, before) and warnings / (1 + _size(records)) > max(
+            earlier, 1
+        ) / (1 + _size(before)):
             self.result.rejected[name] = FEWER_CHECKS
         else:
             self.result.pack = candidate
@@ -222,6 +227,29 @@ class _Merge:
     def _with(self, owner: str, record: Any) -> models.AgendaPack:
         changes = dict(record) if owner == "pack" else {owner: record if owner == "meeting" else (record,)}
         return self.result.pack.model_copy(update=changes)
+
+
+def _omits_most(records: Sequence[models.Record], rules: Sequence[models.Record], reach: float) -> bool:
+    """Whether a part has less than half of what the rules found, and no sign that it is the rules that found too much.
+
+    The rules may take numbered paragraphs for items. Then the model's fewer items still span the paper, and hold the
+    decisions.
+    """
+    if _size(records) >= MIN_SHARE_OF_RULES * _size(rules):
+        return False
+    is_outline = len(records) >= MIN_ITEMS and isinstance(records[0], models.MinuteItem | models.AgendaItem)
+    ours, theirs = (_size(found) - len(found) for found in (records, rules))
+    lacks_decisions = theirs >= MIN_ITEMS and ours < MIN_SHARE_OF_RULES * theirs
+    return not is_outline or reach < MIN_REACH or lacks_decisions
+
+
+def _is_other_outline(records: Sequence[Any], rules: Sequence[Any]) -> bool:
+    """Whether the model's minutes keep under half of the rules' items. Then it may raise one warning more.
+
+    False headings hide text from the checks, so a wrong outline can pass them better than the right one.
+    """
+    is_outline = len(records) >= MIN_ITEMS and isinstance(records[0], models.MinuteItem)
+    return is_outline and len(same_items(records, rules)) < MIN_SHARE_OF_RULES * len(rules)
 
 
 def _size(records: Sequence[models.Record]) -> int:
