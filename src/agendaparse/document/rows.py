@@ -102,9 +102,12 @@ def entry_beside(tops: Sequence[float], height: float) -> int:
     return next((at for at in range(len(tops) - 1, 0, -1) if tops[at] <= height), 0)
 
 
-def in_one_column(a: Box, b: Box, tolerance: float) -> bool:
-    """Whether two boxes have their left edges within `tolerance` points, or their centres within half of that."""
-    return abs(a.x0 - b.x0) <= tolerance or abs(a.mid_x - b.mid_x) <= tolerance / 2
+def in_one_column(a: Box, b: Box, tolerance: float, *, centres: float | None = None) -> bool:
+    """Whether two boxes have their left edges within `tolerance` points, or their centres within `centres` points.
+
+    By default the centres may differ by half of `tolerance`.
+    """
+    return abs(a.x0 - b.x0) <= tolerance or abs(a.mid_x - b.mid_x) <= (tolerance / 2 if centres is None else centres)
 
 
 def group_into_columns(

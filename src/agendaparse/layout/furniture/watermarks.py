@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Box, Furniture, Page, Run
 from agendaparse.layout.tolerances import MIN_WATERMARK_SIZE_PT
 
@@ -73,12 +74,9 @@ def _crossings(runs: Sequence[Run], page: Page) -> int:
 
 def _copies(runs: Sequence[Run]) -> list[list[Run]]:
     """Group letters that are drawn one by one into the copies of a watermark."""
-    copies: list[list[Run]] = []
-    for run in runs:
-        near = 2 * run.style.size
-        last = copies[-1][-1].box if copies else None
-        if last and abs(run.box.mid_x - last.mid_x) <= near and abs(run.box.mid_y - last.mid_y) <= near:
-            copies[-1].append(run)
-        else:
-            copies.append([run])
-    return copies
+    return group_consecutive(runs, lambda copy, run: _is_next_letter(copy[-1], run))
+
+
+def _is_next_letter(last: Run, run: Run) -> bool:
+    near = 2 * run.style.size
+    return abs(run.box.mid_x - last.box.mid_x) <= near and abs(run.box.mid_y - last.box.mid_y) <= near

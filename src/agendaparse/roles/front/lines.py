@@ -22,7 +22,7 @@ from agendaparse.document import (
     Run,
     Segment,
 )
-from agendaparse.document.rows import with_positions
+from agendaparse.document.rows import in_one_column, with_positions
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.meetings.agenda_words import is_supplement_heading
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line
@@ -199,11 +199,7 @@ def is_directly_below(above: Block, line: Block) -> bool:
 
 
 def _same_column(box: Box, other: Box, centred: float) -> bool:
-    return (
-        abs(box.x0 - other.x0) <= ALIGNED_PT
-        or abs(box.mid_x - other.mid_x) <= centred
-        or abs(box.x1 - other.x1) <= RIGHT_ALIGNED_PT
-    )
+    return in_one_column(box, other, ALIGNED_PT, centres=centred) or abs(box.x1 - other.x1) <= RIGHT_ALIGNED_PT
 
 
 def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> FrontMatter:

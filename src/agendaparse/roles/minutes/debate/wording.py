@@ -13,9 +13,8 @@ from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
+from agendaparse.roles.minutes.body.motion_blocks import MAX_BLOCKS_ABOVE
 from agendaparse.roles.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
-
-MAX_BLOCKS_ABOVE = 40  # between a "Motion" or "Amendment" caption and the movers below its wording
 
 _CAPTION = regex.compile(
     r"(?:the\s+)?(?:motion|proposal|(?P<amendment>(?:\w+\s+){0,2}amendment))(?:\s+(?:no\.?\s*)?(?:\d\d?|[A-H]))?\s*:?",
