@@ -300,3 +300,11 @@ def test_each_wording_gives_one_motion_with_both_movers(movers):
 def test_an_unseconded_offer_or_two_names_in_a_title_are_not_a_motion(title, text):
     item = item_of(text, title)
     assert (item.title, item.motions) == (title, ())
+
+
+@pytest.mark.parametrize(("caption", "kind"), [("Motion", "original"), ("Amendment", "amendment")])
+def test_a_caption_gives_kind_and_wording_to_movers_in_a_sentence(caption: str, kind: str) -> None:
+    wording = "The fee is halved for pupils."
+    movers = "This was moved by Councillor Elm and seconded by Councillor Ash, and was lost."
+    motion = item_of(f"{SECONDER_FIRST} | {caption} | {wording} | {movers}").motions[-1]
+    assert (motion.kind, motion.text, motion.outcome) == (kind, wording, "lost")
