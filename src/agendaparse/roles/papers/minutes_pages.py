@@ -30,7 +30,7 @@ _TITLE = regex.compile(
     (?!.*\b(?:agenda|previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
     (?: (?:\p{L}+\s+){0,2} minutes \b (?:\s+(?:of|for|from|and)\b | \s*[-–—,] | \s+\d)  .*     # Draft Minutes of ...
       | \p{L} [^.:]{0,90} (?<!\d\s) \b minutes (?:\s*[-–—:,(].{0,60})?                         # Harbour Board Minutes
-      | meeting\s+(?:notes|summary|record)
+      | meeting\s+(?:notes|record)
       | m\ ?i\ ?n\ ?u\ ?t\ ?e\ ?s
     )
     """,
