@@ -173,11 +173,10 @@ class _Merge:
             self.result.rejected[name] = f"{part.missing} of its {part.pointers} quotes are not in the text"
             return
         warnings, earlier = self.check(candidate), self.check(self._with(owner, record))
+        has_more_warnings = warnings > earlier + _is_other_outline(records, before)
         if warnings >= earlier and _omits_most(records, before, part.reach):
             self.result.rejected[name] = "it omits most of what the rules found"
-        elif warnings > earlier + _is_other_outline(records, before) and warnings / (1 + _size(records)) > max(
-            earlier, 1
-        ) / (1 + _size(before)):
+        elif has_more_warnings and warnings * (1 + _size(before)) > earlier * (1 + _size(records)):
             self.result.rejected[name] = FEWER_CHECKS
         else:
             self.result.pack = candidate
