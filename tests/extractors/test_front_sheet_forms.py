@@ -177,3 +177,28 @@ def test_dates_in_words(text, day):
 
 def test_the_agenda_heading_is_not_an_item_stamp():
     assert (item_stamp("AGENDA ITEMS"), item_stamp("Agenda Item B")) == (None, "B")
+
+
+def saved_agenda(top="", under_last=""):
+    items = "".join(f"<div>{number}.</div><div>{title}</div>" for number, title in enumerate(TITLES, 1))
+    return parse(f"<html><body><h1>Parks Committee Agenda</h1>{top}{items}{under_last}</body></html>".encode())
+
+
+@pytest.mark.parametrize(
+    ("top", "under_last"),
+    [
+        ("<div>Meeting no:</div><div>12</div><div>Date:</div><div>27 March 2030</div>", ""),
+        ("<div>Location:</div><div>Oak Room</div><div>40 Mill Avenue</div>", ""),
+        ("", "<p>1. <a href='a'>Tariffs.pdf</a></p><p>2. <a href='b'>Car Park Map.docx</a></p>"),
+    ],
+    ids=["meeting number", "house number", "attachments"],
+)
+def test_other_numbers_on_a_saved_agenda_are_not_items(top, under_last):
+    items = saved_agenda(top, under_last).agenda
+    assert tuple(item.title for item in items) == TITLES
+
+
+def test_bulleted_members_that_end_in_commas_keep_their_own_roles():
+    names = ("Chair: Ann Ash,", "Vice-Chair: Bo Elm,", "Councillor Ida Yew,", "and Councillor Tom Fir")
+    pack = saved_agenda(f"<div>Members:</div><ul>{''.join(f'<li>{name}</li>' for name in names)}</ul>")
+    assert [member.role for member in pack.membership] == ["chair", "vice_chair", "member", "member"]

@@ -34,6 +34,7 @@ _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"
 )
 _LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
+_FILE_EXTENSION = regex.compile(r"\S\.(?:pdf|docx?|xlsx?|pptx?|rtf|odt)$", regex.IGNORECASE)
 _RANGE_ONLY = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
 SAME_TOP_PT = 2.0  # tops that differ by less are on one line
 
@@ -42,6 +43,11 @@ def has_page_range(entry: Block) -> bool:
     """Whether a page range is printed in or beside an entry."""
     found = find_page_range(entry.text)
     return bool(entry.attached(RoleName.PAGES)) or (found is not None and found.first is not None)
+
+
+def is_attachment(entry: Block) -> bool:
+    """Whether an entry is a link that shows the name of a file. Its number counts the files of an item."""
+    return bool(entry.links) and _FILE_EXTENSION.search(entry.text) is not None
 
 
 def item_number(value: str, level: int) -> Label:

@@ -10,12 +10,19 @@ from operator import attrgetter, itemgetter
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.meetings.agenda_words import is_standing_title
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
-from agendaparse.roles.agenda.entries import can_take_number, has_page_range, in_place_of, side_by_side, with_number
+from agendaparse.roles.agenda.entries import (
+    can_take_number,
+    has_page_range,
+    in_place_of,
+    is_attachment,
+    side_by_side,
+    with_number,
+)
 from agendaparse.roles.agenda.paragraphs import text_left
 from agendaparse.roles.agenda.titles import are_times
 from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
@@ -191,7 +198,7 @@ def _leading_numbers(entries: Sequence[Block], start: int) -> Iterator[tuple[int
     for index, entry in enumerate(entries[start:], start):
         number = parse_lone_number(entry.label) if entry.label is not None else _unlabelled_number(entry.text)
         number = ranges.get(index, number)
-        if number is not None and "#" in number.shape:
+        if number is not None and "#" in number.shape and not is_attachment(entry):
             yield index, number
 
 
@@ -263,6 +270,12 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
         yield entry
 
 
+def _is_between_field_labels(entries: Sequence[Block]) -> bool:
+    """Whether the middle one of three entries without geometry is a field's value: "Meeting no:", "12", "Date:"."""
+    labels = [one for one in entries[::2] if one.label is None and not one.lines and one.text.endswith(":")]
+    return len(labels) == 2 and not is_agenda_heading(labels[0].text)
+
+
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     """Turn numbers that count up into labels, and join a lone number to the text beside it."""
     _letters_like_initials(entries)
@@ -272,6 +285,7 @@ def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
         is_lone_number = (
             above is not None and above.position.table is None and not above.struck and is_item_number(above.full_text)
         )
+        is_lone_number = is_lone_number and not _is_between_field_labels([*joined[-2:], entry])
         if above is not None and is_lone_number and can_take_number(entry) and side_by_side(above, entry):
             joined[-1] = replace(with_number(above, entry), position=above.position)
         else:

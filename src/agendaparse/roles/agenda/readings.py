@@ -15,6 +15,7 @@ from typing import NamedTuple
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.roles.agenda.entries import has_page_range
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
@@ -84,13 +85,15 @@ def choose_items(
 def _without_other_lists(
     entries: Sequence[Block], series: Sequence[HeadingCandidate], names_part: Callable[[Block], bool]
 ) -> list[HeadingCandidate]:
-    """Where the numbers restart, drop a run that is a list of members, or guidance beside an agenda with papers."""
+    """Where numbers restart, drop a run that is the members, an address, or guidance beside an agenda with papers."""
     runs = group_consecutive(series, lambda run, one: one.ordinal >= int(run[-1].ordinal))
     has_papers = any(has_page_range(entries[one.index]) for one in series)
 
     def is_business(run: Sequence[HeadingCandidate]) -> bool:
         titles = [entries[one.index] for one in run]
         if 2 * sum(is_certain_member(title.text) for title in titles) > len(titles):
+            return False
+        if run is runs[0] and len(run) == 1 and run[0].ordinal > 1 and is_place(titles[0].full_text):
             return False
         above = entries[max(0, run[0].index - HEADING_DISTANCE) : run[0].index]
         in_part = any(names_part(entry) or (entry.label is not None and entry.bold) for entry in above)

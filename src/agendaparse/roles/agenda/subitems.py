@@ -12,7 +12,7 @@ from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.numbers.labels import Label, follows, parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.roles.agenda.entries import has_page_range, item_number, level_of
+from agendaparse.roles.agenda.entries import has_page_range, is_attachment, item_number, level_of
 
 MAX_TITLE_WORDS = 14
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
@@ -39,7 +39,7 @@ def mark_sub_items(entries: Sequence[Block], *, partial: bool = False) -> None:
     for entry in entries:
         if entry.has_role(RoleName.ITEM):
             items.append([entry])
-        elif entry.has_role(RoleName.DESCRIPTION):
+        elif entry.has_role(RoleName.DESCRIPTION) and not is_attachment(entry):
             items[-1].append(entry)
     for item in items:
         series = _lettered(item, partial=partial)

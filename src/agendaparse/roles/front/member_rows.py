@@ -74,7 +74,7 @@ def _is_below(segment: TextCell, above: TextCell) -> bool:
     if segment.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
         return False
     if not segment.block.lines:
-        return segment.block.position == above.block.position
+        return segment.block.position == above.block.position and not segment.block.sources[0].bullet
     hanging = above.box.x0 < segment.box.x0 < above.box.x1 or segment.block.sources[0] is above.block.sources[0]
     return in_one_column(segment.box, above.box, SAME_EDGE) or (hanging and segment.box.overlap_x(above.box) > 0)
 
