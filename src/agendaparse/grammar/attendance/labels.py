@@ -132,6 +132,7 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
 )
 """Labels that contain words outside the vocabulary."""
 MAX_LABEL_LENGTH = 90  # characters
+_MEMBERS_OF_BODY = regex.compile(r"(?:\p{Lu}\p{L}+\s){1,4}(?i:(?:board|committee|panel)\smembers)\s*")
 _OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/. \-]{8,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
 _GROUPS = frozenset(
     "members member councillors officers officer representatives advisers advisors persons leaders".split()
@@ -217,7 +218,8 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
         return None
     if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
         return None
-    if _STATUS_WORDS.isdisjoint(words) or "public" in words or "was" in words:  # "Member Ash was absent"
+    says_who = not _STATUS_WORDS.isdisjoint(words) or _MEMBERS_OF_BODY.fullmatch(match["label"]) is not None
+    if not says_who or "public" in words or "was" in words:  # "Member Ash was absent"
         return None
     kind = "also_present" if _BY_RIGHT.search(match["label"]) else _kind([one for one in words if one in _VOCABULARY])
     return (kind, match.end()) if kind is not None else None

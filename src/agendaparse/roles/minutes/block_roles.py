@@ -12,7 +12,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
-from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.attendance.labels import attendance_label, is_label
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
@@ -57,6 +57,7 @@ _TITLE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+MAX_TITLE_BLOCKS = 6  # above a table of attendees
 ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNORECASE)
 _DIGITS = regex.compile(r"\d+")
 
@@ -91,9 +92,17 @@ def _assign_own_roles(blocks: Sequence[Block], listed: Set[int]) -> int:
             role = Role(RoleName.ATTENDANCE, "in a list of names")
         if role is not None:
             block.set_role(role)
-        if not after_label and block.has_role(RoleName.ATTENDANCE_LABEL):
+        if not after_label and starts_attendance(blocks, index):
             after_label = index + 1
     return after_label
+
+
+def starts_attendance(blocks: Sequence[Block], index: int) -> bool:
+    """Whether a block is an attendance label, or a table under the title block that has one in its first row."""
+    table = blocks[index].table
+    if table is None or index > MAX_TITLE_BLOCKS:
+        return blocks[index].has_role(RoleName.ATTENDANCE_LABEL)
+    return any(is_label(cell.text) for row in table.rows[:1] for cell in row)
 
 
 def _headings_by_reference(blocks: Sequence[Block]) -> set[int]:

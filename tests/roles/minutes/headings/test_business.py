@@ -110,3 +110,19 @@ def test_no_items_and_a_warning_if_no_outline_is_plausible():
     assert pack.minutes[0].items == ()
     assert "items-unreadable" in pack.quality.reasons
     assert "Old gate" in pack.sections[0].text
+
+
+def test_a_label_that_starts_several_paragraphs_is_not_an_item():
+    titles = ["Welcome", "Mill Pond", "Hall Roof"]
+    parts = (
+        f"**{title}**\n{TEXT}\n**Action {number}:** Write to the owner.\n**Due:** By the spring."
+        for number, title in enumerate(titles, 1)
+    )
+    assert outline(*parts) == [f"- {title}" for title in titles]
+
+
+def test_the_title_above_a_table_of_attendees_is_not_an_item():
+    attendees = table(["Present:", "Officers:"], ["Ann Ash (Chair)", "Ida Yew"], ["Ben Elm", "Tom Fir"])
+    body = items("**Welcome**", "**Mill Pond**", "**Hall Roof**", text=TEXT)
+    minutes = minutes_of("**Harbour Board Minutes**\n27.03.30", attendees, body)
+    assert [item.title for item in minutes.items] == ["Welcome", "Mill Pond", "Hall Roof"]

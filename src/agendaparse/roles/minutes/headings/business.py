@@ -35,6 +35,7 @@ _MOVERS_FIRST = regex.compile(
     r"(?:it\s+was\s+)?(?:moved|mover|proposer|proposed(?!\s+(?-i:\p{Lu})))\b", regex.IGNORECASE
 )
 _WORDING = regex.compile(r"that\b", regex.IGNORECASE)
+_LEAD_LABEL = regex.compile(r"(?:(?P<words>action)\s\d{1,3}|(?P<words>\p{L}[\p{L} ]{1,30})):\s*\S", regex.IGNORECASE)
 _PAGE_NUMBER = regex.compile(r"[\s.…]+\d{1,3}$")
 
 
@@ -64,6 +65,7 @@ class Business:
             *(index for index, block in enumerate(blocks) if _is_caption(block)),
             *serial_numbers(blocks),
             *_recurring_labels(blocks),
+            *_recurring_leads(blocks),
         }
         self.numbered_paragraphs = _numbered_paragraphs(blocks)
 
@@ -191,6 +193,15 @@ def _recurring_labels(blocks: Sequence[Block]) -> set[int]:
         for index, block in enumerate(blocks)
         if block.text in recurring or (block.label is None and plain[block.text.lower()] >= MIN_LABEL_REPEATS)
     }
+
+
+def _recurring_leads(blocks: Sequence[Block]) -> list[int]:
+    """The unnumbered paragraphs that start with the same label as several others: "Due: May", "Action 2: Write"."""
+    found: dict[str, list[int]] = defaultdict(list)
+    for index, block in enumerate(blocks):
+        if block.label is None and block.number is None and (lead := _LEAD_LABEL.match(block.text)):
+            found[lead["words"].lower()].append(index)
+    return [index for same in found.values() if len(same) >= MIN_LABEL_REPEATS for index in same if blocks[index].lead]
 
 
 def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:

@@ -8,6 +8,7 @@ from operator import attrgetter
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
+from agendaparse.roles.minutes.block_roles import starts_attendance
 from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.business import Business
 from agendaparse.roles.minutes.headings.completion import (
@@ -132,7 +133,7 @@ def _challengers(
     blocks: Sequence[Block], labelled: Sequence[Block], titles: Sequence[HeadingCandidate], business: Business
 ) -> list[Proposal]:
     """The outlines that the business and the styles propose; `labelled` shows where the attendance is."""
-    attendance = next((index for index, block in enumerate(labelled) if block.has_role(RoleName.ATTENDANCE_LABEL)), -1)
+    attendance = next((index for index in range(len(labelled)) if starts_attendance(labelled, index)), -1)
     excluded = business.not_headings | business.numbered_paragraphs
     by_business = list(propose_by_business(blocks, titles, business))
     is_numbered = any(len(one.headings) >= MIN_CERTAIN_LENGTH for one in by_business)

@@ -79,7 +79,7 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int], excluded
         chain = _with_leading_numbers(chain, numeric, blocks)
     elif chain:
         chain = with_misprinted(with_gaps_filled(chain, numeric), numeric)
-        others = unnumbered if first else []
+        others = unnumbered if any(block.has_role(RoleName.ATTENDANCE_LABEL) for block in blocks) else []
         chain = [*_leading_items(chain[0], others, blocks), *chain, *_trailing_items(chain, numeric, others, blocks)]
     for before, title in zip([None, *chain], chain, strict=False):
         block = blocks[title.index]
