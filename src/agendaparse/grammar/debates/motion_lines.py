@@ -72,7 +72,7 @@ _TOKEN = regex.compile(
                (?: (?:{_BODY}\s+)?(?:resolution|resolved(?:\s+unanimously)?)
                  | {_BODY}\s+(?:decision|recommendation) | decision\s+of\s+(?:the\s+)?{_BODY} )\b )
            | (?P<ADVICE> (?:(?:officer(?:['’]?s['’]?)?|staff)\s+)?recommendations?\b )
-           | (?P<MOVERS> (?:moved|mover|proposed|proposer)(?:\s*/\s*|\s+and\s+)second(?:ed|er)\b(?:\s+by\b)?
+           | (?P<MOVERS> (?:moved|mover|proposed|proposer)(?:\s*[/&]\s*|\s+and\s+)second(?:ed|er)\b(?:\s+by\b)?
                | (?:up)?on\s+(?:the\s+)?(?:motion|proposal)\s+of\b )
            | (?P<MOVER> (?:moved|proposed)\s+by | (?:moved|mover|proposer)\b
                | proposed(?=\s*[:–-]|\s+{ANY_TITLE}\b|.{{2,60}}(?:/|\bsecond)) )        # not "Proposed Budget"

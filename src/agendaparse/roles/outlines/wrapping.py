@@ -224,7 +224,7 @@ def join_wrapped_numbers(blocks: Sequence[Block]) -> list[Block]:
         block = blocks[index]
         word = block.label or block.text
         joined = None
-        if 0 < len(word) <= MAX_FRAGMENT_CHARS and " " not in word:
+        if block.role is None and 0 < len(word) <= MAX_FRAGMENT_CHARS and " " not in word:
             upper = _Fragment(block, word, block.text if block.label else "")
             joined = _join_number(upper, blocks[index + 1 : index + 3], repeated=counts[word] > 1)
         replacement, used = joined or ([block], 0)

@@ -1,7 +1,13 @@
 """Decision notices with a form or a table row for each item."""
 
+from dataclasses import replace
+
 import pytest
 
+from agendaparse.document import Block, Table
+from agendaparse.roles.minutes.block_roles import DECIDED
+from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns
+from agendaparse.roles.minutes.flatten.split_blocks import without_running_heads
 from tests.extractors.minutes.build import minutes_of, table
 
 
@@ -163,3 +169,68 @@ def test_the_status_of_an_item_is_text_and_not_part_of_its_number_or_title(rows)
 def test_a_title_that_is_a_word_for_a_status_is_kept():
     notice = table(["Item", "Title", "Decision"], ["5", "Urgent decision", LET], ["6", "Pond", FILL])
     assert [item.title for item in minutes_of("**Present**\nCllr Ash", notice).items] == ["Urgent decision", "Pond"]
+
+
+def titled(title: str, *rows: list[str]) -> Table:
+    """A table whose first row is one bold cell over all columns."""
+    made = table([f"**{title}**"], *rows)
+    return replace(made, cells=[replace(made.cells[0], colspan=len(rows[0])), *made.cells[1:]])
+
+
+MILL, POND = ["5", "Mill", "APPROVED"], ["6", "Pond", "SENT BACK TO STAFF"]
+WEIR = ["7", "Weir", "APPROVED"]
+
+
+@pytest.mark.parametrize(
+    "tables",
+    [
+        [titled("Works", ["Item", "Subject", "Decision"], MILL, POND, WEIR)],
+        [titled("Bylaws", ["Bylaw No.", "Subject", "Disposition"], MILL, POND, WEIR)],
+        [titled("Works", MILL, POND, WEIR)],
+        [titled("Works", MILL), titled("Parks", POND), titled("Rivers", WEIR)],
+    ],
+)
+def test_a_table_of_decisions_may_have_a_title_and_no_header(tables):
+    items = minutes_of("**Present**\nCllr Ash", *tables).items
+    assert [[item.number, item.title, *(one.text for one in item.resolutions)] for item in items] == [MILL, POND, WEIR]
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        table(["1", "Mill", "Clerk"], ["2", "Pond", "Cllr Ash"]),
+        table(["1", "Mill\nThe clerk spoke.", "Agreed"], ["2", "Pond\nIt is dry.", "Agreed"]),
+        titled("Votes", ["Subject", "For", "Against", "Decision"], ["Item 5", "Cllr Ash", "Cllr Elm", "Lost"]),
+    ],
+)
+def test_tables_of_actions_text_or_votes_are_not_notices(other):
+    assert NoticeColumns.of(other) is None
+
+
+def test_a_table_of_motions_gives_those_with_a_plain_outcome():
+    motions = titled(
+        "Motions",
+        ["Motion", "Mover & Seconder", "Subject", "Decision"],
+        ["1", "Ash/Elm", "That the gate be painted.", "CARRIED"],
+        ["2", "Elm/Ash", "BE IT RESOLVED that the hall be sold.", "SENT TO THE WORKS COMMITTEE"],
+        ["3", "Elm/Ash", "That the lane be closed.", "LOST"],
+    )
+    item = minutes_of("**Present**\nCllr Ash\nCllr Elm", titled("Works", MILL, WEIR), motions).items[-1]
+    assert (item.title, item.resolutions) == ("Motions", ())
+    assert [(one.proposer.name, one.seconder.name, one.outcome) for one in item.motions] == [
+        ("Ash", "Elm", "carried"),
+        ("Elm", "Ash", "lost"),
+    ]
+
+
+def test_a_decision_that_recurs_at_the_top_of_a_page_is_not_a_running_head():
+    blocks = [Block(text="PASSED", pages=(page,), role=DECIDED) for page in (1, 2)]
+    assert len(without_running_heads(blocks)) == 2
+
+
+def test_a_decision_of_one_word_is_not_part_of_the_next_number():
+    rows = [
+        [f"{number}/2031", f"To amend the {name} Bylaw", "PASSED"] for number, name in enumerate(("Dog", "Park"), 4)
+    ]
+    items = minutes_of("**Present**\nCllr Ash", table(["No.", "Subject", "Decision"], *rows)).items
+    assert [(item.number, len(item.resolutions)) for item in items] == [("4/2031", 1), ("5/2031", 1)]

@@ -1,21 +1,25 @@
-"""Decision notices set as tables: a form of labelled rows for each item, or one table with a row for each item."""
+"""Decision notices set as tables: a form of labelled rows for each item, or tables with a row for each item."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.document.position import HANGING
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.debates.votes import outcome_of
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import is_nil_value
-from agendaparse.roles.minutes.block_roles import DECIDED, SUBJECT
-from agendaparse.roles.minutes.blocks import working_copy
+from agendaparse.roles.minutes.block_roles import DECIDED, MAX_HEADING_CHARS, SUBJECT
+from agendaparse.roles.minutes.blocks import table_block, working_copy
 
 MAX_CAPTION_CHARS = 60
+MAX_OUTCOME_WORDS = 20  # of a decision in a column without a caption
 
 _SUBJECT = regex.compile(
     r"""
@@ -37,10 +41,11 @@ _DECISION = regex.compile(
     r"""
     (?: (?:the\s+|summary\s+of\s+)?(?:decision|resolution)(?:s|\(s\))?(?:\s+(?:taken|made|reached))?
         (?: \s*/\s*resolutions? | \s+of\s+(?:the\s+)?(?:cabinet|executive|committee) )?
-      | resolved
+      | resolved | disposition
     ) \s*:?""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_NUMBER_OF = regex.compile(r"\S+\s+(?:no\.?|number)", regex.IGNORECASE)  # the caption of a column: "Bylaw No."
 _STATUS_WORD = r"""
     (?: (?:(?:not\s+a\s+|non[\s-]?)?key|executive|urgent)(?:\s+decision)? | open | public | private | exempt
       | (?:un)?restricted | confidential | part\s+(?:[12AB]|I{1,2}) | for\s+(?:decision|information|noting) )"""
@@ -189,7 +194,7 @@ def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Bl
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
         number, texts[0] = working_copy(blocks[0]).number, blocks[0].text
-    heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True)
+    heading = Block("heading", " ".join(texts).strip(), pages=blocks[0].pages, sources=tuple(blocks), bold=True)
     heading.style, heading.capitals, heading.indent = blocks[-1].style, blocks[-1].capitals, blocks[-1].indent
     heading.position = HANGING._replace(number_left=blocks[0].number_left)
     heading.label, heading.number = number.raw if number else None, number
@@ -216,7 +221,7 @@ class NoticeColumns:
     """The columns of a decision notice that has a row for each item.
 
     Attributes:
-        captions: The caption of each column.
+        captions: The caption of each column; all are empty if the table has no header.
         subject: The column of titles.
         numbered: Whether the first column holds the numbers of the items.
     """
@@ -227,9 +232,19 @@ class NoticeColumns:
 
     @classmethod
     def of(cls, table: Table) -> NoticeColumns | None:
-        """Read a header such as "Item | Topic | Decision"; None if the table has no such header."""
-        row = table.rows[0] if table.rows else []
-        if len(row) != table.width or any(len(cell.text) > MAX_CAPTION_CHARS for cell in row):
+        """Read a header such as "Item | Topic | Decision", or else the rows; None if they are not those of a notice."""
+        rows = [row for row in table.rows if not _is_banner(row)]
+        if not rows or (_is_banner(table.rows[0]) and any(parse_side(cell.text) for cell in rows[0])):
+            return None  # a titled table of votes refers to items that are minuted elsewhere
+        if (columns := cls._of_header(rows[0], table.width)) is not None:
+            return columns
+        if _are_bare_decisions(rows) and 2 * sum(outcome_of(row[-1].text) is not None for row in rows) > len(rows):
+            return cls(("",) * table.width, subject=1, numbered=True)
+        return None
+
+    @classmethod
+    def _of_header(cls, row: Sequence[Cell], width: int) -> NoticeColumns | None:
+        if len(row) != width or any(len(cell.text) > MAX_CAPTION_CHARS for cell in row):
             return None
         captions = tuple(cell.text.strip() for cell in row)
         labels = [_AND_STATUS.sub("", caption) for caption in captions]
@@ -237,8 +252,15 @@ class NoticeColumns:
         subjects = [column for column, text in enumerate(labels[:decision]) if _SUBJECT.fullmatch(text)]
         if not subjects:
             return None
-        numbered = subjects[-1] > 0 and (not labels[0] or _NUMBER.fullmatch(labels[0]) is not None)
+        numbers = not labels[0] or _NUMBER.fullmatch(labels[0]) or _NUMBER_OF.fullmatch(labels[0])
+        numbered = subjects[-1] > 0 and bool(numbers)
         return cls(captions, subjects[-1], numbered) if numbered or subjects[-1] == 0 else None
+
+    def fits(self, table: Table) -> bool:
+        """Whether a table has these columns: it is the notice, or continues it."""
+        return len(self.captions) == table.width and (
+            any(self.captions) or _are_bare_decisions([row for row in table.rows if not _is_banner(row)])
+        )
 
     def read(self, table: Table) -> list[Block]:
         """Read the rows of the notice, or of a later table that continues it."""
@@ -247,7 +269,7 @@ class NoticeColumns:
             cells = {cell.column: cell for cell in row if cell.text}
             if all(cell.text.strip() == self.captions[column] for column, cell in cells.items()):
                 continue
-            if len(cells) == 1 and row[0].colspan > 1:  # "Part A - Items considered in public"
+            if _is_banner(row):
                 blocks += map(working_copy, row[0].blocks)
             else:
                 blocks += self._read_row(cells)
@@ -259,7 +281,53 @@ class NoticeColumns:
         if self.subject in cells:  # otherwise the row continues the one above
             heading = [block for column in in_heading if column in cells for block in cells[column].blocks]
             blocks += _heading_and_status(heading)
+        labels = self.captions if any(self.captions) else (*self.captions[:-1], "Decision")
         for column, cell in cells.items():
             if column not in in_heading or self.subject not in cells:
-                blocks += _value_blocks(cell.blocks, self.captions[column])
+                blocks += _value_blocks(cell.blocks, labels[column])
         return blocks
+
+
+def _is_banner(row: Sequence[Cell]) -> bool:
+    """Whether a row is one text over several columns: "Part A - Items considered in public"."""
+    return sum(bool(cell.text) for cell in row) == 1 and row[0].colspan > 1
+
+
+def _are_bare_decisions(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether every row is a number, a title and a few words. In ordinary minutes, most titles have text under them."""
+    return all(
+        len(row) == 3 and parse_lone_number(row[0].text) and 0 < len(row[2].text.split()) <= MAX_OUTCOME_WORDS
+        for row in rows
+    ) and 2 * sum(len(row[1].blocks) == 1 and len(row[1].text) <= MAX_HEADING_CHARS for row in rows) > len(rows)
+
+
+def read_motions(table: Table) -> list[Block] | None:
+    """Read a table that has a title, a header and a row for each motion, as one item; None for any other table.
+
+    A row with a plain outcome is set out as a motion is in ordinary minutes. Any other row stays a table, because its
+    wording ("Be it resolved that ...") would be taken for a decision.
+    """
+    if len(table.rows) < 3 or not _is_banner(table.rows[0]) or any(len(row) != table.width for row in table.rows[1:]):
+        return None
+    title, header, *rows = table.rows
+    captions = [cell.text.strip() for cell in header]
+    if not _DECISION.fullmatch(captions[-1]) or not any(map(_is_mover_caption, captions)):
+        return None
+    blocks = [_subject_heading([block for cell in title for block in cell.blocks])]
+    for row in rows:
+        if is_outcome_line(row[-1].text):
+            blocks += [block for pair in zip(captions, row, strict=True) for block in _motion_blocks(*pair)]
+        else:
+            cells = [replace(cell, row=at, rowspan=1) for at, part in enumerate((header, row)) for cell in part]
+            blocks.append(table_block(replace(table, cells=cells)))
+    return blocks
+
+
+def _motion_blocks(caption: str, cell: Cell) -> list[Block]:
+    """The blocks of one cell of a motion. Its number and its movers start with their captions."""
+    is_labelled = _is_mover_caption(caption) or parse_lone_number(cell.text) is not None
+    return _value_blocks(cell.blocks, caption if is_labelled else None)
+
+
+def _is_mover_caption(caption: str) -> bool:
+    return not parts_of(caption).isdisjoint({Part.MOVER, Part.MOVERS, Part.SECONDER})

@@ -14,7 +14,7 @@ from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 from agendaparse.roles.body_emphasis import clear_body_emphasis
 from agendaparse.roles.minutes.blocks import pair, table_block, unlabel_title, working_copy
 from agendaparse.roles.minutes.body.motion_blocks import frames_motion
-from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form
+from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
 from agendaparse.roles.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
     TableLayout,
@@ -77,7 +77,9 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
         borderless = not item.ruled and item.method != "aligned"
-        if columns is not None and len(columns.captions) == item.width:
+        if is_notice and (motions := read_motions(item)) is not None:
+            yield from motions
+        elif columns is not None and columns.fits(item):
             yield from columns.read(item)
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
@@ -89,8 +91,9 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
 
 def _is_notice(tables: Sequence[Table], total: int) -> bool:
     """Whether tables with a column of decisions are the paper itself, rather than a list within one item."""
-    widths = {table.width for table in tables if NoticeColumns.of(table) is not None}
-    return sum(len(table.text) for table in tables if table.width in widths) >= NOTICE_SHARE * total
+    found = {columns for table in tables if (columns := NoticeColumns.of(table)) is not None}
+    parts = [table for table in tables if any(columns.fits(table) for columns in found) or read_motions(table)]
+    return bool(found) and sum(len(table.text) for table in parts) >= NOTICE_SHARE * total
 
 
 def _mark_titles(blocks: Sequence[Block], body_size: int) -> None:

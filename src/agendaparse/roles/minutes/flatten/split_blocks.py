@@ -167,7 +167,7 @@ def _running_head_length(page: Sequence[Block], openings: Set[str], dates: Set[d
 
 def _may_be_running_head(block: Block) -> bool:
     """Whether a block is short and is not business that merely recurs, such as "RESOLVED:" or "There were none."."""
-    if len(block.text) >= MAX_HEAD_CHARS or block.label is not None or block.table is not None:
+    if len(block.text) >= MAX_HEAD_CHARS or block.label is not None or block.table is not None or block.role:
         return False
     return not (is_label_within_item(block.text) or is_narrative(block.text) or block.text.endswith((":", ":-")))
 
