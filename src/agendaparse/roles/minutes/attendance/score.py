@@ -84,7 +84,8 @@ def _status_score(lines: Sequence[ListLine], roster: Roster) -> float:
 
 
 def _is_status_alone(line: ListLine) -> bool:
-    return line.label is not None and line.label[1] >= len(line.text) and names_a_status(line.text)
+    is_label = line.label is not None and line.label[1] >= len(line.text) and not has_verb(line.text)
+    return is_label and names_a_status(line.text)
 
 
 def statuses_in(roster: Roster) -> dict[str, set[AttendanceStatus]]:
