@@ -22,6 +22,7 @@ from tests.gate.papers import fixture_papers
 
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
 PAPERS = ("wickmere-parish/agenda.pdf", "combe-fallow-minutes/minutes.pdf", "thornbeck-report/report.pdf")
+ON_CPU = ("--dtype", "float32")  # the model's own bfloat16 is very slow on most processors
 START_SECONDS = 900  # the first start downloads the model
 
 
@@ -30,7 +31,7 @@ def served(command):
     """Start the server on a free port of this machine, and yield its URL."""
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
-    server = subprocess.Popen([command, "serve", MODEL, "--host", "127.0.0.1", "--port", str(port)])
+    server = subprocess.Popen([command, "serve", MODEL, "--host", "127.0.0.1", "--port", str(port), *ON_CPU])
     try:
         deadline = time.monotonic() + START_SECONDS
         while not is_listening(port):
@@ -39,7 +40,7 @@ def served(command):
             time.sleep(1)
         yield f"http://127.0.0.1:{port}/v1"
     finally:
-        server.kill()
+        server.terminate()  # so that it also ends its worker process
 
 
 def is_listening(port):
