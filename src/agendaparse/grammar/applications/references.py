@@ -12,12 +12,13 @@ _TOKEN = regex.compile(
         | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
         | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31
         | [A-Z]{0,4}\d{1,2}[A-Z]{1,2}\d{2,5}[A-Z]{0,2}                              # 31C412B
-        | [A-Z]{0,4}\d{5,9}[A-Z]{0,4}                                               # 310412, P310412F
+        | (?:[A-Z]{1,4}-?)?\d{5,9}[A-Z]{0,4}                                        # 310412, P310412F, P-310412
     )(?![\d/]|[.,]\d|\p{Lu}\p{Ll})""",
     regex.VERBOSE,
 )
 _NOT_A_REFERENCE = regex.compile(
     r"""  \d{1,2}[/-](?:\d{1,2}|[A-Z]{3})[/-](?:19|20)?\d\d     # a date
+        | (?:19|20)\d\d-[01]\d-[0-3]\d                          # a date in ISO form
         | (?:19|20)\d\d[/-](?:(?:19|20)[0-4]\d|\d\d)            # a financial year
         | \d{1,3}[A-Z]?[/-]\d{1,3}[A-Z]?                        # house numbers
         | \d+-\d+ | \d+(?:M|SQM|KV|KW|MW)\d? | 0\d{4}           # a range, a measurement, a dialling code""",

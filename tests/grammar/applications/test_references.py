@@ -1,0 +1,16 @@
+"""Application numbers are distinguished from dates."""
+
+import pytest
+
+from agendaparse.grammar.applications.references import find_references
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("2031-06-10 Staff report on 4 Mill Lane (P-31042)", ["P-31042"]),
+        ("Application 31-AP-0412, received 10/06/2031", ["31-AP-0412"]),
+    ],
+)
+def test_a_date_is_not_a_reference(text, expected):
+    assert [one.text for one in find_references(text)] == expected
