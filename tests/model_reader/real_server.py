@@ -8,6 +8,7 @@ The model is far too small to read a paper. It was chosen because it runs on any
 from __future__ import annotations
 
 import json
+import re
 import socket
 import subprocess
 import sys
@@ -22,7 +23,8 @@ from tests.gate.papers import fixture_papers
 
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
 PAPERS = ("wickmere-parish/agenda.pdf", "combe-fallow-minutes/minutes.pdf", "thornbeck-report/report.pdf")
-ON_CPU = ("--dtype", "float32")  # the model's own bfloat16 is very slow on most processors
+# The model's own bfloat16 is very slow on most processors, and it repeats itself until its context is full.
+SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "3400")
 START_SECONDS = 900  # the first start downloads the model
 
 
@@ -31,7 +33,7 @@ def served(command):
     """Start the server on a free port of this machine, and yield its URL."""
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
-    server = subprocess.Popen([command, "serve", MODEL, "--host", "127.0.0.1", "--port", str(port), *ON_CPU])
+    server = subprocess.Popen([command, "serve", MODEL, "--host", "127.0.0.1", "--port", str(port), *SERVER_OPTIONS])
     try:
         deadline = time.monotonic() + START_SECONDS
         while not is_listening(port):
@@ -60,10 +62,8 @@ def main(command):
             pack = agendaparse.parse(paper.path, model=MODEL, model_url=url, answers=answers)
             messages = [one.message for one in pack.diagnostics if one.code.startswith("model-")]
             print(paper.name, *messages, sep="\n  ", flush=True)
-            replied = pack.sections[0].model or any(
-                "reply was" in message or "model's reply" in message for message in messages
-            )
-            assert replied, "the server gave no reply"
+            assert messages, "the model's answer was neither rejected nor reported"
+            assert not any(re.search("in time|cannot be reached|HTTP|not a chat", one) for one in messages)
             assert not errors(paper, pack) - errors(paper, agendaparse.parse(paper.path)), "a fact got worse"
         try:
             agendaparse.parse(papers[0].path, model="no-such/model", model_url=url, answers=answers)
