@@ -24,7 +24,7 @@ from tests.gate.papers import fixture_papers
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
 PAPERS = ("wickmere-parish/agenda.pdf", "combe-fallow-minutes/minutes.pdf", "thornbeck-report/report.pdf")
 # The model's own bfloat16 is very slow on most processors, and it repeats itself until its context is full.
-SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "3400")
+SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "4000")
 START_SECONDS = 900  # the first start downloads the model
 
 

@@ -25,7 +25,8 @@ MAX_MESSAGE_CHARS = 200  # of a server's message in a diagnostic
 
 _LOOPBACK = ("localhost", "127.0.0.1", "::1")
 _TOO_LONG = regex.compile(
-    r"context[ _](?:length|size|window)|(?:prompt|input|request) is too (?:long|large)|too many tokens",
+    r"context[ _](?:length|size|window)|(?:prompt|input|request) is too (?:long|large)|too many tokens"
+    r"|max.model.len",
     regex.IGNORECASE,
 )
 _UNKNOWN_MODEL = regex.compile(
