@@ -32,7 +32,7 @@ ENTRIES = (
         "model-disagrees",
         "warning",
         "The model and the rules disagree on a decision, a vote or an attendance status, and the message gives both. "
-        "It is `info` if one of them only found more.",
+        "It is `info` unless they contradict each other, or only one has a decision.",
         "Compare both with the page given in `where`. `Section.model.parts` says whose value the result has.",
     ),
     CatalogueEntry(

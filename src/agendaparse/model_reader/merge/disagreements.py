@@ -1,7 +1,7 @@
 """Report where the two readers disagree on a decision, a vote, a status or a field of the heading.
 
-Two values that contradict each other are a warning. If one reader only found more, the diagnostic is `info`: that is
-usual on the papers for which a model is wanted (`docs/accuracy.md` has the counts).
+Two values that contradict each other are a warning, and so is a decision that only one reader has: these were mostly the
+model's errors. Other differences are `info` (`docs/accuracy.md` has the counts).
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ def on_texts(subject: str, ours: Worded, rules: Worded) -> Iterator[models.Diagn
         pair = None if first is None else ours[first], None if second is None else rules[second]
         if None in pair or words_of(pair[0].text if pair[0] else "") != words_of(pair[1].text if pair[1] else ""):
             texts = [_quoted(one.text) if one else None for one in pair]
-            yield _diagnostic(subject, texts[0], texts[1], next(one.where for one in pair if one))
+            yield _diagnostic(subject, texts[0], texts[1], next(one.where for one in pair if one), serious=None in pair)
 
 
 def on_field(name: str, ours: object, rules: object, where: tuple[models.Where, ...]) -> models.Diagnostic:
