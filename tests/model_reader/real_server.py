@@ -8,6 +8,7 @@ The model is far too small to read a paper. It was chosen because it runs on any
 from __future__ import annotations
 
 import json
+import os
 import re
 import socket
 import subprocess
@@ -22,9 +23,14 @@ from tests.gate import facts
 from tests.gate.papers import fixture_papers
 
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
-PAPERS = ("wickmere-parish/agenda.pdf", "combe-fallow-minutes/minutes.pdf", "thornbeck-report/report.pdf")
-# The model's own bfloat16 is very slow on most processors, and it repeats itself until its context is full.
-SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "4000")
+PAPERS = (
+    "wickmere-parish/agenda.pdf",
+    "tyburn-hill-agenda/agenda.pdf",
+    "loxdale-decision/decision.pdf",
+    "combe-fallow-minutes/minutes.pdf",  # too long for the context
+)
+# The model's own bfloat16 is very slow on most processors. The short context tests that error.
+SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "3050")
 START_SECONDS = 900  # the first start downloads the model
 
 
@@ -55,6 +61,7 @@ def errors(paper, pack):
 
 
 def main(command):
+    os.environ.setdefault("AGENDAPARSE_MODEL_MAX_TOKENS", "80")  # the model writes a few tokens a second
     papers = [paper for paper in fixture_papers() if paper.name in PAPERS]
     assert len(papers) == len(PAPERS)
     with served(command) as url, tempfile.TemporaryDirectory() as answers:

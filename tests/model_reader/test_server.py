@@ -32,11 +32,13 @@ def ask(tmp_path, monkeypatch, caplog):
     return parse
 
 
-def test_a_request_has_the_key_and_a_strict_schema(ask):
+def test_a_request_has_the_key_and_a_strict_schema(ask, monkeypatch):
+    monkeypatch.setenv("AGENDAPARSE_MODEL_MAX_TOKENS", "9000")
     with chat_server() as server:
         assert ask(server).sections[0].model.name == "m"
     ((headers, body),) = server.seen
     assert f"Bearer {KEY}" in headers.values()
+    assert body["max_completion_tokens"] == 9000
     schema = body["response_format"]["json_schema"]["schema"]
     jsonschema.Draft202012Validator.check_schema(schema)
     assert all(set(one["required"]) == set(one["properties"]) for one in (schema, *schema["$defs"].values()))

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from agendaparse.errors import AgendaParseError
 from agendaparse.model_reader.requests import Request
-from agendaparse.model_reader.server import NoReplyError, Reply, Server
+from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE, NoReplyError, Reply, Server
 from agendaparse.model_reader.settings import CONCURRENT_REQUESTS, ModelSettings, reply_text
 from agendaparse.model_reader.store import MANUAL, AnswerStore, StoredAnswer
 
@@ -121,7 +121,7 @@ class Asker:
         answer = StoredAnswer.of(reply.text, request, self._name)
         self._count(reply, failed=answer.answer is None)
         if reply.cut_off and answer.answer is None:  # not stored: the limit is the server's, and can be raised
-            return Unanswered("model-failed", "The reply was cut off. Raise the server's limits on context and output.")
+            return Unanswered("model-failed", f"The reply was cut off. Raise {MAX_TOKENS_VARIABLE} or the context.")
         earlier = self._store.get(request) if answer.answer is None else None
         if answer.answer is None and (not reply.text.strip() or (earlier and earlier.answer is not None)):
             return Unanswered("model-failed", f"The model's reply was not used: {answer.problem}. Try another model.")

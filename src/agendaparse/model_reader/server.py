@@ -19,6 +19,7 @@ from agendaparse.model_reader.requests import Request
 
 KEY_VARIABLE = "AGENDAPARSE_MODEL_KEY"
 TIMEOUT_VARIABLE = "AGENDAPARSE_MODEL_TIMEOUT"
+MAX_TOKENS_VARIABLE = "AGENDAPARSE_MODEL_MAX_TOKENS"
 TIMEOUT_SECONDS = 600.0  # for one attempt
 RETRIES = 2
 MAX_MESSAGE_CHARS = 200  # of a server's message in a diagnostic
@@ -59,7 +60,7 @@ class Server:
         """Create the client. Nothing is sent.
 
         Raises:
-            UsageError: The `openai` package is not installed, or the key or timeout is malformed.
+            UsageError: The `openai` package is not installed, or an environment variable is malformed.
         """
         try:
             import openai
@@ -77,12 +78,14 @@ class Server:
         self._client = openai.OpenAI(
             base_url=url,
             api_key=self._key or "none",
-            timeout=openai.Timeout(_timeout(), connect=10.0),
+            timeout=openai.Timeout(_number_in(TIMEOUT_VARIABLE) or TIMEOUT_SECONDS, connect=10.0),
             max_retries=RETRIES,
             http_client=openai.DefaultHttpxClient(
                 follow_redirects=False, trust_env=urlsplit(url).hostname not in _LOOPBACK
             ),
         )
+        max_tokens = _number_in(MAX_TOKENS_VARIABLE)  # no default: some servers refuse a high limit
+        self._limit: dict[str, Any] = {"max_completion_tokens": round(max_tokens)} if max_tokens else {}
         self._accepted = 0  # index of the first set of options that the server is not known to refuse
 
     def __call__(self, request: Request) -> Reply:
@@ -126,6 +129,7 @@ class Server:
             messages=[{"role": "user", "content": request.prompt}],
             extra_headers=self._headers,
             **options,
+            **self._limit,
         )
         choice, usage = completion.choices[0], completion.usage
         tokens = (int(usage.prompt_tokens or 0), int(usage.completion_tokens or 0)) if usage else (0, 0)
@@ -163,8 +167,9 @@ class Server:
         return text.replace(self._key, "[key]") if len(self._key) >= 8 else text
 
 
-def _timeout() -> float:
-    text = os.environ.get(TIMEOUT_VARIABLE) or str(TIMEOUT_SECONDS)
-    if not regex.fullmatch(r"\d{1,6}(?:\.\d+)?", text) or not float(text):
-        raise UsageError(f"{TIMEOUT_VARIABLE} is {text!r}.", remedy="Set it to a number of seconds.")
-    return float(text)
+def _number_in(variable: str) -> float | None:
+    """The positive number in an environment variable, if it is set."""
+    text = os.environ.get(variable)
+    if text and not (regex.fullmatch(r"[0-9]{1,7}(?:\.[0-9]+)?", text) and float(text)):
+        raise UsageError(f"{variable} is {text!r}.", remedy="Set it to a positive number.")
+    return float(text) if text else None
