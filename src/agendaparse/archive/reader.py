@@ -212,6 +212,7 @@ class Archive(NotebookDisplay):
         """
         return find_timeline(self.tables, subject)
 
+    @checks_types()
     def rag_history(
         self,
         ref: str | None = None,
