@@ -48,7 +48,7 @@ SUBJECT_MATTER = regex.compile(
 )
 """In a text about a planning or licensing application, as opposed to one for a grant or a job."""
 OTHER_BUSINESS = regex.compile(
-    r"""^\W*(?:to\ \w+\ (?:the\ |any\ )?)?(?:
+    r"""^\W*+(?:to\ \w+\ (?:the\ |any\ )?)?(?:
           apolog | declarations? | disclosures? | (?:\w+\ ){0,3}(?:minutes|interests?|lobbying)\b
         | public\ (?:speaking|participation|questions) | (?:\w+\ )?site\ (?:visits?|inspections?)$
         | (?:planning\ |summary\ of\ )?(?:appeals?|enforcement)\b | exclusion | late\ information
