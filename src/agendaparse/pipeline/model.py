@@ -35,14 +35,8 @@ _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes"
 _SUPERSEDED = {
     "start": ("section-uncertain",),
     "kind": ("section-uncertain",),
-    "agenda": ("items-unreadable", "outline-uncertain", "agenda-number-gap", "items-unreadable", "section-uncertain"),
-    "items": (
-        "items-unreadable",
-        "outline-uncertain",
-        "items-unreadable",
-        "motion-outcome-conflict",
-        "section-uncertain",
-    ),
+    "agenda": ("items-unreadable", "outline-uncertain", "agenda-number-gap", "section-uncertain"),
+    "items": ("items-unreadable", "outline-uncertain", "motion-outcome-conflict", "section-uncertain"),
     "attendance": ("attendance-unaccounted", "attendance-uncertain"),
     "heading": ("title-block-uncertain",),
 }

@@ -98,7 +98,7 @@ def merge_paper(
             merge.result.rejected["kind"] = f"it takes the paper for {reading.kind or 'no kind'} without showing why"
     elif kind == "minutes":
         merge.minutes(reading, entries, cite)
-        if reading.kind == "agenda_and_minutes" and rules.parts is None:
+        if reading.kind == "agenda_and_minutes":
             merge.front_sheet(reading)
     else:
         merge.report(reading)

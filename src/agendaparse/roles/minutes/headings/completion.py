@@ -140,7 +140,7 @@ def _without_lists(
 
 
 def _has_narrative(blocks: Sequence[Block], run: Sequence[HeadingCandidate]) -> bool:
-    """Whether what happened is told under several of some headings, as it is not in the rows of a table."""
+    """Whether what happened is minuted under several of some headings, as it is not in the rows of a table."""
     sections = (blocks[one.index : following.index] for one, following in pairwise(run))
     return sum(any(is_narrative(block.text) for block in section) for section in sections) >= len(run) // 3
 
