@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 
 
 @pytest.mark.parametrize(
@@ -21,3 +21,38 @@ from agendaparse.grammar.line_breaks import Break, judge_break
 )
 def test_a_break_is_judged_by_its_wording(above, below, expected):
     assert judge_break(above, below) is expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Review of", True),
+        ("ROADS AND", True),
+        ("Roads -", True),
+        ("MINUTES OF A", True),
+        ("Cynghorwyr Ash ac", True),
+        ("Appendix A", False),
+        ("Common land", False),
+        ("Ann Tye AT", False),
+        ("Bo An", False),
+    ],
+)
+def test_ends_mid_phrase(text, expected):
+    assert ends_mid_phrase(text) is expected
+
+
+@pytest.mark.parametrize(
+    ("text", "ending"),
+    [
+        ("The pier will be", Ending.VERB),
+        ("Minutes of the meeting held", Ending.MEETING),
+        ("OTHER", Ending.LABEL),
+        ("Cllrs B Ash, C", Ending.NAME),
+        ("Ann Ash and Mrs.", Ending.NAME),
+        ("Ann Ash, Deputy", Ending.OFFICE),
+        ("Hazelmoor Parish", Ending.TITLE),
+    ],
+)
+def test_some_endings_are_open_only_where_the_caller_expects_them(text, ending):
+    assert ends_mid_phrase(text, ending)
+    assert not ends_mid_phrase(text)

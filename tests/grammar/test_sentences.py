@@ -2,15 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.sentences import ends_mid_phrase, last_sentence, sentences
-
-
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [("Review of", True), ("ROADS AND", True), ("Roads -", True), ("Appendix A", False), ("Common land", False)],
-)
-def test_ends_mid_phrase(text, expected):
-    assert ends_mid_phrase(text) is expected
+from agendaparse.grammar.sentences import last_sentence, sentences
 
 
 @pytest.mark.parametrize(

@@ -1,22 +1,32 @@
 """Decide from the wording whether a line break is inside a sentence.
 
-Whatever joins lines or blocks asks `judge_break`, and weighs the answer against what it knows of the layout. In these
-comments " / " marks a line break.
+Whatever joins lines or blocks asks `judge_break`, or `ends_mid_phrase` if only the upper line matters, and weighs the
+answer against what it knows of the layout. In these comments " / " marks a line break.
 """
 
 from __future__ import annotations
 
-from enum import IntEnum
+from enum import Enum, IntEnum
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import is_date_split
 from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
-from agendaparse.grammar.sentences import ends_clause, ends_mid_phrase
+from agendaparse.grammar.sentences import ends_clause
 
 OPEN_END_CHARS = 32  # at the end of a line, in which its last words are looked for
 
+_LINKS = "and|or|of|the|to|in|for|by|with|from|at|on"
+_WEAK_LINKS = "that|as|between|until|via|within|ac|ar|yn"  # a title may end in some of these; the last three are Welsh
+_OPEN_END = regex.compile(  # searched from the end
+    rf"""(?r)(?: [,&/(\-–—]
+               | (?<!\p{{Ll}}\ (?=\p{{Lu}}{{2}}))                        # not the initials in "Ann Tye AT"
+                 \b(?i:{_LINKS}|{_WEAK_LINKS})
+               | \b(?:an?|(?i:(?:{_LINKS})\ an?))                     # "MINUTES OF A", but not "Appendix A"
+        )$""",
+    regex.VERBOSE,
+)
 _NEEDS_NEXT_WORD = regex.compile(  # searched from the end
-    rf"""(?r)(?: \b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on) | &    # "the report of"
+    rf"""(?r)(?: \b(?:{_LINKS}|an?) | &                                      # "the report of"
                | (?<=\S\ )(?:{ANY_TITLE}|{SHORT_TITLE}\.)(?:\ \p{{Lu}}\.?)*   # "moved by Cllr J."
         )$""",
     regex.VERBOSE,
@@ -37,6 +47,24 @@ class Break(IntEnum):
     PHRASE = 4  # "the report of / Ann Ash", "held on 4 / May 2031"
 
 
+class Ending(Enum):
+    """Last words that leave a line unfinished only in some kinds of text. The caller says which it expects."""
+
+    VERB = r"\b(?:is|was|were|be|which)"  # in sentences
+    MEETING = r"\b(?i:held)"  # in a heading: "Minutes of the meeting held / 4 May"
+    LABEL = r"\b(?i:also|other)"  # "Other / Members Present:"
+    NAME = (  # in a list of people: "Cllrs B Ash, C / Elm", "Ann Ash and Mrs / Elm"
+        rf"(?:[,;&]|\band|\b{ANY_TITLE}\.?)\s\p{{Lu}}\.?|(?:[,;&]|\band)\s(?:{ANY_TITLE}|{SHORT_TITLE}\.)"
+    )
+    OFFICE = r"\b(?:County|District|Borough|Vice|Deputy)"  # in a list of attendees: "Deputy / Mayor"
+    TITLE = (  # where a wrong join costs less than a wrong split: "Hazelmoor Parish / Council", "Councillors / Ash"
+        rf"\b(?i:{ANY_TITLE}|county|district|borough|city|town|parish|ward|community|unitary)\.?"
+    )
+
+
+_ENDINGS = {ending: regex.compile(rf"(?r)(?:{ending.value})$") for ending in Ending}
+
+
 def judge_break(above: str, below: str) -> Break:
     """Classify the break between two lines. The caller has checked that `below` does not start with a label."""
     if needs_next_word(above):
@@ -49,6 +77,12 @@ def judge_break(above: str, below: str) -> Break:
         return Break.PHRASE
     is_paused = ends_mid_phrase(above) or (above[-1:].isalpha() and starts_with_year(below))
     return Break.PAUSE if is_paused else Break.UNKNOWN
+
+
+def ends_mid_phrase(text: str, *endings: Ending) -> bool:
+    """Return whether a line breaks off after a comma, a dash, a word such as "of" or "and", or one of `endings`."""
+    start = max(len(text) - OPEN_END_CHARS, 0)
+    return _OPEN_END.search(text, start) is not None or any(_ENDINGS[one].search(text, start) for one in endings)
 
 
 def needs_next_word(text: str) -> bool:

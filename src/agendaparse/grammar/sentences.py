@@ -6,7 +6,6 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
-from agendaparse.grammar.text import JOINING_WORDS
 
 ENDING_CHARS = 16  # at the end of a text, which the patterns for its last word need
 
@@ -24,16 +23,10 @@ _SENTENCE_END = regex.compile(
     regex.VERBOSE,
 )
 
-_OPEN_END = regex.compile(rf"(?:[,&/(\-–—]|\b(?!A$)(?i:{JOINING_WORDS}))$")  # "Appendix A" is complete
 _LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
 _CLAUSE_END = regex.compile(r"[.:;?!…][\"'”’)\]]*[-–—]?$")
 _ABBREVIATION_END = regex.compile(rf"{_ABBREVIATION}\.$")
 _FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
-
-
-def ends_mid_phrase(text: str) -> bool:
-    """Return whether a line breaks off within a phrase: after a comma, a dash or a word such as "of" or "and"."""
-    return _OPEN_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
 
 
 def has_open_bracket(text: str) -> bool:

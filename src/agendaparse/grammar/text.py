@@ -43,7 +43,6 @@ MISMAPPED_LIGATURES: dict[str, str] = {
 }
 """Letters that printer drivers write in place of ligatures that have no code point: "mee\u019fng", "dra\u014c"."""
 
-JOINING_WORDS = "the|a|an|of|and|or|to|for|in|on|by|with|that|from|at|as"  # a line that ends with one continues below
 SOFT_HYPHENS: tuple[str, ...] = ("\u00ad", "\u0002", "\ufffe")
 """The soft hyphen, and what PDF readers print in its place."""
 

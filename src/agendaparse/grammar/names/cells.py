@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people, starts_with_person
@@ -20,7 +21,6 @@ from agendaparse.grammar.names.person import (
 )
 from agendaparse.grammar.names.rewrites import ROLE_BEFORE_NAME
 from agendaparse.grammar.names.run_ons import separate_run_ons
-from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import CHAIR, FIRMS, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.values import has_digits
@@ -37,13 +37,6 @@ _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Cha
     (?P<rest> (?: \s*[(\t].* | \s[-–].* | ,\s.* )? )"""
 )
 _NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
-_OPEN_END = regex.compile(
-    rf"""(?x) (?: [&(/] | [-–—]
-      | \b (?i: and | of | the | for | at | in | on | to | by | from | with )
-      | \b (?: County | District | Borough | Vice | Deputy )
-      | (?<=[,;]\s|\band\s|\b{ANY_TITLE}\s) \p{{Lu}} \.? # "Cllrs B Ash, C" / "Elm"
-    ) $"""
-)
 _POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue
 _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
@@ -190,7 +183,7 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
         return above.endswith((" and", " &"))
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):
         return is_prose(above) or not is_titled(below)
-    if _OPEN_END.search(above):
+    if ends_mid_phrase(above, Ending.NAME, Ending.OFFICE) and not above.endswith(","):  # a comma also ends an entry
         return not (above.endswith((" -", " –")) and is_name_cell(below) and " " in below)
     if below[:1].islower() and not is_name_cell(below):
         return True

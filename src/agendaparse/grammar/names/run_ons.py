@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import OFFICE_ALONE, TITLED_NAME, is_job_title, name_shaped, parse_role
 from agendaparse.grammar.names.titles import ANY_TITLE
@@ -15,7 +16,6 @@ _ENTRY = regex.compile(  # "Ann Ash", "Alderman Bo Elm OBE (Chair)"
     (?:[ ][OMC]BE)? (?:[ ]\([^()]{{1,60}}\))? (?:[ ]|$)"""
 )
 _DEPARTMENT = regex.compile(r"\p{Lu}.{2,60}\s(?:Services|Team|Department|Support|Office|Unit)")
-_OPEN_POST = regex.compile(r"(?:\b(?:and|for|of|the|to|by|with|on|in)|[&/])$", regex.IGNORECASE)
 
 
 def separate_run_ons(line: str) -> str:
@@ -46,7 +46,7 @@ def _name_after_post(text: str) -> int:
     start = next(titled, 0) or name_after_title(text)
     start = start or len(text.rsplit(" ", 2)[0]) + 1
     post, name = text[:start].strip(), text[start:]
-    is_post = (is_job_title(post) or parse_role(post) or _DEPARTMENT.fullmatch(post)) and not _OPEN_POST.search(post)
+    is_post = (is_job_title(post) or parse_role(post) or _DEPARTMENT.fullmatch(post)) and not ends_mid_phrase(post)
     return start if is_post and _is_name(name) and not OFFICE_ALONE.fullmatch(name) else 0
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.person import (
     HONORIFIC,
@@ -68,7 +69,6 @@ _GIVEN_BEFORE = regex.compile(r"(?<![\p{L}'’\-])(?P<given>\p{Lu}[\p{L}'’\-]*
 _HONORIFIC = regex.compile(HONORIFIC)
 _TITLE_BEFORE = regex.compile(rf"{OFFICE}|{HONORIFIC}|(?i:from|present)")
 DASH: regex.Pattern[str] = regex.compile(r"\s+[-–—]\s*|\s*[–—]\s+|\s*-\s+")
-_LINE_ENDS_OPEN = regex.compile(r"(?:[,;&(]|\b(?:and|a|ac|for|of|the)|[-–—])\s*$", regex.IGNORECASE)
 
 
 def split_list(text: str) -> Iterator[tuple[int, int, str]]:
@@ -136,7 +136,7 @@ def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
         return True
     if not before or not after:
         return False
-    if _LINE_ENDS_OPEN.search(before) or after[0] in "([" or (after[0].islower() and not TITLED_NAME.match(after)):
+    if ends_mid_phrase(before) or after[0] in "([" or (after[0].islower() and not TITLED_NAME.match(after)):
         return False
     last = before.split()[-1]
     if (title := _HONORIFIC.match(f"{last} {after}")) is not None and title.end() > len(last) + 1:

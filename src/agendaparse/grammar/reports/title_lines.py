@@ -164,7 +164,6 @@ _DECIDING_MEMBER = regex.compile(
     """,
     _FLAGS,
 )
-_CUT_OFF = regex.compile(r"(?:\b(?:and|of|the|for|to|on|in|with|at)|[&/–-]|\w,)$", regex.IGNORECASE)
 _ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?:(?i:page)\W*\d*)?(?P<release>.*)")
 _ITEM_PREFIX = regex.compile(
     r"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{1,3}(?:\.\d)?[a-z]?)(?:\s*[:–-]\s+|\s+(?=(?-i:\p{Lu})))(?P<title>\S.*)",
@@ -298,11 +297,6 @@ def meeting_in_title(title: str) -> tuple[str | None, dt.date] | None:
     if len(dates) == 1 and dates[0].end >= len(title.rstrip(". ")) and (match or "meeting" in title.casefold()):
         return match["body"] if match else None, dates[0].date
     return None
-
-
-def is_cut_off(text: str) -> bool:
-    """Whether text ends with a word or mark that needs a continuation, such as "and"."""
-    return _CUT_OFF.search(text[-8:]) is not None and len(text) > 3
 
 
 def names_portfolio_holder(text: str) -> bool:

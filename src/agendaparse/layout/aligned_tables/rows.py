@@ -14,7 +14,8 @@ from math import inf
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.sentences import ends_clause, ends_mid_phrase
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.tables.columns import is_numeric
@@ -186,7 +187,7 @@ def _is_reference(text: str) -> bool:
 @lru_cache(maxsize=2048)
 def breaks_off(text: str) -> bool:
     """Whether a line ends where its sentence cannot."""
-    return ends_mid_phrase(text) or text.rpartition(" ")[2] in ("is", "be", "which")
+    return ends_mid_phrase(text, Ending.VERB)
 
 
 def _is_single_value(text: str) -> bool:

@@ -10,13 +10,13 @@ from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.sentences import ends_clause
-from agendaparse.grammar.text import JOINING_WORDS
 from agendaparse.grammar.text_widths import printed_length
 
 MAX_STAMP_CHARS = 24
@@ -27,7 +27,6 @@ MARGIN_QUANTILE = 0.95  # of the line lengths: a few lines may run past the marg
 MIN_WORDS = 5  # in a line of prose
 
 _COLUMN_GAP = regex.compile(r" {3,}")
-_UNFINISHED = regex.compile(rf"[.,;:?!…\-–—/&]$|\b(?:{JOINING_WORDS}|is|was|were)$")
 _ITEM_NOTE = regex.compile(r"\((?:Agenda\s+)?Items?\s+[\w. ]+\)", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
     r"""[^@]*@\S+ | https?: | www\.                                               # an address
@@ -93,7 +92,7 @@ def _is_parent(label: Label, below: Label) -> bool:
 def _title_above(lines: Sequence[str], row: int) -> range:
     """The lines of a minute's title, from its "(Item 3)" up to an empty line; empty if there are too many."""
     top = next((at + 1 for at in range(row - 1, -1, -1) if not lines[at]), 0)
-    titled = row - top <= MAX_LINES and not any(_UNFINISHED.search(line) for line in lines[top:row])
+    titled = row - top <= MAX_LINES and not any(map(_ends_as_prose, lines[top:row]))
     return range(top if titled else row, row)
 
 
@@ -130,4 +129,10 @@ def _may_be_heading(label: Label | None, words: str) -> bool:
         return True
     if label is not None:
         words = words.removesuffix(":").replace(": ", " ")
-    return not _UNFINISHED.search(words) and _NOT_A_TITLE.match(words) is None
+    return not _ends_as_prose(words) and _NOT_A_TITLE.match(words) is None
+
+
+def _ends_as_prose(line: str) -> bool:
+    """Whether a line ends in punctuation or breaks off, which a heading does not. "Items Called In" is complete."""
+    is_capitalised = line[-1:].isalpha() and not line.rpartition(" ")[2].islower()
+    return line.endswith(tuple(".;:?!…")) or (not is_capitalised and ends_mid_phrase(line, Ending.VERB))

@@ -8,10 +8,10 @@ from itertools import pairwise
 
 from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_exclusion, without_ground
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
-from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.roles.agenda.entries import level_of
 from agendaparse.roles.agenda.titles import without_presenters, without_time_slots
 

@@ -12,7 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score, starts_site
-from agendaparse.grammar.sentences import ends_mid_phrase
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.text import join_lines
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)

@@ -12,6 +12,7 @@ from agendaparse.document import Block
 from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import join_lines
@@ -22,15 +23,6 @@ LOOK_BACK = 6  # segments among which the line above is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
 
 _LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
-_UNFINISHED = regex.compile(
-    r"""(?x)
-    (?: , | \p{L}-                               # "Ash," "Vice-"
-      | \s (?: and | & | [-–] | \p{Lu}\.? )      # "Ash and", "Cllrs A Ash, B"
-      | (?: [,;&] | \band ) \s (?: Councillors? | Cllrs?\.? | Mrs?\.? | Ms | Miss | Dr\.? )
-      | \( [^()]{0,80}                           # "(Liberal"
-    ) $
-    """
-)
 _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 
@@ -87,7 +79,7 @@ def _continues(above: TextCell, segment: TextCell) -> bool:
         return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()
     if _wraps_label(above, segment):
         return True
-    if not _UNFINISHED.search(above.text) and not _breaks_name(above, segment):
+    if not ends_mid_phrase(above.text, Ending.NAME) and not _breaks_name(above, segment):
         return False
     label = read_list_label(text)
     return label is None or (label.role in CHAIR_ROLES and ":" not in text)  # "Ann Ash - Vice-" / "Chair"

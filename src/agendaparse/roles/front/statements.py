@@ -8,15 +8,13 @@ from dataclasses import dataclass
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.grammar.meetings.names import body_in_heading, is_full_council
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.roles.front.lines import FrontMatter, is_before_items
 
-_OPEN_END = regex.compile(
-    r"(?:,|\b(?:a|an|and|at|between|by|for|from|held|in|of|on|the|to|until|via|with|within|ar|yn))$", regex.IGNORECASE
-)
 _CONTINUATION = regex.compile(
     r"""
     (?:to\s+be\s+)? (?:at|by|commencing|convened|from|held|in|of|on|starting|via|which|within|gynhaliwyd)  # held in
@@ -88,7 +86,7 @@ def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[B
         or ends_clause(last.text.rstrip())
     ):
         return False
-    if _OPEN_END.search(last.text.rstrip()) is not None or _CONTINUATION.match(text) is not None:
+    if ends_mid_phrase(last.text.rstrip(), Ending.MEETING) or _CONTINUATION.match(text) is not None:
         return True
     if _OPEN_NAME.search(last.text) is not None and _REST_OF_NAME.match(text) is not None:
         return True  # "Decisions taken at Transport" / "Policy Committee meeting on 3 May"

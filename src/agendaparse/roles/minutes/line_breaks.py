@@ -12,18 +12,13 @@ from itertools import pairwise
 from agendaparse.document import Block, Line, Position, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 from agendaparse.roles.minutes.blocks import pair, working_copy
 
-_NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
-    rf"(?:;|\b(?:{ANY_TITLE}|held|county|district|borough|city|town|parish|ward|community|unitary))\s*\.?$",
-    regex.IGNORECASE,
-)
 _NAME_AND_POST = regex.compile(r"(?P<name>\p{Lu}\p{Ll}+(?:\s+\p{Lu}[\p{L}'’\-]*\.?){1,2}),\s+(?P<post>\p{Lu}[^;:()]*)")
 EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
 BASELINE_TOLERANCE = 2.5  # points by which the bottoms of two blocks on one line may differ
@@ -109,7 +104,9 @@ def _split(block: Block, margins: PaperMargins) -> list[Block]:
 def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred: bool) -> bool:
     """Whether a line break is manual: the next word would have fitted, or the next line is another person."""
     before, after = above.text.rstrip(), below.text.lstrip()
-    if not before or not after or above.page != below.page or _NEEDS_NAME.search(before):
+    if not before or not after or above.page != below.page or before.endswith(";"):
+        return False
+    if ends_mid_phrase(before, Ending.TITLE, Ending.MEETING):
         return False
     if judge_break(before, after) >= Break.PAUSE or after[0].islower() or after[0] in "(&–—-":
         return False

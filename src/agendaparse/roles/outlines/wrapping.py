@@ -11,8 +11,9 @@ from typing import NamedTuple
 from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
-from agendaparse.grammar.sentences import ends_mid_phrase, has_open_bracket
+from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.roles.outlines.series import MAX_SMALL_STEP

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import names_somebody, parse_role, starts_with_person
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
@@ -17,7 +18,6 @@ _PERSONAL_LABEL = regex.compile(
     r"(?:[\p{L}\-]+\s){0,3}(?:clerk|clerc|take[rn](?:\sby)?|(?:vice-)?chair\p{L}*|conven[eo]r)\s*[:–-]*",
     regex.IGNORECASE,
 )
-_ENDS_UNFINISHED = regex.compile(r"\b(?:of|the|for|in|and|also|other)$", regex.IGNORECASE)
 _STATUS_ALONE = regex.compile(r"present|in\s+attendance|attendance|attending", regex.IGNORECASE)
 
 
@@ -189,9 +189,14 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
     return lines
 
 
+def _is_unfinished(label: str) -> bool:
+    """Whether a label ends in a word that needs another. A dash ends a label as a colon does."""
+    return label[-1:].isalpha() and ends_mid_phrase(label, Ending.LABEL)
+
+
 def _bridges_gap(above: str, below: ListSpan) -> bool:
     """Whether a label continues over a gap: it is unfinished, or a table has a row for each of its lines."""
-    return bool(_ENDS_UNFINISHED.search(above) or (below.complete and _STATUS_ALONE.fullmatch(below.text.rstrip(":"))))
+    return _is_unfinished(above) or bool(below.complete and _STATUS_ALONE.fullmatch(below.text.rstrip(":")))
 
 
 def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
@@ -200,7 +205,7 @@ def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
         return False
     if not is_label(above):
         return in_margin or label_before_names(f"{above} present") is not None or below[:1].islower()
-    if below[:1].islower() or not is_label(below) or _ENDS_UNFINISHED.search(above):
+    if below[:1].islower() or not is_label(below) or _is_unfinished(above):
         return True
     if names_a_status(above):
         return in_margin and not names_a_status(below) and (attendance_label(below) or ("",))[0] == "virtual"

@@ -17,10 +17,11 @@ from typing import Literal
 from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Position
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
-from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order
@@ -123,7 +124,7 @@ def _is_in_remark(text: str, line: Fragment) -> bool:
 
 def _extends_label(text: str, line: Fragment, fragments: Sequence[Fragment], *, known: bool) -> bool:
     """Whether a line continues a label although the vocabulary does not have them together."""
-    if _is_in_remark(text, line) or line.text[:1].islower() or is_cut_off(text.removesuffix(line.text).rstrip()):
+    if _is_in_remark(text, line) or line.text[:1].islower() or ends_mid_phrase(text.removesuffix(line.text).rstrip()):
         return True
     return _right_of(line, fragments) is None or (not known and line.text.endswith((":", "?")))
 
@@ -267,7 +268,7 @@ def _take_wrapped(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragme
             break
         value = " ".join([pair.label.value, *(one.text for one in pair.values)]).strip()
         complete = line_kind(value) in ("meeting", "date") or line_kind(fragment.text) in _SELF_CONTAINED
-        if complete and not (is_cut_off(value) or _ends_name(value, fragment.text)):
+        if complete and not (ends_mid_phrase(value) or _ends_name(value, fragment.text)):
             break
         pair.values.append(last := fragment)
 
@@ -304,7 +305,7 @@ def _join_wrapped(fragments: Sequence[Fragment], width: float) -> list[Fragment]
 def _continues(above: Fragment, below: Fragment, width: float) -> bool:
     if not above.wraps_to(below) or above.ends_bold != below.starts_bold:
         return False
-    if is_cut_off(above.text) or below.text[:1].islower():
+    if ends_mid_phrase(above.text) or below.text[:1].islower():
         return True
     one_paragraph = below.blocks[0] is above.blocks[-1]
     if line_kind(above.text) in _SELF_CONTAINED:

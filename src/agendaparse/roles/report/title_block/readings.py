@@ -7,9 +7,10 @@ from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.reports.answers import read_key_decision
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind, read_decision_maker
+from agendaparse.grammar.reports.title_lines import line_kind, read_decision_maker
 from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.roles.report.flow_blocks import Flow
 from agendaparse.roles.report.sections import LabelledValue
@@ -81,7 +82,7 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> Re
         * (_count_unexplained(head, entries, (*identity.lines, segments.release)) + _count_repeated(entries))
         + _UNKNOWN_LABEL * sum(map(_has_unknown_label, entries))
         + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
-        + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
+        + _MISFIT * (ends_mid_phrase(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
     return Reading(name, ReportHead(head, flawless=all(main) and not penalty, values=main), score)
@@ -119,7 +120,8 @@ def _needs_no_label(item: object) -> bool:
 def _fits(entry: LabelledValue) -> bool:
     """Whether a value is of the type that its label calls for."""
     value = entry.value
-    if not value or is_cut_off(value) or (value.startswith("(") and value.endswith(")") and entry.kind != "wards"):
+    is_cut_off = len(value) > len("N/A") and ends_mid_phrase(value)  # a dash alone is a value
+    if not value or is_cut_off or (value.startswith("(") and value.endswith(")") and entry.kind != "wards"):
         return bool(value) and entry.kind == "other"
     texts = entry.texts[:-1] if entry.kind == "committee" and line_kind(value) == "meeting" else entry.texts
     if entry.kind not in _LABEL_LIKE_VALUES and any(map(_is_label, texts)):
