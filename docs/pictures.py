@@ -14,7 +14,7 @@ from PIL import Image, ImageDraw, ImageFont
 import agendaparse
 from agendaparse.display.picture import draw_page, page_marks
 from agendaparse.display.roles import Roles, role_marks
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 
 ROOT = Path(__file__).parents[1]
@@ -37,7 +37,7 @@ def draw_page_to_data() -> None:
     source = open_source(PACK)
     with tempfile.TemporaryDirectory() as folder:
         drawn = Path(folder) / "page.png"
-        draw_page(source, PAGE, page_marks(lay_out(read(source)), PAGE), drawn)
+        draw_page(source, PAGE, page_marks(lay_out_pack(read(source)), PAGE), drawn)
         page = Image.open(drawn).convert("RGB")
     page.thumbnail((900, 640))
     font = ImageFont.load_default(14)
@@ -70,7 +70,7 @@ def draw_review() -> None:
 def draw_roles() -> None:
     """Draw a page of minutes with the role of each block."""
     source = open_source(PACK)
-    marks, colours = role_marks(Roles(lay_out(read(source))).on(3))
+    marks, colours = role_marks(Roles(lay_out_pack(read(source))).on(3))
     with tempfile.TemporaryDirectory() as folder:
         drawn = Path(folder) / "roles.png"
         draw_page(source, 3, marks, drawn, colours=colours)

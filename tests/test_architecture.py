@@ -66,12 +66,19 @@ def test_data_flows_one_way(package: str) -> None:
 
 
 def test_layout_knows_nothing_about_meetings() -> None:
-    subjects = tuple(f"agendaparse.grammar.{name}" for name in ("meetings", "attendance", "debates"))
+    """Layout may use the grammar of any document. It gets the words of meetings in a `Wording`."""
+    general = (
+        "dates", "lazy_regex", "line_breaks", "numbers.examples", "numbers.labels", "numbers.pages", "sentences",
+        "tables.periods", "text", "text_widths", "values", "vocabulary",
+    )  # fmt: skip
+    allowed = tuple(f"agendaparse.grammar.{name}." for name in general)
     found = [
-        f"{name}: {node.module}"
+        f"{name}: {path}"
         for name, tree in trees("layout").items()
         for node in ast.walk(tree)
-        if isinstance(node, ast.ImportFrom) and (node.module or "").startswith(subjects)
+        if isinstance(node, ast.ImportFrom)
+        for path in (f"{node.module}.{alias.name}." for alias in node.names)
+        if path.startswith("agendaparse.grammar.") and not path.startswith(allowed)
     ]
     assert found == []
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from agendaparse.document import Box, Document, Table
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.benchmark.icdar_relations import GridCell
 
@@ -96,7 +96,7 @@ def tagged(path: Path, number: int) -> list[Grid]:
 
 def _visible_tables(document: Document) -> list[Grid]:
     """The visible tables. Tagged tables without borders only position text, as in agendas and title blocks."""
-    items = [item for page in lay_out(document).pages for item in page.items if isinstance(item, Table)]
+    items = [item for page in lay_out_pack(document).pages for item in page.items if isinstance(item, Table)]
     return [grid_of(item) for item in items if item.ruled or item.method != "tagged"]
 
 

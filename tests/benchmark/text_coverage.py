@@ -21,8 +21,8 @@ from pathlib import Path
 from agendaparse.api import gather
 from agendaparse.document import DocumentLayout, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout import lay_out
 from agendaparse.models import AgendaPack
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 from tests.gate.papers import fixture_papers, papers
 
@@ -63,7 +63,7 @@ def measure(path: Path) -> dict[str, Coverage] | None:
     document = read(open_source(path), ocr=False)
     if document.text_layer != "native":
         return None
-    laid = lay_out(document)
+    laid = lay_out_pack(document)
     pack = gather(laid)
     reference = Counter(words(_poppler_text(path)))
     expected = reference - Counter(words(" ".join(_furniture_and_struck(laid))))

@@ -19,7 +19,7 @@ from agendaparse.api import gather
 from agendaparse.corrections import with_corrections
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.document import Page
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 from tests.checks.test_quality import UNDATED
 from tests.cli.commands import run
@@ -265,7 +265,7 @@ def test_a_page_is_drawn_in_the_orientation_in_which_it_was_read() -> None:
 
 
 def test_only_text_that_is_in_no_field_is_shaded() -> None:
-    layout = lay_out(read(PACK))
+    layout = lay_out_pack(read(PACK))
     blocks = [block for page in page_blocks(layout, gather(layout)) for block in page["blocks"]]
     lost = {text for _, text, state in blocks if state == "unclaimed"}
     assert "(The public may attend while these items are considered)" in lost

@@ -10,7 +10,7 @@ from typer.testing import Result
 from agendaparse.display.readings import describe_choice
 from agendaparse.display.roles import Roles
 from agendaparse.errors import UsageError
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 from agendaparse.roles.readings import Reading, choose
 from tests.cli.commands import run
@@ -21,7 +21,7 @@ PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 
 @pytest.fixture(scope="module")
 def roles() -> Roles:
-    return Roles(lay_out(read(open_source(PACK))))
+    return Roles(lay_out_pack(read(open_source(PACK))))
 
 
 def inspect(*arguments: object) -> Result:

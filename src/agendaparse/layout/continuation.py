@@ -11,7 +11,6 @@ from collections.abc import Sequence
 
 from agendaparse.document import Run, Segment
 from agendaparse.grammar.line_breaks import Break, is_house_number, judge_break, needs_next_word
-from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
@@ -25,6 +24,7 @@ MAX_ROW_LABEL_WORDS = 4
 MIN_PROSE_WORDS = 8  # on a line
 
 _FIELD_LABEL = re.compile(r"[A-Z][\w'’/]*(?: [\w'’/()&]+){0,3}:(?: |$)")  # "Wards affected: "
+_NAME_START = re.compile(r"[A-Z]\S* [^\W\da-z]")  # two capitalised words
 _ENDS_IN_DASH = re.compile(
     r"""[^\W_][-\u00ad\u2010\u2011]$    # "sub-"
       | [^:]\s[-\u2013\u2014]$          # "Pages 5 -", but not "as follows: -"
@@ -251,7 +251,10 @@ def _is_next_row_of_names(segment: Segment, paragraph: OpenParagraph, started: S
     neighbour = paragraph.neighbour
     if neighbour is None or neighbour is paragraph.row_label:
         return False
-    return any(_same_edge(other.left, neighbour.left) for other in started) and starts_with_person(segment.text)
+    if not any(_same_edge(other.left, neighbour.left) for other in started):
+        return False
+    is_open = judge_break(paragraph.segments[-1].text, segment.text) >= Break.PAUSE
+    return not is_open and _NAME_START.match(segment.text) is not None
 
 
 # Wrapped lines and manual breaks

@@ -23,7 +23,6 @@ from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.pages import lay_out_conversion
-from agendaparse.layout.conversion.wording import NO_WORDING, Wording
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.furniture.line_numbers import remove_line_numbers
@@ -35,6 +34,7 @@ from agendaparse.layout.side_tables import order_side_by_side
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
 from agendaparse.layout.tables import FoundTable, GridCache, find_ruled_tables, without
 from agendaparse.layout.tagged import join_labels, rotated_lines
+from agendaparse.layout.wording import NO_WORDING, Wording
 
 MAX_LISTED_PAGES = 12  # in one message
 
@@ -43,14 +43,14 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
     """Find the furniture, blocks and tables of a document, in reading order.
 
     The runs of each page are moved into the result and removed from `document`, so that no page is in memory twice.
-    `wording` is used only for a source without positions.
+    `wording` helps to find tables without rules, and to repair a source without positions.
     """
     layout = DocumentLayout(document)
     if not document.items:
         layout.notes += _prepare(document)
         halves = find_halves(document)
         layout.notes += _report_halves(sorted(halves))
-        layout.pages = _lay_out_pages(document, halves)
+        layout.pages = _lay_out_pages(document, halves, wording)
         if document.paged:
             return layout
         # Plain text without form feeds has its furniture between the lines, like Markdown.
@@ -76,7 +76,7 @@ def _prepare(document: Document) -> list[Notice]:
     return notes
 
 
-def _lay_out_pages(document: Document, halves: dict[int, list[Page]]) -> list[PageLayout]:
+def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: Wording) -> list[PageLayout]:
     grids = GridCache()
     furniture = _furniture(document, halves, grids)
     tagged = read_structure_tree(document, grids)
@@ -88,9 +88,9 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]]) -> list[Pa
             rest = [run for run in part.runs if id(run) not in tagged.runs]
             text_tables: list[FoundTable] = []
             if not document.drawn:
-                text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), open_columns)
+                text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), wording, open_columns)
                 rest = without(rest, text_tables)
-            found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids)
+            found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids, wording)
             for one in text_tables:
                 _insert(found, one.table)
             found = _merge(join_labels(tagged.items.pop(page.number, [])), found)
@@ -153,7 +153,9 @@ def _attach_links(page: Page) -> None:
                     run.link = link.uri
 
 
-def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box], grids: GridCache) -> list[Item]:
+def _items_by_geometry(
+    page: Page, runs: list[Run], tagged_tables: Sequence[Box], grids: GridCache, wording: Wording
+) -> list[Item]:
     """The tables and blocks of the runs that no tag claims, from the top of the page down."""
     if not runs:
         return []
@@ -170,7 +172,7 @@ def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box]
         rest = without(runs, [*ruled, *numeric])
         lines = lines_of(rest, page.number)
         columns = find_columns(lines)
-    headed = find_headed_tables(lines)
+    headed = find_headed_tables(lines, wording)
     if headed:
         rest = without(rest, headed)
         columns = find_columns(lines_of(rest, page.number))

@@ -1,10 +1,37 @@
-"""The layout stage, for council papers."""
+"""The layout stage, with the words of council papers that it needs."""
 
 from __future__ import annotations
 
 from agendaparse.document import Document, DocumentLayout
+from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
+from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.tables.columns import column_role, is_known_header, names_unit
+from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header, may_be_header
+from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout import lay_out
-from agendaparse.roles.conversions import MEETING_WORDING
+from agendaparse.layout.wording import Wording
+from agendaparse.roles.conversions import split_merged_lines
+
+
+def _is_status(text: str) -> bool:
+    return text in ("Yes", "No") or read_status(text, leading=False) is not None
+
+
+MEETING_WORDING = Wording(
+    split_lines=split_merged_lines,
+    mentions_issuer=lambda text: is_committee(text) or find_council_name(text) is not None,
+    is_issuer=lambda text: is_committee(text) or find_council_name(text) == text,
+    is_issuer_before_date=lambda text: BODY_ALONE.fullmatch(text) is not None,
+    may_be_header=may_be_header,
+    is_usual_header=is_usual_header,
+    is_specific_header=is_known_header,
+    is_list_header=is_agenda_header,
+    is_field_name=lambda text: label_field(text) is not None,
+    is_unit=names_unit,
+    is_status=_is_status,
+    is_value=lambda text: _is_status(text) and column_role(text) is None,
+)
 
 
 def lay_out_pack(document: Document) -> DocumentLayout:

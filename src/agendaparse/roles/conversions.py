@@ -1,7 +1,4 @@
-"""The wording of meetings that layout uses to repair a conversion to Markdown, HTML or plain text.
-
-A converter runs together the committee, date and venue of a meeting, and leaves running heads that name the committee.
-"""
+"""Split the committee, date and venue of a meeting, which converters to Markdown, HTML or plain text run together."""
 
 from __future__ import annotations
 
@@ -10,9 +7,7 @@ from dataclasses import replace
 from agendaparse.document import Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
-from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
-from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
-from agendaparse.layout.conversion.wording import Wording
+from agendaparse.grammar.meetings.bodies import is_committee
 
 MAX_WORDS = 40  # in the heading of a paper
 MAX_TIME_GAP_CHARS = 5  # between a date and its time: ", at "
@@ -49,11 +44,3 @@ def _around_date(text: str) -> list[str]:
     if after is None or ":" in before or (before and not before.split()[-1][0].isupper()):  # "Date:", "held on", a dash
         return []
     return [before, text[start:end], *_BEFORE_LABEL.split(text[after.end() :])]
-
-
-MEETING_WORDING = Wording(
-    split_lines=split_merged_lines,
-    mentions_issuer=lambda text: is_committee(text) or find_council_name(text) is not None,
-    is_issuer=lambda text: is_committee(text) or find_council_name(text) == text,
-    is_issuer_before_date=lambda text: BODY_ALONE.fullmatch(text) is not None,
-)

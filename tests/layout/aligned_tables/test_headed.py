@@ -5,15 +5,15 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Block, DocumentLayout, Style, Table
-from agendaparse.layout import lay_out
 from agendaparse.layout.aligned_tables.headed import find_headed_tables
 from agendaparse.layout.lines import lines_of
+from agendaparse.pipeline.layout import MEETING_WORDING, lay_out_pack
 from agendaparse.readers.text.reader import read_text
 from tests.layout.tables.build import BOLD, PLAIN, Canvas
 
 
 def layout_of(text: str) -> DocumentLayout:
-    return lay_out(read_text(text.strip("\n") + "\f"))
+    return lay_out_pack(read_text(text.strip("\n") + "\f"))
 
 
 def tables(text: str) -> list[Table]:
@@ -278,7 +278,7 @@ def tables_in_pdf(rows: list[list[str]], style: Style) -> list[list[list[str]]]:
         for x, words in zip((60, 170, 300), row, strict=False):
             if words:
                 canvas.write(x, 100 + 12 * i, words, PLAIN if i else style)
-    return [cells(found.table) for found in find_headed_tables(lines_of(canvas.page.runs, 1))]
+    return [cells(found.table) for found in find_headed_tables(lines_of(canvas.page.runs, 1), MEETING_WORDING)]
 
 
 def test_bold_words_side_by_side_start_a_table_in_a_pdf() -> None:

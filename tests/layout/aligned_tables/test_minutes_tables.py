@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Table
-from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers.text.reader import read_text
 
 MINUTES = """\
@@ -30,7 +30,7 @@ MINUTES = """\
 
 
 def test_a_column_of_numbers_separates_the_rows() -> None:
-    (table,) = (item for item in lay_out(read_text(MINUTES + "\f")).pages[0].items if isinstance(item, Table))
+    (table,) = (item for item in lay_out_pack(read_text(MINUTES + "\f")).pages[0].items if isinstance(item, Table))
     assert [row[0].text for row in table.rows] == [
         "Item",
         "19.03.8 The hall clock",
@@ -51,7 +51,7 @@ def test_a_prefix_above_each_number_starts_the_row() -> None:
         for n in range(1, 6)
     )
     text = f" Ref       Action                               When           Lead\n{rows}\n"
-    (table,) = (item for item in lay_out(read_text(text + "\f")).pages[0].items if isinstance(item, Table))
+    (table,) = (item for item in lay_out_pack(read_text(text + "\f")).pages[0].items if isinstance(item, Table))
     assert [row[0].text for row in table.rows[1:]] == [f"HARB 3.{n}" for n in range(1, 6)]
 
 
@@ -68,7 +68,7 @@ def test_numbered_titles_in_the_columns_of_a_table_do_not_end_it() -> None:
  4.        Any other business
            There was none.
 """
-    (table,) = (item for item in lay_out(read_text(text + "\f")).pages[0].items if isinstance(item, Table))
+    (table,) = (item for item in lay_out_pack(read_text(text + "\f")).pages[0].items if isinstance(item, Table))
     assert [row[0].text for row in table.rows] == ["No.", "1.", "2.", "3.", "4."]
     assert [row[1].blocks[0].text for row in table.rows[1:]] == [
         "Welcome and apologies",

@@ -15,6 +15,7 @@ from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
 from agendaparse.layout.tables.cells import FoundTable, numeric_block
 from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.layout.wording import NO_WORDING, Wording
 
 MAX_GROUP_WORDS = 14  # of a heading across the table
 MAX_CODE = 3  # characters of a reference without a digit
@@ -23,7 +24,11 @@ _SENTENCE_START = regex.compile(r"(?:To|The|This|These|A|An|For|In|It|As|At|With
 
 
 def build_table(
-    header: Sequence[ChunkRow], body: Sequence[ChunkRow], columns: TableColumns, rows: Sequence[LineRange] = ()
+    header: Sequence[ChunkRow],
+    body: Sequence[ChunkRow],
+    columns: TableColumns,
+    wording: Wording = NO_WORDING,
+    rows: Sequence[LineRange] = (),
 ) -> FoundTable:
     """The table that some lines make.
 
@@ -31,6 +36,7 @@ def build_table(
         header: The lines of its header, which become one row.
         body: The other lines.
         columns: Its columns.
+        wording: The words that help to group the lines into rows.
         rows: The lines of each row of the body, if they are known.
     """
     groups = [] if rows else [n for n, row in enumerate(body) if is_group_heading(row, columns, body[n + 1 :])]
@@ -39,8 +45,8 @@ def build_table(
         builder.add_header(header)
     has_dated_columns = bool(header) and all(is_date(chunk.text) for chunk in header[0].chunks)
     for start, end in zip([0, *(n + 1 for n in groups)], [*groups, len(body)], strict=True):
-        ranges = rows or ([(0, end - start)] if has_dated_columns else group_into_rows(builder.text_lines(start, end)))
-        for low, high in ranges:
+        known = rows or ([(0, end - start)] if has_dated_columns else ())
+        for low, high in known or group_into_rows(builder.text_lines(start, end), wording.is_status):
             builder.add_row(start + low, start + high)
         if end < len(body):
             builder.add_group_heading(body[end])

@@ -28,65 +28,69 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.labels import is_label, split_label
 from agendaparse.layout.tables.cells import FoundTable
+from agendaparse.layout.wording import Wording
 
 MIN_BODY_LINES = 2  # with more than one chunk
 TOP_LINES = 3  # of a page, among which a continued table starts
 LOOK_AHEAD = 6  # lines below a line that show how wide the table is
 PROSE_WIDTH = 0.6  # share of the table's width; a longer single chunk is running text or a group heading
 
-HeaderCounter = Callable[[Sequence[ChunkRow], int], int]
+HeaderCounter = Callable[[Sequence[ChunkRow], int, Wording], int]
 """Counts the header lines that start at an index."""
 
 
-def find_headed_tables(lines: Sequence[Line]) -> list[FoundTable]:
+def find_headed_tables(lines: Sequence[Line], wording: Wording) -> list[FoundTable]:
     """The aligned tables on a PDF page. They need a bold or known header, because lists are aligned too."""
     has_columns = any(len(line.segments) >= MIN_COLUMNS for line in lines)
-    return _find_tables(chunk_lines(lines), 0, count_pdf_header_lines)[0] if has_columns else []
+    return _find_tables(chunk_lines(lines), 0, count_pdf_header_lines, wording)[0] if has_columns else []
 
 
-def find_plain_text_tables(lines: Sequence[Line], continued_width: int = 0) -> tuple[list[FoundTable], int]:
+def find_plain_text_tables(
+    lines: Sequence[Line], wording: Wording, continued_width: int = 0
+) -> tuple[list[FoundTable], int]:
     """The aligned tables on a page that has no styles or rules, such as plain text or OCR output.
 
     Args:
         lines: The lines of the page, from top to bottom.
+        wording: The words by which a header is recognised.
         continued_width: The number of columns of a table that reached the foot of the previous page, and so may
             continue without a header.
 
     Returns:
         The tables, and the number of columns of one that reaches the foot of this page, or 0.
     """
-    return _find_tables(chunk_lines(lines), continued_width, count_text_header_lines)
+    return _find_tables(chunk_lines(lines), continued_width, count_text_header_lines, wording)
 
 
 def _find_tables(
-    rows: Sequence[ChunkRow], continued_width: int, count_header: HeaderCounter
+    rows: Sequence[ChunkRow], continued_width: int, count_header: HeaderCounter, wording: Wording
 ) -> tuple[list[FoundTable], int]:
     found: list[FoundTable] = []
     width_at_foot = index = 0
     while index < len(rows):
-        header = rows[index : index + count_header(rows, index)]
+        header = rows[index : index + count_header(rows, index, wording)]
         may_continue = continued_width and not found and index < TOP_LINES
         repeats_header = bool(may_continue and header) and len(header[-1].chunks) == continued_width
         below = rows[index + len(header) :] if header or may_continue else ()
-        table = _body_and_columns(below, header, count_header, 1 if repeats_header else MIN_BODY_LINES)
+        table = _body_and_columns(below, header, count_header, wording, 1 if repeats_header else MIN_BODY_LINES)
         if table is None or (not header and table[1].count != continued_width):
             index += 1
             continue
         body, columns = table
-        named, columns = _match_header_in_order(header, body) or (header, columns)
-        found.append(build_table(named, body, columns))
+        named, columns = _match_header_in_order(header, body, wording) or (header, columns)
+        found.append(build_table(named, body, columns, wording))
         index += len(header) + len(body)
         width_at_foot = columns.count if index >= len(rows) - 1 else 0
     return found, width_at_foot
 
 
 def _body_and_columns(
-    below: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter, min_lines: int
+    below: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter, wording: Wording, min_lines: int
 ) -> tuple[list[ChunkRow], TableColumns] | None:
     """The body and columns of a table, given all lines below its header; None if they make no table."""
-    body = _candidate_body(below, header, count_header)
+    body = _candidate_body(below, header, count_header, wording)
     full = [row for row in body if len(row.chunks) > 1]
-    if len(full) < (1 if header and is_date_or_label(header[0].chunks[-1].text) else min_lines):
+    if len(full) < (1 if header and is_date_or_label(header[0].chunks[-1].text, wording) else min_lines):
         return None
     columns = find_columns(full, header)
     body = _trimmed_body(body, columns)
@@ -94,7 +98,7 @@ def _body_and_columns(
 
 
 def _match_header_in_order(
-    header: Sequence[ChunkRow], body: Sequence[ChunkRow]
+    header: Sequence[ChunkRow], body: Sequence[ChunkRow], wording: Wording
 ) -> tuple[Sequence[ChunkRow], TableColumns] | None:
     """A header line of plain text and the body's own columns, if there is one header for each column; else None.
 
@@ -103,24 +107,25 @@ def _match_header_in_order(
     if len(header) != 1 or not header[0].is_plain_text:
         return None
     columns = find_columns([row for row in body if len(row.chunks) > 1])
-    row = header[0] if len(header[0].chunks) >= columns.count else split_adjacent_headers(header[0])
+    row = header[0] if len(header[0].chunks) >= columns.count else split_adjacent_headers(header[0], wording)
     spans_body = columns.at(row.start) == 0 and columns.at(row.end + PUSHED_CHARS) == columns.count - 1
     return ([row], columns) if len(row.chunks) == columns.count and spans_body else None
 
 
 def _candidate_body(
-    rows: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter
+    rows: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter, wording: Wording
 ) -> list[ChunkRow]:
     """The lines up to a large gap, another header, a label with its value, a new section or running text."""
     table = list(header)
     for index, row in enumerate(rows):
         if table and row.y - table[-1].y > MAX_HOLE_LINES:
             break
-        if len(row.chunks) >= MIN_COLUMNS and _is_set_off(row, table) and count_header(rows, index):
+        if len(row.chunks) >= MIN_COLUMNS and _is_set_off(row, table, wording) and count_header(rows, index, wording):
             break
         if header and _is_numbered_heading(row, table):
             break
-        if (len(row.chunks) == 2 and is_field_label(row.chunks[0].text)) or (index and _starts_section(row, rows[0])):
+        is_field = len(row.chunks) == 2 and is_field_label(row.chunks[0].text, wording)
+        if is_field or (index and _starts_section(row, rows[0])):
             break
         if len(row.chunks) == 1 and table and _is_prose(row, table, rows[index + 1 :], header):
             break
@@ -128,13 +133,13 @@ def _candidate_body(
     return table[len(header) :]
 
 
-def _is_set_off(row: ChunkRow, table: Sequence[ChunkRow]) -> bool:
+def _is_set_off(row: ChunkRow, table: Sequence[ChunkRow], wording: Wording) -> bool:
     """Whether a line may be another header. In the middle of a row, cells such as "Progress on" only resemble one."""
     if not table or row.y - table[-1].y > BLANK_LINE_LINES:
         return True
     if len(table[-1].chunks) == 1 and not table[-1].line.text[0].islower():  # the title of the next table
         return True
-    return (is_bold(row) and not row.is_plain_text) or is_certain_header(row)
+    return (is_bold(row) and not row.is_plain_text) or is_certain_header(row, wording)
 
 
 def _is_numbered_heading(row: ChunkRow, table: Sequence[ChunkRow]) -> bool:

@@ -6,15 +6,12 @@ from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.tables.columns import column_role, is_known_header, names_unit
 from agendaparse.grammar.tables.periods import is_period, year_of
-from agendaparse.grammar.tables.plan_columns import plan_role
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.columns import spanned_headers
-from agendaparse.layout.aligned_tables.rows import is_status
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.labels import is_label
+from agendaparse.layout.wording import Wording
 
 MIN_COLUMNS = 3
 MAX_HEADER_LINES = 4
@@ -23,24 +20,6 @@ MAX_DATE_WORDS = 4
 KNOWN_SHARE = 0.7  # of the chunks are known headers, in a PDF header line that is not bold
 BODY_SHARE = 0.6  # a line that fills more of the columns than this is in the body
 
-_COMMON_HEADER = regex.compile(
-    r"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
-        # money
-        | cost | amount.* | sum | fee | year | total | budget | forecast | outturn | variance | actual | payee | net
-        | vat | gross | band | (?:current\s+|proposed\s+)?charges? | increase | grant(?:\s+\w+)?
-        # business
-        | project(?:\s+summary)? | recommendation | item(?:\s+no\.?)? | pages? | report | subject | minute | date | time
-        | venue | action | discussion | decision | type | no\.? | works | impact | likelihood
-        # people and votes
-        | name | councillor | member | party | ward | telephone | tel | e-?mail | contact.* | position | organisation
-        | present | apolog(?:y|ies) | representative | substitute | attendance | (?:nature\s+of\s+)?interests?
-        | for | against | abstain(?:ed)?
-        # applications and places
-        | applicant | application | proposal | premises | licence | conditions? | objections?
-        | location | site(?:\s+address)? | address | school | road | street""",
-    regex.IGNORECASE | regex.VERBOSE,
-)
-"""Headers of tables that are neither RAG tables nor work plans."""
 _NOT_A_HEADER = regex.compile(
     r"""  ^[\d£(•]              # a figure, a note or a list item
         | (?<!\bNo)(?<!\bRef)[.;:]$    # the end of a sentence
@@ -48,34 +27,33 @@ _NOT_A_HEADER = regex.compile(
         | :\s                   # a label with its value""",
     regex.VERBOSE,
 )
-_AGENDA_HEADER = regex.compile(r"pages?(?:\s+no\.?)?|contacts?(?:\s+officers?)?", regex.IGNORECASE)
 
 
-def count_pdf_header_lines(rows: Sequence[ChunkRow], index: int) -> int:
+def count_pdf_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wording) -> int:
     """1 if a line of a PDF is a table's header: bold chunks above plain ones, or known headers. Otherwise 0."""
     row = rows[index]
     if len(row.chunks) < MIN_COLUMNS or is_label(row.chunks[0].text):  # an agenda item with its title and pages
         return 0
-    known = sum(_is_recognised(chunk.text) for chunk in row.chunks)
+    known = sum(wording.may_be_header(chunk.text) for chunk in row.chunks)
     if is_bold(row):  # parties above lists of their members are bold too, so one header must be known
         return known > 0 and not any(map(is_bold, rows[index + 1 : index + 2]))
-    return known >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks)) and all(map(_could_be_header, row.chunks))
+    return known >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks)) and _could_be_headers(row, wording)
 
 
-def count_text_header_lines(rows: Sequence[ChunkRow], index: int) -> int:
+def count_text_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wording) -> int:
     """How many lines of unstyled text, from this one on, are a table's header; 0 if none is."""
     texts = [chunk.text for chunk in rows[index].chunks]
-    if any(map(is_date_or_label, texts)):
-        return len(texts) >= MIN_COLUMNS and (all(map(is_date, texts)) or None not in map(label_field, texts))
+    if any(is_date_or_label(text, wording) for text in texts):
+        return len(texts) >= MIN_COLUMNS and (all(map(is_date, texts)) or all(map(wording.is_field_name, texts)))
     header: list[ChunkRow] = []
     for row in rows[index : index + MAX_HEADER_LINES]:
-        if not _extends_header(row, header):
+        if not _extends_header(row, header, wording):
             break
         header.append(row)
-    if not any(sum(_is_recognised(chunk.text) for chunk in row.chunks) > 1 for row in header):
+    if not any(sum(wording.may_be_header(chunk.text) for chunk in row.chunks) > 1 for row in header):
         return 0
     widest = _widest(header)
-    if all(_AGENDA_HEADER.fullmatch(chunk.text) for chunk in widest.chunks):
+    if all(wording.is_list_header(chunk.text) for chunk in widest.chunks):
         return 0
     return 0 if _is_title(header[0], widest) else len(header)
 
@@ -92,21 +70,17 @@ def _is_between(row: ChunkRow, other: ChunkRow) -> bool:
     return 2 * sum(any(map(chunk.overlaps, other.chunks)) for chunk in row.chunks) < len(row.chunks)
 
 
-def is_certain_header(row: ChunkRow) -> bool:
+def is_certain_header(row: ChunkRow, wording: Wording) -> bool:
     """Whether a line has only usual headers, which the cells of a body line seldom are."""
-    return all(_is_usual_header(chunk.text) and not chunk.text[0].islower() for chunk in row.chunks)
+    return all(wording.is_usual_header(chunk.text) and not chunk.text[0].islower() for chunk in row.chunks)
 
 
-def _is_usual_header(text: str) -> bool:
-    return is_known_header(text) or _COMMON_HEADER.fullmatch(text) is not None
-
-
-def split_adjacent_headers(row: ChunkRow) -> ChunkRow:
+def split_adjacent_headers(row: ChunkRow, wording: Wording) -> ChunkRow:
     """The line with each pair of usual headers that only a space separates ("Status Comments") split in two."""
     chunks: list[Chunk] = []
     for chunk in row.chunks:
         splits = (chunk.split_at_position(start) for start in chunk.word_starts)
-        pairs = (pair for pair in splits if all(_is_usual_header(one.text) and one.text[0].isupper() for one in pair))
+        pairs = (two for two in splits if all(wording.is_usual_header(c.text) and c.text[0].isupper() for c in two))
         chunks += next(pairs, (chunk,))
     return ChunkRow(row.y, chunks, row.line)
 
@@ -115,11 +89,11 @@ def _widest(header: Sequence[ChunkRow]) -> ChunkRow:
     return max(header, key=lambda row: len(row.chunks))
 
 
-def _extends_header(row: ChunkRow, header: Sequence[ChunkRow]) -> bool:
+def _extends_header(row: ChunkRow, header: Sequence[ChunkRow], wording: Wording) -> bool:
     """Whether a line starts or continues a header: most of it is known headers, or a header above spans all of it."""
-    if not all(map(_could_be_header, row.chunks)):
+    if not _could_be_headers(row, wording):
         return False
-    known = sum(_is_recognised(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
+    known = sum(wording.may_be_header(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
     mostly_known = 5 * known >= 3 * len(row.chunks)
     if not header:
         return mostly_known and 2 * sum(chunk.text[0].islower() for chunk in row.chunks) <= len(row.chunks)
@@ -127,34 +101,33 @@ def _extends_header(row: ChunkRow, header: Sequence[ChunkRow]) -> bool:
     is_spanned = any(len(spanned_headers(one, [row])) == len(row.chunks) for one in above.chunks)
     if not (mostly_known or is_spanned or (known and len(row.chunks) > 1 and _is_between(row, above))):
         return False
-    return row.y - above.y <= BLANK_LINE_LINES and not _is_body_line(row, _widest(header))
+    return row.y - above.y <= BLANK_LINE_LINES and not _is_body_line(row, _widest(header), wording)
 
 
-def _is_body_line(row: ChunkRow, header: ChunkRow) -> bool:
+def _is_body_line(row: ChunkRow, header: ChunkRow, wording: Wording) -> bool:
     """Whether a line below a complete header line is in the body, as opposed to wrapped headers."""
     if len(header.chunks) < MIN_COLUMNS or _is_between(row, header):
         return False
     if row.start <= header.chunks[0].end:
         return True
-    return len(row.chunks) > BODY_SHARE * len(header.chunks) and not all(is_known_header(c.text) for c in row.chunks)
+    is_full = len(row.chunks) > BODY_SHARE * len(header.chunks)
+    return is_full and not all(wording.is_specific_header(chunk.text) for chunk in row.chunks)
 
 
-def _could_be_header(chunk: Chunk) -> bool:
-    """Whether a chunk is a period or a few words, and not a value."""
-    text = chunk.text
+def _could_be_headers(row: ChunkRow, wording: Wording) -> bool:
+    return all(_could_be_header(chunk.text, wording) for chunk in row.chunks)
+
+
+def _could_be_header(text: str, wording: Wording) -> bool:
+    """Whether a text is a period or a few words, and not a value."""
     if is_period(text) and (year_of(text) is not None or any(map(str.isalpha, text))):
         return True
-    if names_unit(text) or (text.startswith("(") and is_known_header(text.strip("()"))):  # "£000", "(RAG)"
+    is_note = text.startswith("(") and wording.is_specific_header(text.strip("()"))  # "(RAG)"
+    if is_note or wording.is_unit(text):
         return True
     if len(text.split()) > MAX_HEADER_WORDS or _NOT_A_HEADER.search(text):
         return False
-    return not is_status(text) or column_role(text) is not None
-
-
-def _is_recognised(text: str) -> bool:
-    if column_role(text) not in (None, "period") or plan_role(text) is not None:
-        return True
-    return _COMMON_HEADER.fullmatch(text) is not None or label_field(text) not in (None, "other")
+    return not wording.is_value(text)
 
 
 def is_bold(row: ChunkRow) -> bool:
@@ -167,11 +140,11 @@ def is_date(text: str) -> bool:
     return text.count(" ") < MAX_DATE_WORDS and starts_with_date(text)
 
 
-def is_field_label(text: str) -> bool:
+def is_field_label(text: str, wording: Wording) -> bool:
     """Whether a text is a label such as "Date:"."""
-    return text.endswith(":") and label_field(text) is not None
+    return text.endswith(":") and wording.is_field_name(text)
 
 
-def is_date_or_label(text: str) -> bool:
+def is_date_or_label(text: str, wording: Wording) -> bool:
     """Whether a text can be above a single value: a meeting's date in a work programme, or a label."""
-    return is_date(text) or is_field_label(text)
+    return is_date(text) or is_field_label(text, wording)

@@ -64,7 +64,7 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     header_lines = max(over_numbers, default=0)
     body = [_split_amounts(row, numbers) for row in (*above[header_lines:], *body)]
     columns = find_columns(_typical_rows(body, numbers), known=numbers)
-    found = build_table(above[:header_lines], body, columns, _line_ranges(body))
+    found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
     found.table.method, found.table.ruled = "aligned", False
     return found
 

@@ -16,7 +16,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.sentences import ends_clause
-from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.tables.columns import is_numeric
 
@@ -88,10 +87,10 @@ class _RowCandidate:
 class _RowScorer:
     """Scores possible rows against what is usual in the whole table."""
 
-    def __init__(self, lines: Sequence[TextLine]) -> None:
+    def __init__(self, lines: Sequence[TextLine], is_status: Callable[[str], bool]) -> None:
         self._lines = lines
-        self._single_valued = _columns_of(lines, _is_single_value)
-        self._required = _columns_of(lines, _is_status_or_date)
+        self._single_valued = _columns_of(lines, lambda text: len(text) == 1 or is_numeric(text) or is_status(text))
+        self._required = _columns_of(lines, lambda text: is_status(text) or starts_with_date(text))
         self._weights = _column_weights(lines)
         self._numbered = sum(_is_reference(line.cells[0]) for line in lines) >= MIN_REFERENCES
         self._full = [bool(line.cells[0]) and any(line.cells[1:]) for line in lines]
@@ -125,11 +124,11 @@ class _RowScorer:
         return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
 
 
-def group_into_rows(lines: Sequence[TextLine]) -> list[LineRange]:
+def group_into_rows(lines: Sequence[TextLine], is_status: Callable[[str], bool]) -> list[LineRange]:
     """The lines of each row of a table."""
     if not lines:
         return []
-    scorer = _RowScorer(lines)
+    scorer = _RowScorer(lines, is_status)
     best_score, best = -inf, list[LineRange]()
     for centred in product((False, True), (False, True)):
         score, rows = scorer.best_rows(centred)
@@ -188,17 +187,3 @@ def _is_reference(text: str) -> bool:
 def breaks_off(text: str) -> bool:
     """Whether a line ends where its sentence cannot."""
     return ends_mid_phrase(text, Ending.VERB)
-
-
-def _is_single_value(text: str) -> bool:
-    """Whether a text is a symbol, a number or a status, of which a cell has only one."""
-    return len(text) == 1 or is_numeric(text) or is_status(text)
-
-
-def _is_status_or_date(text: str) -> bool:
-    return is_status(text) or starts_with_date(text)
-
-
-def is_status(text: str) -> bool:
-    """Whether a text is a status and nothing else."""
-    return text in ("Yes", "No") or read_status(text, leading=False) is not None

@@ -15,7 +15,7 @@ from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
 from agendaparse.layout.conversion.running_heads import take_running_heads
-from agendaparse.layout.conversion.wording import Wording
+from agendaparse.layout.wording import Wording
 
 MAX_FURNITURE_CHARS = 200
 MAX_STAMPED_CHARS = 80  # of a cell's text that ends in a stamp; longer ones end in a reference to a page

@@ -16,8 +16,8 @@ from agendaparse.layout.conversion.found_furniture import Remnant
 from agendaparse.layout.conversion.furniture import find_furniture
 from agendaparse.layout.conversion.labels import with_labels
 from agendaparse.layout.conversion.tables import repair_table
-from agendaparse.layout.conversion.wording import Wording
 from agendaparse.layout.headings import mark_headings
+from agendaparse.layout.wording import Wording
 
 NO_BOX = Box(0.0, 0.0, 0.0, 0.0)
 MIN_CUT_SENTENCE_CHARS = 60  # a shorter paragraph without a full stop is a line of its own

@@ -17,7 +17,7 @@ from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import fold
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
-from agendaparse.layout.conversion.wording import Wording
+from agendaparse.layout.wording import Wording
 
 MAX_WORDS = 16
 MIN_CHARS = 6

@@ -1,0 +1,45 @@
+"""The words that head the columns of any table in council papers."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.plan_columns import plan_role
+
+_COMMON_HEADER = regex.compile(
+    r"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
+        # money
+        | cost | amount.* | sum | fee | year | total | budget | forecast | outturn | variance | actual | payee | net
+        | vat | gross | band | (?:current\s+|proposed\s+)?charges? | increase | grant(?:\s+\w+)?
+        # business
+        | project(?:\s+summary)? | recommendation | item(?:\s+no\.?)? | pages? | report | subject | minute | date | time
+        | venue | action | discussion | decision | type | no\.? | works | impact | likelihood
+        # people and votes
+        | name | councillor | member | party | ward | telephone | tel | e-?mail | contact.* | position | organisation
+        | present | apolog(?:y|ies) | representative | substitute | attendance | (?:nature\s+of\s+)?interests?
+        | for | against | abstain(?:ed)?
+        # applications and places
+        | applicant | application | proposal | premises | licence | conditions? | objections?
+        | location | site(?:\s+address)? | address | school | road | street""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+"""Headers of tables that are neither RAG tables nor work plans."""
+_AGENDA_HEADER = regex.compile(r"pages?(?:\s+no\.?)?|contacts?(?:\s+officers?)?", regex.IGNORECASE)
+
+
+def may_be_header(text: str) -> bool:
+    """Whether a text names a column of a RAG table, of a work plan or of another table, or a field of a report."""
+    if column_role(text) not in (None, "period") or plan_role(text) is not None:
+        return True
+    return _COMMON_HEADER.fullmatch(text) is not None or label_field(text) not in (None, "other")
+
+
+def is_usual_header(text: str) -> bool:
+    """Whether a whole text is a usual header, which a cell in the body of a table seldom is."""
+    return is_known_header(text) or _COMMON_HEADER.fullmatch(text) is not None
+
+
+def is_agenda_header(text: str) -> bool:
+    """Whether a text heads a column beside the items of an agenda: "Pages", "Contact Officer"."""
+    return _AGENDA_HEADER.fullmatch(text) is not None

@@ -1,0 +1,49 @@
+"""The words of a kind of document. Layout needs a few where positions and styles are not enough evidence."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from agendaparse.document import Item
+
+
+def _never(_: str) -> bool:
+    return False
+
+
+class Wording(NamedTuple):
+    """Tests that the caller supplies. The defaults recognise nothing.
+
+    An issuer is the organisation, or the part of one, whose name a running head or a letterhead gives.
+
+    Attributes:
+        split_lines: The printed lines of an item that a converter ran together; otherwise only the item.
+        mentions_issuer: Whether a text contains an issuer's name.
+        is_issuer: Whether a text is an issuer's name.
+        is_issuer_before_date: The same for the text before a date, as in "CABINET - 22.4.32".
+        may_be_header: Whether a text may head a column of a table.
+        is_usual_header: Whether it is a header that a cell in the body seldom resembles.
+        is_specific_header: Whether it is a header that is never a value.
+        is_list_header: Whether it heads a column beside a list, which is not a table.
+        is_field_name: Whether it is the label of a field in a form, such as "Date".
+        is_unit: Whether it gives the unit of a column, such as "£000".
+        is_status: Whether it is a status and nothing else.
+        is_value: Whether it is a status that is never a header.
+    """
+
+    split_lines: Callable[[Item], list[Item]] = lambda item: [item]
+    mentions_issuer: Callable[[str], bool] = _never
+    is_issuer: Callable[[str], bool] = _never
+    is_issuer_before_date: Callable[[str], bool] = _never
+    may_be_header: Callable[[str], bool] = _never
+    is_usual_header: Callable[[str], bool] = _never
+    is_specific_header: Callable[[str], bool] = _never
+    is_list_header: Callable[[str], bool] = _never
+    is_field_name: Callable[[str], bool] = _never
+    is_unit: Callable[[str], bool] = _never
+    is_status: Callable[[str], bool] = _never
+    is_value: Callable[[str], bool] = _never
+
+
+NO_WORDING = Wording()
