@@ -441,3 +441,55 @@ def test_empty_pages_that_pad_papers_are_blank_and_a_divider_is_no_report() -> N
     divider = page(5, "Verbal", heading="Chair's Report", item="3")
     pages = [page(1, *AGENDA), page(2), page(3, *REPORT, item="2"), page(4), divider]
     assert kinds_and_starts(*pages) == [("front_sheet", 1), ("blank", 2), ("report", 3), ("blank", 4), ("other", 5)]
+
+
+def first_pages(*pages: PageLayout, titles: dict[str, str] | None = None) -> list[int]:
+    return [paper.first_page for paper in split(document(*pages), {}, titles).papers]
+
+
+@pytest.mark.parametrize(
+    ("texts", "is_start"),
+    [
+        (("From:", "Ann Ash", "To:", "Cabinet", "Subject:", "Our draft budget", "We set out £5 of our income."), True),
+        (("Ministry of Piers", "4 May 2031", "Dear Councillor Ash", "I enclose the order."), True),
+        (("Town Hall", "4 May 2031", "Dear Councillor Ash", "You are summoned to attend."), False),
+        (("Amendment Form", "Proposer: Ann Ash"), True),
+        (("Notice of Motion", "Proposer: Ann Ash"), False),
+        (("Dear Councillor Ash, the petition began, and it asked for the pier to be repaired before May.",), False),
+    ],
+)
+def test_starts_in_a_pack_without_marks(texts: tuple[str, ...], is_start: bool) -> None:
+    assert first_pages(page(1, *REPORT, PROSE, PROSE), page(2, *texts)) == [1, 2][: 1 + is_start]
+
+
+@pytest.mark.parametrize(("size", "expected"), [((960, 540), [1, 2]), ((1191, 842), [1])])
+def test_a_title_on_a_slide_starts_a_paper_and_one_on_a3_does_not(size: tuple[int, int], expected: list[int]) -> None:
+    second = page(2, *TEXT, heading="Piers of the Future")
+    second.width, second.height = size
+    assert first_pages(page(1, *REPORT, PROSE, PROSE), second) == expected
+
+
+def test_pages_are_compared_across_an_empty_page() -> None:
+    assert first_pages(page(1, *REPORT, PROSE, PROSE, own=4), page(2), page(3, *TEXT, own=1)) == [1, 3]
+    assert first_pages(page(1, *REPORT, own=1), page(2), page(3, *TEXT, heading="4 May 2031", own=2)) == [1]
+    assert first_pages(page(1, *REPORT, own=7), page(2), page(3, "Pier Lease", *REPORT[1:], own=8)) == [1, 3]
+
+
+@pytest.mark.parametrize(("pages", "expected"), [((1,), [1, 3]), ((1, 2), [1])])
+def test_a_page_that_a_table_runs_over_is_not_empty(pages: tuple[int, ...], expected: list[int]) -> None:
+    first = page(1, *REPORT, PROSE, PROSE, running_head="Flood Relief")
+    first.items[-1].pages = pages
+    assert first_pages(first, page(2), page(3, "4 May 2031", heading="Pier Lease")) == expected
+
+
+@pytest.mark.parametrize(("number", "expected"), [("1.1", [1, 2]), ("1.10", [1])])
+def test_only_a_higher_paragraph_number_continues_a_report(number: str, expected: list[int]) -> None:
+    first, second = page(1, *REPORT), page(2, "Pier Lease", *REPORT[1:])
+    first.items.append(Block("paragraph", TEXT[0], "1.9"))
+    second.items.append(Block("paragraph", TEXT[0], number))
+    assert first_pages(first, second) == expected
+
+
+def test_an_items_title_under_running_text_starts_nothing() -> None:
+    pages = [page(1, *AGENDA), page(2, *REPORT), page(3, PROSE, "Harbour charges", *TEXT)]
+    assert first_pages(*pages, titles={"5": "Flood Relief", "6": "Harbour charges"}) == [1, 2]

@@ -13,7 +13,7 @@ from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
 from agendaparse.roles.papers.boundaries import page_kind, starts_paper, starts_paper_in_sequence
 from agendaparse.roles.papers.cases import CASE_BLOCKS, case_of
-from agendaparse.roles.papers.continuity import own_number, page_number_continues, running_text
+from agendaparse.roles.papers.continuity import own_number, page_number_continues, part_number_continues, running_text
 from agendaparse.roles.papers.first_pages import (
     appendix_names,
     has_report_title_block,
@@ -22,6 +22,7 @@ from agendaparse.roles.papers.first_pages import (
     is_appendix,
     is_distribution_list,
     looks_like_minutes,
+    starts_with_prose,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.last_pages import (
@@ -60,6 +61,10 @@ class _OpenPaper:
         if others or sum(block.word_count for block in blocks_in(first.items)) > COVER_WORDS:
             return False
         return first.number == 1 or is_appendix([first], None)
+
+    def reaches(self, page: PageLayout) -> bool:
+        """Whether its text is on a page. The rest of a table or paragraph is among the items of an earlier one."""
+        return bool(page.items) or any(page.number in item.pages for item in self.pages[-1].items)
 
     def mentions(self, reference: str) -> bool:
         return any(reference in text for text in opening_texts(self.pages[0]))
@@ -123,9 +128,12 @@ class _Scan:
             return starts_paper(page, None)
         if is_distribution_list(page) or self._is_enclosure(index):
             return True
-        if page_number_continues(self.pages[index - 1], page) and self._has_pack_numbers(paper):
-            return starts_paper_in_sequence(page, self.pages[index - 1])
-        return starts_paper(page, self.pages[index - 1]) and not _continues(paper, page)
+        before = self.pages[index - 1]
+        is_padded = not (paper.reaches(before) or page_number_continues(before, page))
+        before = paper.pages[-1] if is_padded else before
+        if page_number_continues(before, page) and (is_padded or self._has_pack_numbers(paper)):
+            return starts_paper_in_sequence(page, before)
+        return starts_paper(page, before) and not _continues(paper, page)
 
     def _has_pack_numbers(self, paper: _OpenPaper) -> bool:
         """Whether the page numbers of a paper are those of the agenda, or continue them."""
@@ -149,7 +157,9 @@ class _Scan:
     def _follows_from_agenda(self, page: PageLayout, before: PageLayout, item: str | None) -> bool:
         """Whether a page without a heading of its own starts a paper: it names another item, or follows an end."""
         current = self.paper.item if self.paper else None
-        if page_number_continues(before, page):
+        if page_number_continues(before, page) or part_number_continues(before, page):
+            return False
+        if starts_with_prose(page) and not is_placeholder(page):
             return False
         if item is not None and item != current:
             return True

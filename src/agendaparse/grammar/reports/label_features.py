@@ -67,6 +67,7 @@ REPORT_LABELS = (
 ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
 REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
 """The start of the line that names the author, under the title."""
+SUBJECT_LABEL = regex.either(r"^(?:(?:report )?(?:subject|title)|pwnc|teitl)\s*(?::|$)")
 
 
 def title_label(text: str) -> int | None:

@@ -21,7 +21,9 @@ from agendaparse.roles.papers.first_pages import (
     has_report_title_block,
     head_features,
     heads_further_minutes,
+    is_addressed_report,
     is_appendix,
+    is_motion_form,
     looks_like_minutes,
     names_report,
     running_heads,
@@ -42,6 +44,7 @@ WEIGHTS = {
     "council or committee": 0.5,
     "attendance": 1.5,
     "report labels": 1.5,
+    "salutation": 3.0,
     # A break between the pages
     "page numbers restart": DECISIVE,
     "page one": 2.5,
@@ -50,6 +53,8 @@ WEIGHTS = {
     "typeface changes": 1.5,
     "type size changes": 0.5,
     "paper size changes": 1.0,
+    "paper shape changes": 3.0,
+    "empty page between": 1.5,
     "previous page ends a paper": 1.0,
     # Text that continues
     "page number continues": -DECISIVE,
@@ -66,7 +71,7 @@ def starts_paper(page: PageLayout, before: PageLayout | None) -> bool:
 
     Args:
         page: A page with text.
-        before: The page before it, or None for the first.
+        before: The last page before it that is not empty; None for the first.
     """
     return sum(WEIGHTS[signal] for signal in start_signals(page, before)) >= THRESHOLD
 
@@ -133,6 +138,8 @@ def _has_title_block(page: PageLayout, before: PageLayout | None) -> bool:
         "report": has_report_title_block(page),
         "work_plan": has_plan_title(page),
     }
+    if is_motion_form(page):
+        return True
     appended = is_appendix([page], None)
     if not (appended or any(heads.values())):
         return False  # most pages, which are spared the classifier
@@ -141,6 +148,8 @@ def _has_title_block(page: PageLayout, before: PageLayout | None) -> bool:
         return heads["report"] and not (before is not None and continuity.repeats_form(before, page))
     if heads["report"] and not heads["minutes"] and names_report(page) and _heads_recommendations(page):
         return True  # a report of another body's meeting reads like minutes
+    if kind == "other" and heads["report"] and is_addressed_report(page):
+        return True  # the text on a report's first page may read like that of any document
     return heads[kind] if kind in heads else appended and _is_new_appendix(page, before)
 
 
@@ -176,6 +185,8 @@ def _breaks(page: PageLayout, before: PageLayout) -> Iterator[str]:
     if body and previous_body and body != previous_body:
         yield "typeface changes" if body[0] != previous_body[0] else "type size changes"
     if continuity.paper_size_changes(before, page):
-        yield "paper size changes"
+        yield "paper shape changes" if continuity.paper_shape_changes(before, page) else "paper size changes"
+    if page.number > before.number + 1:
+        yield "empty page between"
     if ends_paper(before):
         yield "previous page ends a paper"

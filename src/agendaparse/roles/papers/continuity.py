@@ -8,12 +8,14 @@ from itertools import islice
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.grammar.values import parse_int
 from agendaparse.roles.papers.page_cache import cached_on_page
 
 REPEATED_HEAD_BLOCKS = 5  # leading blocks that are equal when a title block is printed again
 STYLE_SAMPLE_BLOCKS = 40  # blocks of a page that its typefaces are counted over
 PAPER_SIZE_POINTS = 5.0  # A4 and US Letter differ by 17 points in width
+PAPER_SHAPE_SHARE = 0.05  # A4 and a 4:3 slide differ by 6 % in their proportions
 SENTENCE_WORDS = 8  # a shorter block that starts in lower case may be a title
 
 _DECIMAL_NUMBER = regex.compile(r"\(?\d{1,2}(?:\.\d{1,2})+[.):]?")
@@ -42,8 +44,12 @@ def part_number_continues(before: PageLayout, page: PageLayout) -> bool:
     previous, following = last[0], first[0]
     step = (parse_int(following[0]) or 0) - (parse_int(previous[0]) or 0)
     if step == 0:
-        return len(following) == len(previous) and following != previous
+        return len(following) == len(previous) and _as_integers(following) > _as_integers(previous)
     return step == 1 and following[1] in "01"
+
+
+def _as_integers(parts: list[str]) -> list[int]:
+    return [parse_int(part) or 0 for part in parts]
 
 
 def starts_inside_text(page: PageLayout) -> bool:
@@ -75,6 +81,13 @@ def running_text(page: PageLayout) -> set[str]:
     """The page's running heads and feet without their digits."""
     texts = (f.text for f in page.furniture if f.kind in ("running_head", "running_foot"))
     return {letters for text in texts if (letters := "".join(filter(str.isalpha, text)))}
+
+
+def paper_shape_changes(before: PageLayout, page: PageLayout) -> bool:
+    """Whether the pages differ in their proportions, as A4, US Letter and slides do. A3 has those of A4."""
+    (a, b), (c, d) = sorted((before.width, before.height)), sorted((page.width, page.height))
+    is_estimate = any(block.style and block.style.font == GRID_FONT for block in islice(blocks_in(page.items), 1))
+    return abs(a * d - b * c) > PAPER_SHAPE_SHARE * a * d and not is_estimate  # plain text has no paper
 
 
 def paper_size_changes(before: PageLayout, page: PageLayout) -> bool:

@@ -18,7 +18,13 @@ from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 from agendaparse.grammar.reports.headings import read_heading
-from agendaparse.grammar.reports.label_features import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, label_count
+from agendaparse.grammar.reports.label_features import (
+    ANY_REPORT_LABEL,
+    END_LABELS,
+    REPORT_OF,
+    SUBJECT_LABEL,
+    label_count,
+)
 from agendaparse.grammar.reports.labels import is_generic_title
 from agendaparse.grammar.reports.title_lines import meeting_in_title
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, names_plan
@@ -48,6 +54,7 @@ _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _RECOMMENDS_OR_AUTHOR = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
+_SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
 _NO_PAPER = regex.compile(r"\(?(?:verbal|oral|late\s+paper|to\s+follow|presentation)\b", regex.IGNORECASE)
 _REPORT_IDENTITY = regex.compile(
     r"""
@@ -147,6 +154,8 @@ def head_features(page: PageLayout) -> Iterator[str]:
         yield "attendance"
     if _title_labels(page) >= FEW_LABELS:
         yield "report labels"
+    if _is_enclosed_letter(opening_texts(page)[:ATTENDANCE_BLOCKS]):
+        yield "salutation"
 
 
 def is_appendix(pages: Sequence[PageLayout], title: str | None) -> bool:
@@ -213,6 +222,21 @@ def names_report(page: PageLayout) -> bool:
     return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
 
 
+def is_addressed_report(page: PageLayout) -> bool:
+    """Whether the labels at the top of a page give a report's subject, and whose it is or which body it is for."""
+    return names_report(page) and any(map(SUBJECT_LABEL.match, _texts_for_labels(page)[:HEAD_BLOCKS]))
+
+
+def is_motion_form(page: PageLayout) -> bool:
+    """Whether a page is titled as the form for a motion or an amendment. "Motion" alone heads items too."""
+    return any(text.lower().endswith(" form") and has_cue(text, "motion form") for text in opening_texts(page)[:1])
+
+
+def starts_with_prose(page: PageLayout) -> bool:
+    """Whether a page starts with a long paragraph."""
+    return isinstance(first := page.items[0], Block) and first.word_count >= MIN_PROSE_WORDS
+
+
 @cached_on_page
 def appendix_names(page: PageLayout) -> set[str]:
     """The appendices that the top of a page or its running head names, folded: "appendix a"."""
@@ -263,6 +287,11 @@ def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
             return known[text]
     headings = (fold(block.text) for block in islice(blocks_in(page.items), 2) if block.kind == "heading")
     return next((known[title] for text in headings for title in known if text.startswith(f"{title} ")), None)
+
+
+def _is_enclosed_letter(texts: Sequence[str]) -> bool:
+    """Whether the top of a page is that of a letter. A summons is part of its front sheet."""
+    return any(map(_SALUTATION.fullmatch, texts)) and not any(has_cue(text, "summons") for text in texts)
 
 
 def _is_display_title(block: Block) -> bool:
