@@ -58,6 +58,11 @@ def test_run_in_headings() -> None:
     assert split_run_in("Executive Summary: The plan is set out.") == ("Executive Summary", "The plan is set out.")
     assert split_run_in("Note: the plan is set out.") is None
     assert split_number("2 | Recommendations") == ("2", "Recommendations")
+    assert split_number("B - Other options") == ("B", "Other options")
+    assert split_number("Section 1 – Summary") == ("1", "Summary")
+    assert split_number("Part B: Recommendations") == ("B", "Recommendations")
+    for text in ("B. Ash", "Section 151 Officer", "Item 6 – Parking", "2030 - Review", "1 - 3 Mill Lane"):
+        assert split_number(text) == (None, text)
 
 
 @pytest.mark.parametrize(

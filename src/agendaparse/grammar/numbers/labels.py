@@ -1,7 +1,8 @@
-"""Parse the label at the start of a line: a number, letter, Roman numeral, bullet or minute reference.
+"""The type of every printed number, its parser, and the test for a label at the start of a line.
 
-Not every leading number is a label. Years, amounts, dates, times, sections of statutes ("137 of the Act") and counts
-("12 Members") are left in the text.
+`read_number` is the one parser; `parse_label` and `heading_numbers` are views of it. Not every leading number is a
+label. Years, amounts, dates, times, sections of statutes ("137 of the Act") and counts ("12 Members") are left in the
+text.
 """
 
 from __future__ import annotations
@@ -15,7 +16,9 @@ from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import SECOND_SURNAMES
 from agendaparse.grammar.numbers.examples import match_unusual_number
+from agendaparse.grammar.numbers.syntax import NUMBER
 from agendaparse.grammar.values import look_up, parse_int
+from agendaparse.grammar.vocabulary import cached
 
 BULLETS: str = "•●○◦▪▫■□◼◾⬤⚫‣⁃∙·➢➤►▶▸✓✔❖◆◇♦★*¨Ø§ü"
 """Characters that are bullets when a space follows. Private-use characters are always bullets."""
@@ -47,6 +50,7 @@ RANGE_SEPARATOR: str = r"\s?[-–—,&]\s?|\s(?:to|and)\s"
 
 _LETTERED = ("letter", "roman")
 _NUMERIC = ("number", "decimal")
+MAX_ENCLOSED = 999  # a larger number in brackets is a year
 NO_RANK = -10  # of a label that cannot be counted
 
 ROMAN_VALUES: dict[str, int] = {"i": 1, "v": 5, "x": 10, "l": 50, "c": 100}
@@ -100,33 +104,27 @@ class Label:
         return len(own) > len(above) and own[: len(above)] == above
 
 
-_BULLET = regex.compile(rf"\s*(?P<mark>\p{{Co}}+(?=\s|\p{{L}}|$)|[{regex.escape(BULLETS)}](?=\s|$)|o(?=\s+\S))\s*")
-_DASH_BULLET = regex.compile(rf"\s*(?P<mark>[{DASH_BULLETS}])(?:\s+(?!\d+\s*[-–—]?\s*$)|$)")
-_ENCLOSED = regex.compile(  # "(1)", "(aa)", "(iv)"
-    r"\s*\(\s*(?P<value>\d{1,3}[a-z]?|[a-z]|([a-z])\2|[A-Z]|[ivxl]{1,7}|[IVX]{1,6})\s*\)(?:\s+|$|(?=\p{L}))"
-)
-_REFERENCE = regex.compile(
-    r"""
-    \s*(?P<value> [A-Z]{1,4}(?:/\d{1,4}){1,3}       # F/12/26
-                | (?:20)?\d\d/\d{3}                 # 24/056
-                | \d\d\.[A-Z]{1,4}\.\d{1,4}         # 31.PC.12
-    ) \.? (?:(?<=\.)\s*|\s+|$) (?![-–—]\s)""",
+_BULLET = regex.compile(
+    rf"""\s*(?: (?P<mark>\p{{Co}}+(?=\s|\p{{L}}|$)|[{regex.escape(BULLETS)}](?=\s|$)|o(?=\s+\S))\s*
+              | (?P<mark>[{DASH_BULLETS}])(?:\s+(?!\d+\s*[-–—]?\s*$)|$) )""",
     regex.VERBOSE,
 )
-_DECIMAL = regex.compile(  # "5.1", "5.1.2a)", "5.1.Trees"
-    r"\s*(?P<value>\d{1,4}(?:\s?\.\d{1,3}){1,4}[a-z]?)(?P<style>[.):]?)(?:\s+|$|(?<=[.):])(?=\p{Lu}\p{Ll}))"
-)
-_NUMBER = regex.compile(  # "5.", "5a)", "5:", "5"
-    r"\s*(?P<value>\d{1,4}[a-zA-Z]?)(?:(?P<style>[.)])(?:\s+|$|(?=\p{L}))|(?P<style>:)(?:\s+|$)|(?P<gap>\s+)|$)"
-)
-_ITEM = regex.compile(  # "Item 5 Trees", "AGENDA ITEM NO. 5: Trees", "Eitem 5 – Coed"
+_FIRST_TOKEN = regex.compile(  # the text that may be a label; it ends at a space or where a word starts
     r"""
-    \s*(?P<raw> (?i:(?:agenda\s+)?item|eitem)\s+ (?i:(?:no\.?|number|rhif)\s*)?
-                (?P<value>\d{1,3}[a-z]?) (?P<style>[.:)]?) )
-    (?:\s*[-–—])? (?:\s+(?=[\p{Lu}\d"'“‘(])|$)""",
+    \s*(?P<token>
+        (?P<item>(?i:(?:agenda\s+)?item|eitem)\s+(?i:(?:no\.?|number|rhif)\s*)?)?
+        (?: \(\s*\w{1,7}\s*\) | \d\d\.[A-Z]{1,4}\.\d{1,4}\.? | \w{1,8}+(?:(?:\s?\.|/)\d\w{0,4}+){0,4}+[.):]? )
+    ) (?(item)(?:\s*[-–—])?) (?: (?P<gap>\s+) | $ | (?P<joined>(?<=[.)])(?=\p{L})|(?<=:)(?=\p{Lu}\p{Ll})) )""",
     regex.VERBOSE,
 )
-_LETTER = regex.compile(r"\s*(?P<value>\p{L}|[ivxl]{2,7}|[IVX]{2,6}[AB]?|([a-z])\2)(?P<style>[.)])(?:(?P<gap>\s+)|$)")
+_LABEL_VALUE = regex.compile(  # the numbers that need no series: 5a, 5.1.2a, F/12/26, 24/056, 31.PC.12
+    r"\d{1,4}[a-zA-Z]?|\d{1,4}(?:\.\d{1,3})+[a-z]?|[A-Z]{1,4}(?:/\d{1,4}){1,3}|(?:20)?\d\d/\d{3}|\d\d\.[A-Z]+\.\d+|\p{L}+"
+)
+_INNER_PUNCTUATION = regex.compile(r" (?=[-.])|[ .)]+(?=\(\p{Ll})")  # "FIN -12", "4 .1", "6. (c)"
+_PLAIN = regex.compile(r"\d+(?:\.?\p{L}|\(\p{Ll}+\))?")
+_DECIMAL = regex.compile(r"\d{1,4}(?:\.\d{1,3})+\p{Ll}?")
+_TITLE_START = regex.compile(r"""[\p{Lu}\d"'“‘(]|$""")
+_CAPITALISED = regex.compile(r"\p{Lu}\p{Ll}")
 _DIGITS = regex.compile(r"\d+")
 _SUBDIVISION = regex.compile(r"(?<=\d)(?:\.?(?P<part>\p{Ll})|\((?P<part>\p{Ll}+|\d\d?)\)|(?P<part>[A-H]))$")
 _TWO_LEVELS = regex.compile(r"\d{1,3}\.\d{1,3}|(?P<letter>[A-Z])[./]?\d{1,2}")  # "5.1"; "B1" is item 1 of part B
@@ -144,6 +142,28 @@ _NAME_REST = regex.compile(  # what follows an initial: "J.", "Ash, ...", "Ash a
 )
 
 
+@cached(maxsize=4096)  # the same labels recur, and every reading of an outline asks for the same headings
+def read_number(text: str) -> Label | None:
+    """Parse the number or letter that a text starts with, in any form and whatever follows it."""
+    if (example := match_unusual_number(text)) is not None:
+        return Label(_kind_of(example["value"]), example["value"], example.group().strip(), example.end(), 0)
+    match = NUMBER.match(text)
+    if match is None:
+        return None
+    value, style = _INNER_PUNCTUATION.sub("", match["value"]), "(" if match["open"] else match["stop"] or ""
+    kind = "letter" if match["letter"] else "roman" if match["roman"] else _kind_of(value)
+    if kind == "roman" and not roman_value(value.rstrip("AB")):
+        if len(value) > 2 or value[0] != value[-1]:
+            return None
+        kind = "letter"  # "ll)" follows "kk)"
+    depth = {"letter": 1, "roman": 2, "decimal": value.count(".")}.get(kind, 0)
+    return Label(kind, value, match.group().strip(), match.end(), depth, style)
+
+
+def _kind_of(value: str) -> str:
+    return "number" if _PLAIN.fullmatch(value) else "decimal" if _DECIMAL.fullmatch(value) else "reference"
+
+
 def parse_label(line: str, previous: Label | None = None) -> Label | None:
     """Parse the label that a line starts with.
 
@@ -155,27 +175,17 @@ def parse_label(line: str, previous: Label | None = None) -> Label | None:
     Returns:
         The label, or None.
     """
-    stripped = line.lstrip()
-    if not stripped:
+    if match_unusual_number(line) is not None:
+        return read_number(line)
+    if (bullet := _BULLET.match(line)) is not None:
+        return Label("bullet", bullet["mark"], bullet["mark"], bullet.end(), 3)
+    token = _FIRST_TOKEN.match(line)
+    label = _whole_label(token["token"]) if token is not None and not token["token"].isalpha() else None
+    if token is None or label is None or not _fits_line(label, token):
         return None
-    if (example := match_unusual_number(line)) is not None:
-        kind = "number" if example["value"].isdecimal() else "reference"
-        return Label(kind, example["value"], example.group().strip(), example.end(), 0)
-    first = stripped[0]
-    label: Label | None = None
-    if first.isdecimal():
-        label = _numeric(line, previous)
-    elif first == "(":
-        label = _enclosed(line)
-    elif first in DASH_BULLETS:
-        match = _DASH_BULLET.match(line)
-        return Label("bullet", match["mark"], match["mark"], match.end(), 3) if match else None
-    else:
-        match = _BULLET.match(line)
-        if match is not None:
-            return Label("bullet", match["mark"], match["mark"], match.end(), 3)
-        label = _item(line) or _reference(line) or _letter(line, previous)
-    return resolve_ambiguous(label, previous) if label is not None else None
+    if _may_be_text(label, token) and (previous is None or not follows(previous, label)):
+        return None
+    return resolve_ambiguous(Label(label.kind, label.value, label.raw, token.end(), label.depth, label.style), previous)
 
 
 def resolve_ambiguous(label: Label, previous: Label | None) -> Label:
@@ -278,30 +288,45 @@ def _is_next_rank(a: tuple[int, int], b: tuple[int, int]) -> bool:
     return NO_RANK not in a and (b == (a[0], a[1] + 1) or (b[0] == a[0] + 1 and b[1] <= 1))
 
 
-def _numeric(line: str, previous: Label | None) -> Label | None:
-    """Parse a label that starts with a digit."""
-    if (match := _DECIMAL.match(line)) is not None:
-        return _decimal(match)
-    if reference := _reference(line):
-        return reference
-    match = _NUMBER.match(line)
-    if match is None:
+@cached(maxsize=1024)
+def _whole_label(token: str) -> Label | None:
+    """Parse a token that is a label and nothing else. "V" or "X" is a letter unless its list shows otherwise."""
+    label = read_number(token)
+    if label is None or label.end < len(token) or not _LABEL_VALUE.fullmatch(label.value):
         return None
-    value, style = match["value"], match["style"] or ""
-    label = Label("number", value, value + style, match.end(), 0, style)
-    if _YEAR.fullmatch(value):
-        return label if previous is not None and follows(previous, label) else None
-    return label if style in (".", ")") or _is_unpunctuated_label(match) else None
+    return replace(label, kind="letter", depth=1) if label.value in ("V", "X", "L") else label
 
 
-def _decimal(match: regex.Match[str]) -> Label | None:
-    """Make a label of "5.1", unless it is a date, a measurement or the start of a range."""
-    line = match.string
-    word = _FIRST_WORD.match(line, match.end())
-    if starts_with_date(line.lstrip()) or (word and _is_unit(word.group())) or _RANGE_END.match(line, match.end()):
-        return None
-    value = "".join(match["value"].split())  # "5 .1"
-    return Label("decimal", value, match.group().strip(), match.end(), value.count("."), match["style"])
+def _fits_line(label: Label, token: regex.Match[str]) -> bool:
+    """Whether the punctuation of a number and the text after it allow it to be a label."""
+    line, end, is_joined = token.string, token.end(), token["joined"] is not None
+    if token["item"]:
+        return label.kind == "number" and not is_joined and _TITLE_START.match(line, end) is not None
+    if label.style == "(":
+        return label.kind in _LETTERED or (label.kind == "number" and _number_rank(label.value)[0] <= MAX_ENCLOSED)
+    if label.kind == "decimal":
+        word = _FIRST_WORD.match(line, end)
+        is_quantity = starts_with_date(line.lstrip()) or (word and _is_unit(word[0])) or _RANGE_END.match(line, end)
+        return not is_quantity and not (is_joined and _CAPITALISED.match(line, end) is None)
+    if label.kind == "reference":
+        return label.style in ("", ".") and line[end : end + 2] not in ("- ", "– ", "— ")
+    if label.style in (".", ")"):
+        return label.kind == "number" or not is_joined
+    return label.kind == "number" and not is_joined and (_is_year(label) or _is_unpunctuated_label(token))
+
+
+def _may_be_text(label: Label, token: regex.Match[str]) -> bool:
+    """Whether a label may also be a year, an initial ("J. Ash") or an abbreviation ("p. 12", "c. 1900")."""
+    if label.kind not in _LETTERED or label.style != "." or len(label.value) > 1:
+        return _is_year(label)
+    rest = token.string[token.end() :]
+    if label.value.islower():
+        return rest[:1].isdecimal() and not _ADDRESS.match(rest)
+    return label.value.isupper() and len(token["gap"] or "") < 2 and _NAME_REST.match(rest) is not None
+
+
+def _is_year(label: Label) -> bool:
+    return len(label.value) == len("2000") and _YEAR.fullmatch(label.value) is not None
 
 
 def _is_unpunctuated_label(match: regex.Match[str]) -> bool:
@@ -310,7 +335,7 @@ def _is_unpunctuated_label(match: regex.Match[str]) -> bool:
     if starts_with_date(match.string.lstrip()):
         return False
     if not rest:
-        return len(match["value"]) < 4
+        return len(match["token"].rstrip(":")) < 4
     word = _FIRST_WORD.match(rest)
     if word is None:
         return rest[0] == "(" and not rest[1:2].isdecimal()
@@ -323,54 +348,3 @@ def _is_unpunctuated_label(match: regex.Match[str]) -> bool:
 def _is_unit(word: str) -> bool:
     """Whether a word is a unit. A capitalised one starts a sentence instead: "2.1 Of 212 answers"."""
     return word.lower() in UNITS and (word.islower() or word.isupper() or word in CAPITAL_UNITS)
-
-
-def _item(line: str) -> Label | None:
-    """Parse a label such as "Item 5"."""
-    match = _ITEM.match(line) if "tem" in line[:12].lower() else None
-    return Label("number", match["value"], match["raw"], match.end(), 0, match["style"]) if match else None
-
-
-def _enclosed(line: str) -> Label | None:
-    """Parse a label in brackets."""
-    match = _ENCLOSED.match(line)
-    if match is None:
-        return None
-    return _classified(match["value"], match.group().strip(), match.end(), "(")
-
-
-def _classified(value: str, raw: str, end: int, style: str) -> Label | None:
-    """Make a label of the right kind. A single letter other than "i" is a letter unless its list shows otherwise."""
-    if value[0].isdecimal():
-        return Label("number", value, raw, end, 0, style)
-    roman = Label("roman", value, raw, end, 2, style)
-    if value in ("i", "I") or (len(value) > 1 and rank_of(roman)[0] > 0):
-        return roman
-    if len(value) > 1 and len(set(value)) > 1:
-        return None
-    return Label("letter", value, raw, end, 1, style)
-
-
-def _reference(line: str) -> Label | None:
-    """Parse a minute reference such as "F/12/26" or "24/056"."""
-    match = _REFERENCE.match(line)
-    if match is None:
-        return None
-    return Label("reference", match["value"], match.group().strip(), match.end(), 0)
-
-
-def _letter(line: str, previous: Label | None) -> Label | None:
-    """Parse "a.", "a)", "iv." or "A.". A capital and a stop before a surname are an initial."""
-    match = _LETTER.match(line)
-    if match is None:
-        return None
-    value, style = match["value"], match["style"]
-    label = _classified(value, value + style, match.end(), style)
-    if label is None or style == ")":
-        return label
-    rest = line[match.end() :]
-    page = value.islower() and rest[:1].isdecimal() and not _ADDRESS.match(rest)  # "p. 12", "c. 1900"
-    initial = value.isupper() and len(match["gap"] or "") < 2 and _NAME_REST.match(rest)
-    if len(value) == 1 and (page or initial):
-        return label if previous is not None and follows(previous, label) else None
-    return label

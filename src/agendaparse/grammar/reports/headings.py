@@ -12,6 +12,8 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.heading_numbers import MAX_NUMBER_CHARS
+from agendaparse.grammar.numbers.labels import read_number
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.sentences import sentences
@@ -169,9 +171,6 @@ _LAW = regex.compile(  # that requires the list of background papers
     r"(?:\bunder\s+)?\bsection\s+100\s*\w?\b|(?:\bof\s+)?(?:\bthe\s+)?\blocal\s+government\b.*?\bact\b(?:\s+19\d\d)?",
     regex.IGNORECASE,
 )
-_PREFIX = regex.compile(
-    r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)|(?P<number>[A-H]|\d)\s[-–]\s(?!\d)"
-)
 _MISSPELT = re.compile(r"rec+om+end", re.IGNORECASE)
 _REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # advice to whoever fills in the form
 _IN_BRACKETS = regex.compile(r"\((?P<heading>[^()]+)\)$")  # "Description of Decision (Recommendations)"
@@ -200,9 +199,7 @@ _PROPOSAL = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_NAMED_PART = regex.compile(  # "Section 1 - ", "B. "; only before a usual heading, because "B." may be an initial
-    r"(?:section|part)\s+(?P<number>\d|[A-H])\s*[-–—:]\s+|(?P<number>(?-i:[A-L]))\.\s+", regex.IGNORECASE
-)
+_PART_WORD = regex.compile(r"(?:section|part)\s+", regex.IGNORECASE)
 _ASK_FOR_MORE = regex.compile(  # "For a copy of the papers or more information, please telephone"
     r"for\s.{0,100}\b(?:information|papers|enquiries)\b.{0,60}\bplease\s+(?:contact|telephone|call|e-?mail)", regex.I
 )
@@ -316,10 +313,16 @@ def may_head_recommendations(heading: str) -> bool:
 
 def split_number(text: str) -> tuple[str | None, str]:
     """Split a number that layout left in a heading: "2 | Recommendations", "Section 1 – Summary"."""
-    match = _PREFIX.match(text)
-    if match is None and (part := _NAMED_PART.match(text)) is not None and read_heading(text[part.end() :]):
-        match = part
-    return (match["number"], text[match.end() :]) if match else (None, text)
+    start = word.end() if (word := _PART_WORD.match(text)) is not None else 0
+    number = read_number(text[start : start + MAX_NUMBER_CHARS])
+    if number is None or not number.raw.startswith(number.value) or number.value[0].islower():
+        return None, text  # "Item 6 – Parking" is not section 6
+    title, separator = text[start + number.end :], number.raw[-1]
+    is_certain = separator == "|" or (separator in "-–" and len(number.value) == 1 and not title[:1].isdecimal())
+    is_likely = not separator.isalnum() and len(number.value) == 1 and (start > 0 or number.value.isalpha())
+    if (is_certain and title and not start) or (is_likely and read_heading(title)):  # "B." may also be an initial
+        return number.value, title
+    return None, text
 
 
 def tidy_heading(text: str) -> str:
