@@ -81,6 +81,6 @@ def step_between(before: Label, after: Label) -> int | None:
         return 0
     step, rest = new[position] - old[position] - (before.span - 1), new[position + 1 :]
     unchanged = rest == old[position + 1 :]
-    restarted = all(part <= 1 for part in rest) or before.shape.count("#") == 1  # "6.2" to "7.3" lacks two parts
+    restarted = all(part <= 1 for part in rest) or position >= before.shape.count("#") - 1  # "6.2" to "7.3"
     carried_on = step == 1 and rest[-1:] == (old[-1] + 1,)  # "24/118" to "25/119"
     return step if unchanged or restarted or carried_on else None

@@ -121,12 +121,12 @@ _LABEL_VALUE = regex.compile(  # the numbers that need no series: 5a, 5.1.2a, F/
     r"\d{1,4}[a-zA-Z]?|\d{1,4}(?:\.\d{1,3})+[a-z]?|[A-Z]{1,4}(?:/\d{1,4}){1,3}|(?:20)?\d\d/\d{3}|\d\d\.[A-Z]+\.\d+|\p{L}+"
 )
 _INNER_PUNCTUATION = regex.compile(r" (?=[-.])|[ .)]+(?=\(\p{Ll})")  # "FIN -12", "4 .1", "6. (c)"
-_PLAIN = regex.compile(r"\d+(?:\.?\p{L}|\(\p{Ll}+\))?")
+_PLAIN = regex.compile(r"\d+(?:\.?\p{L}|\.[ivx]+|\(\p{Ll}+\))?")
 _DECIMAL = regex.compile(r"\d{1,4}(?:\.\d{1,3})+\p{Ll}?")
 _TITLE_START = regex.compile(r"""[\p{Lu}\d"'“‘(]|$""")
 _CAPITALISED = regex.compile(r"\p{Lu}\p{Ll}")
 _DIGITS = regex.compile(r"\d+")
-_SUBDIVISION = regex.compile(r"(?<=\d)(?:\.?(?P<part>\p{Ll})|\((?P<part>\p{Ll}+|\d\d?)\)|(?P<part>[A-H]))$")
+_SUBDIVISION = regex.compile(r"(?<=\d)(?:\.?(?P<part>\p{Ll}|[ivx]{2,4})|\((?P<part>\p{Ll}+|\d\d?)\)|(?P<part>[A-H]))$")
 _TWO_LEVELS = regex.compile(r"\d{1,3}\.\d{1,3}|(?P<letter>[A-Z])[./]?\d{1,2}")  # "5.1"; "B1" is item 1 of part B
 _RANGE_SEPARATOR = regex.compile(RANGE_SEPARATOR)
 _NOT_SHAPE = regex.compile(r"[^\p{L}#]+")

@@ -18,7 +18,8 @@ NUMBER: regex.Pattern[str] = regex.compile(
             \p{Lu}[\p{Lu}&]{0,5}\.?(?:[ ]-?)?       # PAR 14, C.12, O&S7
           | \p{Lu}\p{L}{0,5}[./\-]                  # Cab/12
         )?
-        (?:\p{Lu}{1,5}[./\-])?                      # BC/PL/12
+        (?:\p{Lu}[\p{L}&]{0,11}+(?:/|(?<!\p{Ll})[.\-])){0,3}        # BC/PL/12, Council/Min/12, PLANNING-12
+        (?:(?<=\p{Lu}[ ]?)\([\p{Lu}\d/\-]{1,7}\)[./\-]?)?           # HB(5)1, CAB(19-20)4
         \d{1,5}
         (?:
             (?:[ ]?\.|[/\-])\d{1,5}                 # 71.2.1, 24/25-118
@@ -29,6 +30,7 @@ NUMBER: regex.Pattern[str] = regex.compile(
             /\p{Lu}\p{L}{0,7}                       # 23/89/Plan
           | \.?\p{Ll} | \p{Lu}{1,3}                 # 5a, 12C
           | [ ]?\((?:\p{Ll}|[ivx]{2,4})\)           # 6(c), 6(ii)
+          | \.[ivx]{2,4}                            # 6.ii
           | [ ]?[.)][ ]?\(\p{Ll}\)(?=\.?$)          # 6. (c), with no title after it
         )??
       | (?P<roman> [IVXL]{1,7} | (?:i|[ivxl]{2,7}|[IVX]{1,5}[AB])(?=\s*[.)]) )      # XIV, iv., IIA.
