@@ -190,7 +190,7 @@ class Block:
     @property
     def full_text(self) -> str:
         """Its text with its number or letter in front. Bullets are left out."""
-        return f"{self.label} {self.text}".strip() if self.label and not self.bullet else self.text
+        return f"{self.label} {self.text}".strip() if self.label and not is_bullet(self.label) else self.text
 
     @property
     def emphasised(self) -> bool:
@@ -250,7 +250,8 @@ _printed = attrgetter(*_FIELDS[: _FIELDS.index("role")])
 class Cell:
     """A table cell. One that spans rows or columns appears once, at its top left.
 
-    `fill` is the background colour as 0xRRGGBB, or None for none or white. `drawings` are the icons inside it.
+    `fill` is the background colour as 0xRRGGBB, or None for none or white. `drawings` are the icons inside it. `text`
+    is its paragraphs joined by spaces, with the numbers and letters of list items but no bullets.
     """
 
     row: int
@@ -263,15 +264,19 @@ class Cell:
     page: int | None = None
     box: Box | None = None
     drawings: Sequence[Shape] = ()
-    _text: str | None = field(default=None, init=False, repr=False, compare=False)
+    text: str = field(init=False, repr=False, compare=False)  # stored, because every table rule reads it
 
-    @property
-    def text(self) -> str:
-        """Its paragraphs joined by spaces, with the numbers and letters of list items but no bullets."""
-        if self._text is None:  # cached: every table rule reads it
-            texts = [f"{b.label} {b.text}" if b.label and not is_bullet(b.label) else b.text for b in self.blocks]
-            self._text = " ".join([text.strip() for text in texts if text])
-        return self._text
+    def __post_init__(self) -> None:
+        """Derive the text."""
+        self.set_blocks(self.blocks)
+
+    def set_blocks(self, blocks: list[Block]) -> None:
+        """Replace its blocks, and with them its text."""
+        self.blocks = blocks
+        if len(blocks) == 1 and not blocks[0].label:  # most cells
+            self.text = blocks[0].text.strip()
+        else:
+            self.text = " ".join([text.strip() for block in blocks if (text := block.full_text)])
 
     @property
     def bold(self) -> bool:
@@ -300,18 +305,15 @@ class Table:
     @cached_property
     def rows(self) -> list[list[Cell]]:
         """The cells by row. A row has only the cells that start in it."""
-        count = max((cell.row for cell in self.cells), default=-1) + 1
-        rows: list[list[Cell]] = [[] for _ in range(count)]
-        for cell in self.cells:
+        rows: list[list[Cell]] = [[] for _ in range(max(map(attrgetter("row"), self.cells), default=-1) + 1)]
+        for cell in sorted(self.cells, key=attrgetter("column")):
             rows[cell.row].append(cell)
-        for row in rows:
-            row.sort(key=lambda cell: cell.column)
         return rows
 
     @cached_property
     def width(self) -> int:
         """Number of columns."""
-        return max((cell.column + cell.colspan for cell in self.cells), default=0)
+        return max([cell.column + cell.colspan for cell in self.cells], default=0)
 
     @property
     def text(self) -> str:

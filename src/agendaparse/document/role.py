@@ -9,6 +9,8 @@ from typing import NamedTuple
 class RoleName(StrEnum):
     """Every role that a block can have. The values are the terms that `agendaparse inspect` shows."""
 
+    __hash__ = str.__hash__  # that of `Enum` is written in Python, and roles are looked up for every block
+
     # Any paper
     PARAGRAPH = "paragraph"
     HEADING = "heading"

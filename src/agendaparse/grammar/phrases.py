@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from functools import lru_cache
 from itertools import takewhile
 from typing import Generic, NamedTuple, TypeVar
 
@@ -16,11 +17,13 @@ _SENTENCE_MARKS = frozenset(".:")
 _CONJUNCTION = re.compile(r"[&/]")
 
 
+@lru_cache(maxsize=1024)  # a line is tried as a label and as a heading
 def words_of(text: str) -> tuple[str, ...]:
     """Split a text into lower-case, singular words and separating punctuation. "&" and "/" become "and"."""
     return tuple(map(_singular, _TOKEN.findall(_CONJUNCTION.sub(" and ", fold(text)))))
 
 
+@lru_cache(maxsize=4096)
 def _singular(word: str) -> str:
     return word[:-3] + "y" if word.endswith("ies") else word[:-1] if word[-1] == "s" and len(word) > 3 else word
 
@@ -41,17 +44,19 @@ class Phrases(Generic[T]):
 
     def __init__(self, rows: Iterable[tuple[T, str, str, str]], alone: str = "") -> None:
         """Store the rows, of which the first that fits wins. Only the words in `alone` are phrases by themselves."""
-        self._rules = [(row[0], _rule(*row[1:])) for row in rows]
-        self._keywords = frozenset[str]().union(*(rule.required[0] for _, rule in self._rules))
+        self._rules_by_first_word: dict[str, list[tuple[T, _Rule]]] = {}
+        for meaning, required, optional, links in rows:
+            rule = _rule(required, optional, links)
+            for word in rule.allowed:
+                self._rules_by_first_word.setdefault(word, []).append((meaning, rule))
         self._standalone = _word_set(alone)
 
     def read(self, words: tuple[str, ...]) -> T | None:
         """Return the meaning of a phrase that `words_of` has split, or None."""
-        if self._keywords.isdisjoint(words) or words[0] == "and":
+        if not words or words[0] == "and" or (len(words) == 1 and words[0] not in self._standalone):
             return None
-        if len(words) == 1 and words[0] not in self._standalone:
-            return None
-        return next((meaning for meaning, rule in self._rules if self._fits(rule, words)), None)
+        rules = self._rules_by_first_word.get(words[0], ())
+        return next((meaning for meaning, rule in rules if self._fits(rule, words)), None)
 
     def _fits(self, rule: _Rule, words: tuple[str, ...]) -> bool:
         if rule.required[0].isdisjoint(words):

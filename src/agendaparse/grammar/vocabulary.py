@@ -21,7 +21,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import lru_cache, wraps
-from typing import Any, Generic, Literal, ParamSpec, TypeVar, cast
+from typing import Any, Generic, Literal, ParamSpec, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -120,7 +120,7 @@ class WordList(Generic[T]):
     @property
     def added(self) -> Mapping[str, T]:
         """The active profile's words as it spells them, with their meanings."""
-        return cast("Mapping[str, T]", active().words.get(self._name, _NO_WORDS))
+        return active().words.get(self._name, _NO_WORDS)  # type: ignore[return-value]
 
     def get(self, text: str) -> T | None:
         """Return the meaning of a word or phrase, or None."""

@@ -30,6 +30,7 @@ _TYPED = regex.compile(
     regex.VERBOSE,
 )
 _DIGITS = regex.compile(r"\d+")
+_THREE_DIGITS = regex.compile(r"\d[^\s\d]{0,40}+\d[^\s\d]{0,40}+\d")  # in one word: a cheap test before `_TOKEN`
 _WORD_WITH_DIGIT = regex.compile(r"(?<![A-Z/])[A-Z/]*+\d(?:[A-Z\d/_-]|\.(?=\d)|(?<=/) | (?=/))*+")
 _OTHER_CASE = regex.compile(r"APP/[A-Z]\d{4}/|(?:^|/)ENF\w?(?:$|/)")
 _LISTED_BUILDING = regex.compile(r"(?:^|/)(?:LBC?|LBA|LIS|L)(?:$|/)")
@@ -85,7 +86,7 @@ class ApplicationNumber(NamedTuple):
 def find_references(text: str) -> list[ApplicationNumber]:
     """Every possible application number in a text; dates, financial years, report and minute numbers are left out."""
     found: list[ApplicationNumber] = []
-    for match in _TOKEN.finditer(text) if _DIGITS.search(text) else ():
+    for match in _TOKEN.finditer(text) if _THREE_DIGITS.search(text) else ():
         token = match.group()
         numbers = _DIGITS.findall(token)
         if (digits := sum(map(len, numbers))) < MIN_DIGITS or _NOT_A_REFERENCE.fullmatch(token):

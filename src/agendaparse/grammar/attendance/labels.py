@@ -67,6 +67,7 @@ _CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cad
 _UNMISTAKABLE = _STATUS_WORDS | _CHAIRS | frozenset("clerk councillors officers guests observers substitutes".split())
 """Words that start a new list even if they follow a name without punctuation."""
 _VERBS = frozenset("were was from by gan".split())
+_LAST_WORDS = _STATUS_WORDS | _VERBS  # of a label without a colon
 _JOINING = _VERBS | frozenset(
     """the of to for in at on and with a as who had been have has is are there those following persons people this not
     meeting person room chamber received accepted given recorded tendered sent submitted gave without non voting elected
@@ -91,46 +92,31 @@ _LABEL_END = regex.compile(
     \s* (?P<mark> [:;]\s*(?:\d{{1,3}}\s(?=[-–]\s))?[-–—]*                   # "Present: 5 - Ann Ash, ..."
                 | [-–—]+(?=\s|$) | \d{{1,3}}$ | \.?$ | ) \s*"""
 )
-_IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
-    ("also_present", regex.compile(r"under\s+standing\s+orders?[\s\d.]*(?::[-–—]*|$)", regex.IGNORECASE)),
-    (
-        "present",  # a letter of it misread or mistyped
-        regex.compile(r"(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$", regex.IGNORECASE),
-    ),
-    ("also_present", regex.compile(r"by\s+invitation\s*(?::[-–—]*|$)", regex.IGNORECASE)),
-    (
-        "also_present",  # "Staff, partners and others in attendance:"
-        regex.compile(r"\p{Lu}\p{Ll}+,\s[\p{L} ]{3,40}\s(?i:others?\s(?:in\sattendance|present))\s*(?::[-–—]*|$)"),
-    ),
-    ("apologies", regex.compile(r"on\s+leave(?:\s+of\s+absence)?\s*(?::[-–—]*|$)", regex.IGNORECASE)),
-    ("attending", regex.compile(r"wrth\s+law\s*(?::[-–—]*|$)", regex.IGNORECASE)),
-    (
-        "parties",  # at a hearing
-        regex.compile(
-            r"(?:for\s+the\s+(?:applicant|objector|respondent)s?|responsible\s+authorit(?:y|ies))\s*:", regex.IGNORECASE
-        ),
-    ),
-    ("present", regex.compile(r"P R E S E N T\s*(?::[-–—]*|$)", regex.IGNORECASE)),
-    (
-        "attending",  # "Administration present:"; the posts of the people show what they are
-        regex.compile(r"\p{Lu}\p{L}{3,}+\s(?i:present|in\sattendance)\s*:[-–—]*"),
-    ),
-    (
-        "officer",  # "School Governor Services Clerk:"
-        regex.compile(
-            r"(?!(?:contact|report|letter|note|signed|the|to|by|from|of)\s)(?:\p{L}+\s){1,4}clerk\s*:", regex.IGNORECASE
-        ),
-    ),
+_END = r"(?::[-–—]*|$)"
+_IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
+    ("also_present", rf"(?i:under\s+standing\s+orders?)[\s\d.]*{_END}"),
+    # a letter of it misread or mistyped
+    ("present", r"(?i:(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$)"),
+    ("also_present", rf"(?i:by\s+invitation)\s*{_END}"),
+    # "Staff, partners and others in attendance:"
+    ("also_present", rf"\p{{Lu}}\p{{Ll}}+,\s[\p{{L}} ]{{3,40}}\s(?i:others?\s(?:in\sattendance|present))\s*{_END}"),
+    ("apologies", rf"(?i:on\s+leave(?:\s+of\s+absence)?)\s*{_END}"),
+    ("attending", rf"(?i:wrth\s+law)\s*{_END}"),
+    # at a hearing
+    ("parties", r"(?i:for\s+the\s+(?:applicant|objector|respondent)s?|responsible\s+authorit(?:y|ies))\s*:"),
+    ("present", rf"(?i:P R E S E N T)\s*{_END}"),
+    # "Administration present:"; the posts of the people show what they are
+    ("attending", r"\p{Lu}\p{L}{3,}+\s(?i:present|in\sattendance)\s*:[-–—]*"),
+    # "School Governor Services Clerk:"
+    ("officer", r"(?i:(?!(?:contact|report|letter|note|signed|the|to|by|from|of)\s)(?:\p{L}+\s){1,4}clerk)\s*:"),
     (
         "also_present",  # "Members attending in accordance with Standing Order 25:"
-        regex.compile(
-            r"(?:members|councillors)\s+(?:present|attending|in\s+attendance)\s+"
-            r"(?:under|pursuant\s+to|in\s+accordance\s+with|by\s+virtue\s+of)\s[^:]{5,60}:[-–—]*",
-            regex.IGNORECASE,
-        ),
+        r"(?i:(?:members|councillors)\s+(?:present|attending|in\s+attendance)\s+"
+        r"(?:under|pursuant\s+to|in\s+accordance\s+with|by\s+virtue\s+of))\s[^:]{5,60}:[-–—]*",
     ),
 )
 """Labels that contain words outside the vocabulary."""
+_IRREGULAR_LABEL = regex.compile("|".join(f"({form})" for _, form in _IRREGULAR_LABELS))
 MAX_LABEL_LENGTH = 90  # characters
 _MEMBERS_OF_BODY = regex.compile(r"(?:\p{Lu}\p{L}+\s){1,4}(?i:(?:board|committee|panel)\smembers)\s*")
 _OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/. \-]{8,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
@@ -179,7 +165,7 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
 def _vocabulary_label(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label that consists of the usual words."""
     words = _leading_label_words(text)
-    kind = _kind([word for word, _ in words])
+    kind = _kind([word for word, _ in words]) if words else None
     ending = _LABEL_END.match(text, words[-1][1]) if kind is not None else None
     if kind is None or ending is None:
         return None
@@ -192,8 +178,8 @@ def _vocabulary_label(text: str) -> tuple[AttendanceKind, int] | None:
 
 
 def _irregular_label(text: str) -> tuple[AttendanceKind, int] | None:
-    matches = ((kind, pattern.match(text)) for kind, pattern in _IRREGULAR_LABELS)
-    return next(((kind, match.end()) for kind, match in matches if match is not None), None)
+    match = _IRREGULAR_LABEL.match(text)
+    return (_IRREGULAR_LABELS[match.lastindex - 1][0], match.end()) if match and match.lastindex else None
 
 
 def _added_label(text: str) -> tuple[AttendanceKind, int] | None:
@@ -245,8 +231,8 @@ def names_a_status(label: str) -> bool:
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label that has no colon and runs into its names: "Also present were Cllrs Elm and Fir"."""
     words = _leading_label_words(text)
-    last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _STATUS_WORDS | _VERBS), 0)
-    kind = _kind([word for word, _ in words[:last]])
+    last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _LAST_WORDS), 0)
+    kind = _kind([word for word, _ in words[:last]]) if last else None
     if kind is None or not _has_word(text[: words[last - 1][1]]):
         return None
     return kind, words[last - 1][1]
@@ -255,7 +241,7 @@ def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
 def join_scattered_label(text: str) -> str:
     """Rejoin a wrapped label whose lines were interleaved with its names: "OFFICER Ann Ash SUPPORT: Bo Elm"."""
     before, colon, after = text.partition(":")
-    words = [one for one in _UPPER_CASE_WORD.finditer(before) if one.group().lower() in _VOCABULARY | {"&"}]
+    words = [one for one in _UPPER_CASE_WORD.finditer(before) if one[0] == "&" or one[0].lower() in _VOCABULARY]
     if not colon or not words or words[0].start() > 0 or words[-1].end() < len(before) or before.isupper():
         return text
     label = " ".join(one.group() for one in words)

@@ -83,7 +83,11 @@ def is_formal(person: PersonText) -> bool:
 
 def is_confirmed(person: PersonText) -> bool:
     """Whether a title, an initial, a role, a post or a party shows that some words are a name."""
-    return bool(person.office or person.role or person.position or person.party) or is_formal(person)
+    return bool(person.position) or _is_titled_or_marked(person)
+
+
+def _is_titled_or_marked(person: PersonText) -> bool:
+    return bool(person.office or person.role or person.party) or is_formal(person)
 
 
 def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays: int) -> bool:
@@ -94,7 +98,7 @@ def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays
         lines: The lines that they were read from. One that ends with a page number counts against the list.
         strays: The number of other lines among these, which name nobody.
     """
-    confirmed = sum(is_confirmed(replace(one, position=None)) or is_job_title(one.position or "") for one in people)
+    confirmed = sum(_is_titled_or_marked(one) or is_job_title(one.position or "") for one in people)
     if 2 * confirmed >= len(people):
         return True
     entries_of_contents = sum(_PAGE_NUMBER.search(line) is not None for line in lines)

@@ -8,7 +8,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, name_after_title
 from agendaparse.grammar.names.person import ANY_NAME, TITLED_NAME, is_job_title, parse_role
 from agendaparse.grammar.names.words import JOB_WORDS
-from agendaparse.grammar.vocabulary import cached
 
 LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent", "attendance", "and", "also", "by"})
 """Words that may come before the first person of a list."""
@@ -27,7 +26,6 @@ class NameStart(NamedTuple):
     position: str | None = None
 
 
-@cached(maxsize=1024)  # the same names recur in competing readings and in every recorded vote
 def find_name(part: str) -> NameStart:
     """Find a titled name, or else an untitled one after a role or post or at the start."""
     titled, role, position = _titled_name(part)

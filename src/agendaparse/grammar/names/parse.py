@@ -35,6 +35,8 @@ __all__ = [
     "starts_with_person",
 ]
 
+_BRACKETS = regex.compile(r"\s*[(\[][^()\[\]]*[)\]]")
+
 
 def is_person_name(text: str) -> bool:
     """Whether a text is exactly one person, judged by an office, an honorific or the form of the name."""
@@ -46,9 +48,9 @@ def is_person_name(text: str) -> bool:
 
 def names_somebody(text: str) -> bool:
     """Whether a text has the form of a name of two or three words. Use it only where people are expected."""
-    plain = regex.sub(r"\s*[(\[][^()\[\]]*[)\]]", "", text).strip()
-    people = parse_people(f"Councillor {plain}")
-    return len(people) == 1 and len(people[0].name) >= len(plain) - 1 and len(plain.split()) in (2, 3)
+    plain = _BRACKETS.sub("", text).strip()
+    people = parse_people(f"Councillor {plain}") if len(plain.split()) in (2, 3) else []
+    return len(people) == 1 and len(people[0].name) >= len(plain) - 1
 
 
 def starts_with_person(text: str) -> bool:

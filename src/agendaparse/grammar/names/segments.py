@@ -33,6 +33,7 @@ from agendaparse.grammar.names.words import (
     CHAIR,
     PARTIES,
 )
+from agendaparse.grammar.vocabulary import cached
 
 
 class NameSegment(NamedTuple):
@@ -104,17 +105,30 @@ _SUBSTITUTION = regex.compile(
 
 def read_segment(text: str, start: int, end: int, separator: str) -> NameSegment:
     """Classify a segment of a list: a qualifier of the last person, a label with its text, or a name."""
+    segment = _read_alone(text[start:end])
+    person = segment.person
+    if person is not None and start:
+        person = replace(person, start=start + person.start, end=start + person.end)
+    return segment._replace(start=start + segment.start, end=start + segment.end, separator=separator, person=person)
+
+
+@cached(maxsize=1024)  # the same names recur in competing readings and in every recorded vote
+def _read_alone(text: str) -> NameSegment:
+    return _read_span(text, 0, len(text))
+
+
+def _read_span(text: str, start: int, end: int) -> NameSegment:
     start += len(text[start:end]) - len(text[start:end].lstrip())
     part, tab, cell = text[start:end].rstrip().partition("\t")
     if tab:
-        return read_segment(text, start, start + len(part), separator)._replace(cell=cell)
+        return _read_span(text, start, start + len(part))._replace(cell=cell)
     if part.startswith("(") and BRACKETS.fullmatch(part):  # "Cllrs Ash and (Bo Elm - replaced Cy Fir)"
-        return read_segment(text, start + 1, start + len(part) - 1, separator)
+        return _read_span(text, start + 1, start + len(part) - 1)
     key = _KEY_IN_BRACKETS.search(part)
     post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
     if key is not None and (parse_role(post) or is_job_title(post)):  # "Ann Ash, Chair (AA)"
-        return read_segment(text, start, start + len(post), separator)._replace(end=start + len(part), key=key["key"])
-    unclassified = NameSegment("other", start, start + len(part), separator, part)
+        return _read_span(text, start, start + len(post))._replace(end=start + len(part), key=key["key"])
+    unclassified = NameSegment("other", start, start + len(part), "", part)
     return _read_qualifier(unclassified) or _read_labelled(text, unclassified) or _read_name(text, unclassified)
 
 
@@ -145,7 +159,7 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
         return None
     inner = unclassified
     if words[label.end() :].strip():
-        inner = read_segment(text, unclassified.start + label.end(), unclassified.end, unclassified.separator)
+        inner = _read_span(text, unclassified.start + label.end(), unclassified.end)
     if office and inner is unclassified:
         return unclassified._replace(kind="office", value=office["office"])
     if office:
@@ -381,7 +395,7 @@ def _chair_role_in(post: str) -> str | None:
 def note_substitution(person: PersonText, who: str) -> PersonText:
     """Record whom a person replaces."""
     words = who.strip(" .)")
-    absent = read_segment(words, 0, len(words), "").person
+    absent = _read_alone(words).person
     if absent is None:
         core = ANY_NAME.fullmatch(who.strip(" .)"))
         built = build_person(core, 0, titled=True) if core is not None else None

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import calendar
 import datetime as dt
+import re
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import pairwise
@@ -15,7 +16,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates, full_year
 from agendaparse.grammar.sentences import with_bracket_closed
-from agendaparse.grammar.text import contains_any, fold
+from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
 MARCH = 3  # the last month of a financial year
@@ -36,7 +37,8 @@ _PART_OF_YEAR = r"""(?:
     | (?:month|period)\ ?(?P<count>0?[1-9]|1[0-2])\b(?!\w|\ \p{L}+\ \d{4}|[/.]\d)   # Month 6
     | (?P<end>year[\ -]end|end[\ -]of[\ -]year)\b                                   # Year End
 )"""
-_PART_OF_YEAR_CUES = ("q", "chwarter", "year", "h1", "h2", "month", "per")  # every match of it has one
+# Every match of it has one of these, and `re` scans for them much faster.
+_PART_OF_YEAR_CUE = re.compile(r"q(?:uarter|tr|\s*\d)|chwarter|[fd][ -]?year|year[ -]end|h[12]|month ?\d|period ?\d")
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _ONLY_PERIOD = regex.compile(
     rf"""(?:end\ of\ |as\ at\ |at\ |to\ |for\ )*
@@ -177,7 +179,7 @@ def year_of(text: str) -> int | None:
 
 def periods_in(text: str) -> list[str]:
     """The parts of a year that a text names, with their dates after a comma: "Quarter 2, July - Sept 2031"."""
-    if not contains_any(text.lower(), _PART_OF_YEAR_CUES):
+    if _PART_OF_YEAR_CUE.search(text.lower()) is None:
         return []
     return [
         ", ".join(_balanced(part.strip(" ,(")) for part in match.group("name", "days") if part)

@@ -14,7 +14,7 @@ from agendaparse.grammar.tables.status import (
     read_direction,
     read_status,
 )
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold
 
 _SYMBOL_CHARACTERS = "".join(sorted({*ARROWS, *STATUS_SYMBOLS, *"★☆✶●○⬤◉■□◼◆◇♦⚠"} - {"=", "═"}))
 _SYMBOL = rf"{regex.escape(_SYMBOL_CHARACTERS)}\uf021-\uf0ff"
@@ -74,7 +74,8 @@ def colour_entries(text: str) -> Iterator[tuple[str, str]]:
 
 
 def _names_colour(text: str) -> bool:
-    return not _KEY_COLOURS.isdisjoint(text.lower().translate(_PUNCTUATION).split())
+    lower = text.lower()
+    return contains_any(lower, _KEY_COLOURS) and not _KEY_COLOURS.isdisjoint(lower.translate(_PUNCTUATION).split())
 
 
 def letter_entries(text: str) -> list[tuple[str, str]]:

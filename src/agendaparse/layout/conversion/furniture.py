@@ -134,7 +134,7 @@ def _remove_stamps(cell: Cell) -> list[Remnant]:
             stamps.append(Remnant("page_stamp", stamp, page_stamp(normalise(stamp)), standalone=False))
         if rest or (stamp is None and block.label):
             blocks.append(block if stamp is None else replace(block, text=rest))
-    cell.blocks = blocks
+    cell.set_blocks(blocks)
     return stamps
 
 

@@ -20,7 +20,7 @@ def with_labels(items: Iterable[Item]) -> Iterator[Item]:
     for item in items:
         if isinstance(item, Table):
             for cell in item.cells:
-                cell.blocks = list(map(_label_in_cell, cell.blocks))
+                cell.set_blocks(list(map(_label_in_cell, cell.blocks)))
             yield item
             continue
         block = _with_label(item, last)

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 MAX_SIDE_PX = 2000
 PIXELS_PER_POINT = 1.5
+_BLACK_VALUES = bytes(range(MAX_BLACK_CHANNEL + 1))
 
 
 def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, region: Box | None = None) -> Image:
@@ -77,8 +78,8 @@ class Raster:
 
     def is_black(self, box: Box) -> bool:
         """Whether a box is on the page and all its pixels are black."""
-        channels = [row[channel::4] for row in self.rows(box) for channel in range(3) if row]
-        return bool(channels) and max(map(max, channels)) <= MAX_BLACK_CHANNEL
+        pixels = b"".join(self.rows(box))
+        return bool(pixels) and not any(pixels[channel::4].translate(None, _BLACK_VALUES) for channel in range(3))
 
     def _in_pixels(self, box: Box) -> tuple[int, int, int, int]:
         x0, top, x1, bottom = (edge * self._scale for edge in box)

@@ -67,10 +67,11 @@ def _series_title(header: TableHeader, above: Block | None) -> Block | None:
 
 def _period_column(header: TableHeader, rows: Sequence[BodyRow]) -> int | None:
     """The first column that holds periods and has the results or the status to its right. Due dates do not count."""
-    for column, name in enumerate(header.columns):
+    roles = list(map(column_role, header.columns))
+    last_result = max((column for column, role in enumerate(roles) if role in ("status", "actual")), default=0)
+    for column in range(last_result):
         if sum(_is_period(row.text(column)) for row in rows) >= PERIOD_SHARE * max(len(rows), 1):
-            reports = any(column_role(other) in ("status", "actual") for other in header.columns[column + 1 :])
-            return column if reports and column_role(name) != "due" else None
+            return column if roles[column] != "due" else None
     return None
 
 

@@ -123,7 +123,11 @@ class ListLine:
 
 def classify_lines(lines: Iterable[ListLine]) -> list[ListLine]:
     """Split lines at labels and sentences, and find which start with a label and which are names."""
-    parts = [replace(line, block=block) for line in _with_joined_labels(lines) for block in _split_line(line.block)]
+    parts = [
+        line if block is line.block else replace(line, block=block)
+        for line in _with_joined_labels(lines)
+        for block in _split_line(line.block)
+    ]
     found: list[ListLine] = []
     for line, below in zip_longest(parts, parts[1:]):
         label = attendance_label(line.text) or _label_without_colon(line.text)
@@ -134,7 +138,7 @@ def classify_lines(lines: Iterable[ListLine]) -> list[ListLine]:
             continue
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
         is_names = label is None and (is_entry or is_list(line.text))
-        found.append(replace(line, label=label, is_names=is_names, is_entry=is_entry))
+        found.append(ListLine(line.block, label, is_names, is_entry, line.status))
     return found
 
 

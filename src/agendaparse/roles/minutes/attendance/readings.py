@@ -251,7 +251,7 @@ def _section_lines(cells: Sequence[GridCell], key: MarkKey) -> Iterator[ListLine
         for post in cell.posts:
             bracketed = post.span.text.startswith("(") and "\t" not in span.text
             span = replace(span, text=span.text.rstrip(", ")).joined(post.span, " " if bracketed else "\t")
-        yield replace(_line_of(span), is_entry=is_entry, status=status)
+        yield ListLine(_line_of(span).block, is_entry=is_entry, status=status)
 
 
 def _split_marked_prose(cell: GridCell, key: MarkKey) -> Iterator[GridCell]:
