@@ -65,7 +65,7 @@ _TOKEN = regex.compile(
     (?:[\s:;,.()\[\]–—&-]|\b(?i:and|it\s+was)\b)*+
     (?: (?i: (?P<OUTCOME> (?:(?:result|outcome)\s*:\s*)? (?:{_QUESTION},?\s+)?
                (?:was\s+)? (?:put\s+and\s+)? (?:declared\s+)? (?:unanimously\s+)?
-               (?:(?:not\s+)?carried|lost|defeated|passed|failed|adopted|agreed|approved|withdrawn)\b
+               (?:(?:not\s+)?carried|lost|defeated|passed|failed|adopted|agreed|approved|withdrawn|deferred|tabled)\b
                (?:[\s,(]+(?:unanimous(?:ly)?|as\s+amended|by\s+(?:all|the\s+required|an?)(?:\s+[\w/-]+){{0,3}}))*
                (?:[\s(:]+\d{{1,2}}\s?(?:[/:–-]|to)\s?\d{{1,2}}\b)? )
            | (?P<CUE> (?:officer(?:['’]?s['’]?)?\s+recommendation\s*(?:/|and)\s*)?
@@ -86,7 +86,20 @@ _TOKEN = regex.compile(
     regex.VERBOSE,
 )
 _END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b)|(?<=:\s)(?=To\s))")
-_TAIL_START = regex.compile(r"(?<=[.;”\"])\s+(?=\(?\p{Lu})|(?<=[\p{Ll}\d)])\s+(?=(?:CARRIED|LOST|DEFEATED)\b)")
+_TAIL_START = regex.compile(
+    r"""  (?<=[.;”"]) \s+ (?=\(?\p{Lu})                                       # "... be let. (Ash/Elm)"
+        | (?<=[\p{Ll}\d)]) \s+ (?=(?:CARRIED|LOST|DEFEATED)\b)              # "... be let CARRIED"
+        | (?<=[\p{L}\d).:!?]) (?<!\b(?:was|and|declared|[Mm]otion|[Aa]mendment)) \s+ (?=(?:Carried|Lost|Defeated)\b)""",
+    regex.VERBOSE,
+)
+_MOVER_ONLY = regex.compile(
+    r"(?:it\s+was\s+|amendment\s+)?(?:propose[dr]|move[dr]|prop)\b\.?(?:\s+by\b)?\s*[:–-]?\s*[^.:;]{3,60}[,.;]?",
+    regex.IGNORECASE,
+)
+_SECONDER_FIRST = regex.compile(r"(?:and\s+)?(?:(?:seconde[dr]|sec)\b|2nd:)", regex.IGNORECASE)
+_LOOSE_CAPTION = regex.compile(  # "Proposal 2", "Green Group Amendment"
+    r"(?:the\s+)?(?:proposal|(?:\w+\s+){1,2}amendment)(?:\s+(?:no\.?\s*)?(?:\d\d?|[A-H]))?\s*:?", regex.IGNORECASE
+)
 _OFFICE_ONLY = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?{OFFICE}")
 _OFFICE_BEFORE_NAME = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?(?:Acting\s+)?{OFFICE}\s+")
 _NICKNAME = regex.compile(r"\(\p{L}+\)\s(?=\p{Lu})")  # "Benjamin (Ben) Elm"
@@ -113,9 +126,19 @@ def parts_of(text: str) -> frozenset[Part]:
     return frozenset(token.part for token in line.tokens) if line and line.end == len(text) else frozenset()
 
 
+def is_split_before_seconder(above: str, below: str) -> bool:
+    """Return whether two lines are one statement: "Proposed by Cllr Ash" above "Seconded by Cllr Elm and agreed"."""
+    return _SECONDER_FIRST.match(below) is not None and _MOVER_ONLY.fullmatch(above) is not None
+
+
 def is_outcome_line(text: str) -> bool:
     """Return whether a text is only the outcome of a vote: "CARRIED", "Motion Passed (5 to 0)"."""
     return parts_of(text) == {Part.OUTCOME}
+
+
+def may_be_caption(text: str) -> bool:
+    """Return whether a text can announce a motion. "Proposal" does so above movers, but is also a field of a form."""
+    return parts_of(text) - {Part.SERIAL} == {Part.CAPTION} or _LOOSE_CAPTION.fullmatch(text) is not None
 
 
 def tail_start(text: str) -> int:

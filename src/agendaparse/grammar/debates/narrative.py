@@ -97,6 +97,9 @@ _ACTION = regex.compile(
     )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_RECITAL = regex.compile(
+    r"[“\"]?(?:and\s+)?(?:whereas|now,?\s+therefore|(?:therefore,?\s+)?be\s+it)\b", regex.IGNORECASE
+)
 MAIN_VERB_WINDOW = 160  # characters from the start of a paragraph in which its main verb is expected
 
 
@@ -106,6 +109,11 @@ def is_operative(text: str) -> bool:
         return True
     subjunctive = _SUBJUNCTIVE.search(text, 0, MAIN_VERB_WINDOW)
     return subjunctive is not None and _PAST_TENSE.search(text, 0, subjunctive.start()) is None
+
+
+def is_recital(text: str) -> bool:
+    """Return whether a paragraph is in the formal style of a motion: "WHEREAS ...", "NOW THEREFORE BE IT ..."."""
+    return _RECITAL.match(text) is not None
 
 
 def starts_with_deciding_verb(text: str) -> bool:

@@ -11,7 +11,7 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_applications, powers_of, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.body.decisions import find_decisions
-from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks
+from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks, join_movers
 from agendaparse.roles.minutes.body.paragraphs import footnotes_last, group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.declarations import label_declarations
@@ -49,12 +49,12 @@ def label_minutes(
 
 
 def _label_item(heading: OutlineItem, names: list[PersonText], powers: BodyPowers) -> None:
-    heading.body = footnotes_last(heading.body)
+    heading.body = join_movers(footnotes_last(heading.body))
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
-    set_out = find_motion_blocks(heading.body, names)
-    heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
     title = heading.sources[0] if heading.sources else None
+    set_out = find_motion_blocks(title, heading.body, names)
+    heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
     heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names, set_out)
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(

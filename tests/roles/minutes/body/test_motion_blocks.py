@@ -126,3 +126,40 @@ def test_a_table_may_lay_out_a_motion(rows):
 def test_a_mover_keeps_a_nickname_and_loses_the_title():
     (motion,) = item_of(f"Moved: Cr Benjamin (Ben) Elm | Seconded: CR FIR | {LET} | CARRIED").motions
     assert (motion.proposer.name, motion.seconder.name) == ("Benjamin (Ben) Elm", "FIR")
+
+
+def minute_headed_by_movers(text):
+    return minutes_of(OPENING, "Noted.\n**2. A. Ash, B. Elm:**\n", text.replace(" | ", "\n"), "**3. ROADS**\nNothing.").items[1]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("text", "wording", "outcome"),
+    [
+        (f"{LET} Carried.", LET, "carried"),
+        (f"{LET} | Defeated.", LET, "lost"),
+        (f"{LET} Deferred.", LET, "deferred"),
+        ("That the rent be £900 Carried", "That the rent be £900", "carried"),
+        (f"{LET} | The lease was signed in May. Carried unanimously.", f"{LET} The lease was signed in May.", "carried"),
+        (LET, LET, None),
+    ],
+)  # fmt: skip
+def test_the_movers_may_be_the_heading_of_the_minute(text, wording, outcome):
+    (motion,) = minute_headed_by_movers(text).motions
+    assert (motion.proposer.name, motion.seconder.name) == ("A. Ash", "B. Elm")
+    assert (motion.text, motion.outcome) == (wording, outcome)
+
+
+def test_a_resolution_below_its_recitals_runs_to_the_outcome():
+    item = minute_headed_by_movers("WHEREAS we support boating; | BE IT RESOLVED THAT it be let. | Rent is due in May. Carried.")  # fmt: skip
+    assert [one.text for one in item.resolutions] == ["THAT it be let. Rent is due in May."]
+
+
+@pytest.mark.parametrize(
+    "caption", ["Amendment", "Amendment No. 2", "Green Group Amendment", "Amendment to the motion"]
+)
+@pytest.mark.parametrize(
+    "movers", ["Councillor Fir moved it, seconded by Councillor Oak. It was lost.", "Fir/Oak | Lost"]
+)
+def test_a_caption_and_the_wording_may_be_above_the_movers(caption, movers):  # fmt: skip
+    item = item_of(f"Ash/Elm | {LET} | Carried | {caption} | That it be sold. | {movers}")
+    assert described(item)[1:] == [("amendment Fir lost", "Oak", "That it be sold.")]

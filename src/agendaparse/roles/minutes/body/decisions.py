@@ -25,6 +25,7 @@ from agendaparse.grammar.debates.narrative import (
     is_narrative,
     is_operative,
     is_reason,
+    is_recital,
     starts_with_deciding_verb,
 )
 from agendaparse.grammar.debates.results import find_results
@@ -120,7 +121,7 @@ def find_decisions(
     found: list[Decision] = []
     index = 0
     for motion in [*motions, None]:
-        before = body[: motion.start] if motion is not None else body
+        before = body[: max(motion.start, 0)] if motion is not None else body
         while index < len(before):
             here = [] if index in quoted else _decisions_at(before, index, starts)
             found += [decision for decision in here if _has_wording(decision.text)]
@@ -155,7 +156,7 @@ def _decision_of(motion: MotionBlock) -> Decision | None:
     for at, block in enumerate(motion.wording):
         if (own := opening_cue_of(block)) is not None and own.formal and not own.present_tense:
             return Decision(own, block, block.text[own.end :], motion.start, motion.end, motion.wording[at + 1 :])
-        if is_operative(block.text):  # a cue below it introduces only one clause
+        if is_operative(block.text) and not is_recital(block.text):  # a cue below it introduces only one clause
             break
     return None
 

@@ -2,6 +2,7 @@
 
 Each block of a minute is a line of labels and names (`grammar.debates.motion_lines`), or text, or both. Consecutive
 lines make the head of one motion. Its wording is the text below the head, up to the vote, or else the text above it.
+The movers may also be the heading of the minute, or be named in a sentence below the caption and the wording.
 """
 
 from __future__ import annotations
@@ -9,20 +10,24 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, RoleName, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import (
     Part,
     Token,
     is_outcome_line,
+    is_split_before_seconder,
     kind_of_caption,
+    may_be_caption,
     parse_motion_line,
     parts_of,
     person_named,
     tail_start,
 )
 from agendaparse.grammar.debates.motions import MotionKind, find_moves, has_move
-from agendaparse.grammar.debates.narrative import is_afterword, is_narrative, is_operative
+from agendaparse.grammar.debates.movers import parse_movers_heading
+from agendaparse.grammar.debates.narrative import is_afterword, is_narrative, is_operative, is_recital
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
 from agendaparse.grammar.debates.voters import is_known
@@ -33,16 +38,15 @@ from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.body.quotations import starts_quotation
 
+IN_HEADING = -1  # the index at which a motion starts if its movers are the heading of the minute
 MAX_BLOCKS_ABOVE = 40  # between a caption and the movers below its wording
 MAX_FRAME_COLUMNS = 3  # a wider table with movers is a register of motions
 MAX_LEAD_IN_CHARS = 100  # of a line that names the body before a list: "The Harbour Committee:"
 
 _CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
 _LABELS = frozenset({Part.MOVER, Part.SECONDER, Part.MOVERS})
-_OUTCOME_WORDS = ("Carried", "CARRIED", "Lost", "LOST", "Defeated", "DEFEATED")
-_PREAMBLE = regex.compile(
-    r"[“\"]?(?:and\s+)?(?:whereas|now,?\s+therefore|(?:therefore,?\s+)?be\s+it)\b", regex.IGNORECASE
-)
+_OUTCOME_WORDS = ("Carried", "Carried unanimously", "Lost", "Defeated", "Withdrawn", "Deferred", "Tabled")
+_OUTCOME_ENDINGS = (*_OUTCOME_WORDS, *map(str.upper, _OUTCOME_WORDS), "Carried Unanimously")
 _VOTE_CAPTION = regex.compile(  # "Recorded vote:", "The vote was"
     r"(?:\W*\w+\W+){0,2}(?:vote|voting|division|result)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE
 )
@@ -91,12 +95,35 @@ class _Row:
         parts = {token.part for token in self.tokens}
         return set() if parts in ({Part.NAME}, {Part.SERIAL}) else parts
 
+    @property
+    def caption(self) -> tuple[Token, ...]:
+        """Its tokens as the caption above a motion's wording; none if it cannot be that."""
+        if parts := self.parts:
+            return self.tokens if parts & _CAPTIONS and parts <= _CAPTIONS | {Part.SERIAL} else ()
+        return (Token(Part.CAPTION, self.block.text),) if may_be_caption(self.block.text) else ()
 
-def find_motion_blocks(body: Sequence[Block], attending: Sequence[PersonText]) -> list[MotionBlock]:
+
+def join_movers(body: Sequence[Block]) -> list[Block]:
+    """Join the line of a mover to that of the seconder, which may run on into the wording or the outcome."""
+
+    def continues(above: Block, below: Block) -> bool:
+        is_text = above.table is None and below.table is None and below.label is None
+        return is_text and is_split_before_seconder(above.text, below.text)
+
+    def join(above: Block, below: Block) -> Block:
+        return replace(above, text=f"{above.text} {below.text}", lead="", sources=above.sources + below.sources)
+
+    return join_consecutive(body, continues, join)
+
+
+def find_motion_blocks(
+    heading: Block | None, body: Sequence[Block], attending: Sequence[PersonText]
+) -> list[MotionBlock]:
     """Return the motions of a minute that are set out as blocks, in printed order."""
     rows = [row for index in range(len(body)) for row in _rows_of(body, index, attending)]
-    found: list[MotionBlock] = []
-    at = free = 0  # `free` is the first row that no earlier motion has taken
+    movers = parse_movers_heading(heading.text, attending) if heading is not None else None
+    found = [_motion_under_heading(heading, movers, rows)] if heading is not None and movers is not None else []
+    at = free = sum(row.index < one.end for one in found for row in rows)  # `free` is the first row not yet taken
     while at < len(rows):
         head = _Head(rows, at) if rows[at].tokens else None
         motion = _motion(rows, head, free, attending) if head is not None and head.end > at else None
@@ -108,6 +135,16 @@ def find_motion_blocks(body: Sequence[Block], attending: Sequence[PersonText]) -
             at += 1
         free = at
     return found
+
+
+def motion_above(body: Sequence[Block], start: int, end: int, attending: Sequence[PersonText]) -> MotionBlock | None:
+    """Return the caption and the wording between two indexes, for movers who are named in a sentence at `end`."""
+    first = max(start, end - MAX_BLOCKS_ABOVE)
+    rows = [row for index in range(first, end) for row in _rows_of(body, index, attending)]
+    for at in reversed(range(len(rows))):
+        if any(token.part is Part.CAPTION for token in rows[at].caption):
+            return _describe(MotionBlock(rows[at].index, end, wording=_text_in(rows[at + 1 :])), rows[at].caption, ())
+    return None
 
 
 def frames_motion(table: Table) -> bool:
@@ -129,7 +166,7 @@ def _rows_of(body: Sequence[Block], index: int, attending: Sequence[PersonText])
             return
         block = replace(block, text=block.text[line.end :], label=None, number=None)
     is_wording = block.table is None and (block.number is not None or _starts_with_that(block))
-    may_have_tail = (is_wording and is_operative(block.text)) or block.text.rstrip(".").endswith(_OUTCOME_WORDS)
+    may_have_tail = (is_wording and is_operative(block.text)) or block.text.rstrip(".!").endswith(_OUTCOME_ENDINGS)
     cut = tail_start(block.text) if may_have_tail else len(block.text)
     tail = parse_motion_line(block.text[cut:]) if cut < len(block.text) else None
     if tail is None or not _is_plausible(tail.tokens, attending, alone=True):
@@ -208,17 +245,16 @@ def _motion(rows: Sequence[_Row], head: _Head, free: int, attending: Sequence[Pe
     above = _wording_above(rows, free, head.start) if may_be_above else head.start
     tokens = list(head.tokens)
     if end > head.end and (above == head.start or (closed and not head.first(Part.OUTCOME))):
-        motion.wording, motion.is_closed = [row.block for row in rows[head.end : end]], closed
+        tokens += _take_wording(motion, rows, head.end, end)
+        motion.is_closed = closed
         if (agreed := head.first(Part.OUTCOME)) is not None and agreed.text.lower() == "agreed":
             tokens.append(Token(Part.CUE, agreed.text))  # above the wording, it introduces a decision
-        if end < len(rows) and rows[end].index == rows[end - 1].index:  # the outcome is in the last block
-            tokens += rows[end].tokens
-        motion.end = rows[end - 1].index + 1
     elif above < head.start:
-        motion.wording = [row.block for row in rows[above : head.start] if not row.parts]
+        caption = rows[above].caption
+        motion.wording = _text_in(rows[above + bool(caption) : head.start])
         motion.start, motion.is_closed, end = rows[above].index, head.first(Part.OUTCOME) is not None, head.end
-        motion.head[:0] = [rows[above].block] if rows[above].parts else []
-        tokens[:0] = rows[above].tokens
+        motion.head[:0] = [rows[above].block] if caption else []
+        tokens[:0] = caption
     _describe(motion, tokens, rows[end:])
     motion.proposer, motion.seconder = (
         person_named(name, attending) if (name := head.names.get(label)) else None
@@ -229,7 +265,24 @@ def _motion(rows: Sequence[_Row], head: _Head, free: int, attending: Sequence[Pe
     return motion if _is_set_out(motion, rows[head.start : head.end], attending) else None
 
 
-def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_Row]) -> None:
+def _motion_under_heading(heading: Block, movers: tuple[PersonText, PersonText], rows: Sequence[_Row]) -> MotionBlock:
+    """The motion of a minute headed only by its movers ("S. Ash, J. Elm:"): all the text down to the outcome."""
+    motion = MotionBlock(IN_HEADING, 0, [heading], proposer=movers[0], seconder=movers[1], is_moved=True)
+    end = next((at for at, row in enumerate(rows) if row.parts == {Part.OUTCOME}), len(rows))
+    return _describe(motion, _take_wording(motion, rows, 0, end) if end else (), rows[end:])
+
+
+def _take_wording(motion: MotionBlock, rows: Sequence[_Row], start: int, end: int) -> tuple[Token, ...]:
+    """End a motion with some rows as its wording, and return the tokens after them in the same block."""
+    motion.wording, motion.end = [row.block for row in rows[start:end]], rows[end - 1].index + 1
+    return rows[end].tokens if end < len(rows) and rows[end].index < motion.end else ()
+
+
+def _text_in(rows: Sequence[_Row]) -> list[Block]:
+    return [row.block for row in rows if not row.parts]
+
+
+def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_Row]) -> MotionBlock:
     """Give a motion the kind, cue and outcome that its lines state."""
     printed = {token.part: token for token in tokens}
     captions = [kind_of_caption(token.text) for token in tokens if token.part is Part.CAPTION]
@@ -237,6 +290,7 @@ def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_Row
     motion.stated = printed[Part.OUTCOME].text if Part.OUTCOME in printed else ""
     motion.outcome = outcome_of(motion.stated) or _outcome_below(below)
     motion.cue = printed.get(Part.CUE) or (printed.get(Part.ADVICE) if motion.outcome == "carried" else None)
+    return motion
 
 
 def _is_set_out(motion: MotionBlock, head: Sequence[_Row], attending: Sequence[PersonText]) -> bool:
@@ -272,8 +326,8 @@ def _wording_above(rows: Sequence[_Row], free: int, end: int) -> int:
     start = end
     for at in range(end - 1, max(free, end - MAX_BLOCKS_ABOVE) - 1, -1):
         row = rows[at]
-        if row.parts & _CAPTIONS and row.parts <= _CAPTIONS | {Part.SERIAL}:
-            return at if at + 1 < end and _starts_wording(rows[at + 1]) else start
+        if row.caption and at + 1 < end and _starts_wording(rows[at + 1]):
+            return at
         if _ends_wording(row) or (row.block.label is None and _has_decision_cue(row.block)):
             break
         if _starts_with_that(row.block):
@@ -287,7 +341,7 @@ def _starts_wording(row: _Row) -> bool:
         return False
     if not _starts_with_that(block) and has_move(block.text):
         return False
-    if is_operative(block.text) or _PREAMBLE.match(block.text) or starts_quotation(block):
+    if is_operative(block.text) or is_recital(block.text) or starts_quotation(block):
         return True
     if (cue := opening_cue_of(block)) is not None:
         return cue.verb == "recommended" and not cue.capitals
@@ -299,7 +353,7 @@ def _ends_wording(row: _Row) -> bool:
     block = row.block
     if row.parts or _is_vote(row):
         return True
-    if block.table is not None or _starts_with_that(block) or _PREAMBLE.match(block.text):
+    if block.table is not None or _starts_with_that(block) or is_recital(block.text):
         return False
     if has_move(block.text) or block.has_role(RoleName.CLOSING) or is_footnote(block):
         return True
@@ -316,7 +370,7 @@ def _starts_with_that(block: Block) -> bool:
 
 def _has_decision_cue(block: Block) -> bool:
     cue = opening_cue_of(block)
-    return cue is not None and cue.formal and not cue.present_tense and not _PREAMBLE.match(block.text)
+    return cue is not None and cue.formal and not cue.present_tense and not is_recital(block.text)
 
 
 def _is_vote(row: _Row) -> bool:

@@ -10,7 +10,6 @@ from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, find_unnamed_move, is_procedural, strip_quotes
-from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import VoteResult, approved_before, find_results, outcome_after
@@ -20,7 +19,7 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentences
 from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.body.decisions import Decision
-from agendaparse.roles.minutes.body.motion_blocks import MotionBlock
+from agendaparse.roles.minutes.body.motion_blocks import IN_HEADING, MotionBlock, motion_above
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.roles.minutes.body.quotations import quotation_end, starts_quotation
 from agendaparse.roles.minutes.debate.events import (
@@ -37,7 +36,7 @@ from agendaparse.roles.minutes.debate.events import (
 from agendaparse.roles.minutes.debate.roll_calls import read_roll_call
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
 from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
-from agendaparse.roles.minutes.debate.wording import caption_above, wording_below
+from agendaparse.roles.minutes.debate.wording import wording_below
 
 MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
@@ -45,11 +44,6 @@ MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
 _STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|prop)\b", regex.IGNORECASE)
 _RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
     r"\bsecond\w+\b.{0,160}?\band(?:\s+it\s+was)?(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
-)
-_ENDS_IN_OUTCOME = regex.compile(  # "... be adopted as published. Carried."
-    r"(?:(?<=[.;:!?”\"\d])\s+|^|\s+(?-i:(?=CARRIED|Carried|LOST|Lost|DEFEATED|Defeated)))(?:motion\s+)?"
-    r"(?P<outcome>carried(?:\s+unanimously)?|lost|defeated|withdrawn|deferred|tabled)\s*[.!]?$",
-    regex.IGNORECASE,
 )
 
 
@@ -114,8 +108,8 @@ class EventReader:
 
     def _read_heading(self, heading: Block) -> int:
         """Read a motion whose movers are in the heading, and return the index after its wording."""
-        if (movers := parse_movers_heading(heading.text, self._attending)) is not None:
-            return self._read_minute_as_motion(Question("original", *movers, sources=list(heading.sources)))
+        if (end := self._read_set_out(IN_HEADING)) is not None:
+            return end
         moves = find_moves(heading.text, self._attending)
         if len(moves) != 1 or moves[0].proposer is None or moves[0].seconder is None:
             return 0
@@ -129,17 +123,6 @@ class EventReader:
         wording = wording_below(self._body, start - 1, self._starts, announced=moves[0].follows)
         _add_wording(question, wording)
         return start + len(wording)
-
-    def _read_minute_as_motion(self, question: Question) -> int:
-        """Read a minute headed only by its movers ("S. Ash, J. Elm:"): its text is the motion, up to the outcome."""
-        endings = ((at + 1, _ENDS_IN_OUTCOME.search(block.text)) for at, block in enumerate(self._body))
-        end, ending = next(((at, match) for at, match in endings if match), (len(self._body), None))
-        _add_wording(question, [block for block in self._body[:end] if block.table is None])
-        self._events.append(Moved(question))
-        if ending is not None:
-            question.text = (question.text or "").removesuffix(ending.group()).strip() or None
-            self._events.append(Ballot(outcome=outcome_of(ending["outcome"]), with_movers=True))
-        return end
 
     def _read_recorded_vote(self, index: int) -> int | None:
         """Read a recorded vote that starts at a block, and return the index after it."""
@@ -248,10 +231,9 @@ class EventReader:
         if question.text is None and (decision := self._decision_above(index)) is not None:
             question.text = decision.text
             question.sources[:0] = sources_of([decision.first, *decision.continuation])
-        elif (caption := caption_above(self._body, index, self._last_event + 1)) is not None:
-            kind, blocks = caption
-            question.kind = kind if kind == "amendment" else question.kind
-            _add_wording(question, blocks if question.text is None else ())
+        elif (motion := motion_above(self._body, self._last_event + 1, index, self._attending)) is not None:
+            question.kind = motion.kind if motion.kind == "amendment" else question.kind
+            _add_wording(question, motion.wording if question.text is None else ())
 
     def _decision_above(self, index: int) -> Decision | None:
         """Return the decision whose movers a block names: "Resolved to pay." above "Proposed Cllr Ash ..."."""

@@ -1,25 +1,19 @@
-"""The wording of a motion, where it is printed in blocks of its own below or above the movers."""
+"""The wording of a motion, where it is printed in blocks of its own below the sentence that names the movers."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
 
 from agendaparse.document import Block
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import MotionKind, has_move
+from agendaparse.grammar.debates.motion_lines import may_be_caption
+from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.narrative import is_operative, is_proceedings
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.body.motion_blocks import MAX_BLOCKS_ABOVE
 from agendaparse.roles.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
-
-_CAPTION = regex.compile(
-    r"(?:the\s+)?(?:motion|proposal|(?P<amendment>(?:\w+\s+){0,2}amendment))(?:\s+(?:no\.?\s*)?(?:\d\d?|[A-H]))?\s*:?",
-    regex.IGNORECASE,
-)
 
 
 def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announced: bool) -> list[Block]:
@@ -43,18 +37,6 @@ def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announ
     return Continuation(intro, "", starts, _interrupts, is_proceedings).read(body[index + 1 :])
 
 
-def caption_above(body: Sequence[Block], index: int, stop: int) -> tuple[MotionKind, Sequence[Block]] | None:
-    """Find a caption such as "Amendment" between `stop` and the movers at `index`.
-
-    Returns:
-        The kind of motion that it announces and the blocks between it and the movers; None if there is none.
-    """
-    for at in range(index - 1, max(stop, index - MAX_BLOCKS_ABOVE) - 1, -1):
-        if (caption := _CAPTION.fullmatch(body[at].text)) is not None:
-            return "amendment" if caption["amendment"] else "original", body[at + 1 : index]
-    return None
-
-
 def _starts_wording(intro: Block, first: Block, *, announced: bool) -> bool:
     if announced or (intro.text.endswith(":") and not find_results(intro.text)):
         return not is_proceedings(first.text)
@@ -75,4 +57,4 @@ def _interrupts(block: Block) -> bool:
         return True
     if block.bullet or is_operative(block.text):
         return False
-    return bool(find_results(block.text) or parse_side(block.full_text) or _CAPTION.fullmatch(block.text))
+    return bool(find_results(block.text) or parse_side(block.full_text) or may_be_caption(block.text))

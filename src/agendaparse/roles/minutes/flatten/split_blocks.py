@@ -25,10 +25,6 @@ HEIGHT_TOLERANCE = 3.0  # points by which the heights of two level lines may dif
 EDGE_TOLERANCE = 3.0  # points by which the left edges of a number and the title under it may differ
 MAX_LABEL_OFFSET = 36.0  # points; a label is never this far to the right of its text
 _ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
-_MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
-_MOVED = regex.compile(rf"(?:it\s+was\s+|amendment\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.;]?", regex.IGNORECASE)
-_SECONDED = regex.compile(r"(?:and\s+)?(?:(?:seconded|seconder|sec)\b|2nd:)", regex.IGNORECASE)
-_IS_TEXT = regex.compile(r"[.:][\s–-]{0,2}$|\b(?:resolved|agreed|decisions?|recommend\w+)(?: that)?$", regex.IGNORECASE)
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
 _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
@@ -47,7 +43,7 @@ def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
         elif not block.text and block.table is None:
             pending = block if block.label else None
             found += [block] if block.struck and not block.label else []
-        elif before is not None and (_was_split(before, block) or _names_seconder(before, block)):
+        elif before is not None and _was_split(before, block):
             before.text, before.lead = f"{before.text} {block.full_text}", ""
             before.sources += block.sources
         else:
@@ -122,13 +118,6 @@ def _was_split(before: Block, block: Block) -> bool:
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
     ends_in_title = _ENDS_IN_TITLE.search(before.text, max(0, len(before.text) - TITLE_WINDOW)) is not None
     return initial and ends_in_title and block.full_text[:1].isupper()
-
-
-def _names_seconder(before: Block, block: Block) -> bool:
-    """Whether "Proposed by Cllr Ash" is followed by the seconder."""
-    if block.label is not None or block.table is not None or before.table is not None:
-        return False
-    return _SECONDED.match(block.text) is not None and _MOVED.fullmatch(before.text) is not None
 
 
 def without_running_heads(blocks: Sequence[Block]) -> list[Block]:
