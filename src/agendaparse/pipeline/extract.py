@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agendaparse import models
-from agendaparse.document import Block, Box, Document
+from agendaparse.document import Block, Box, Document, Table
 from agendaparse.extractors import (
     extract_agenda,
     extract_blocks,
@@ -23,7 +23,7 @@ from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
-from agendaparse.roles.rag import label_rag_tables
+from agendaparse.roles.rag import label_rag_tables, status_test
 from agendaparse.roles.workplans import label_work_plans
 from agendaparse.split import Paper, revise_papers
 
@@ -36,12 +36,11 @@ def extract_pack(
     agenda = (ctx.guarded(extract_agenda, labelled.agenda, ctx) if needs_agenda else None) or ()
     meeting = resolve_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
     minutes = _minutes(labelled, ctx) if labelled.minutes else []
-    sourced_reports = list(_reports(labelled.reports, agenda, ctx)) if labelled.reports else []
-    reports = tuple(report for _, report in sourced_reports)
-    papers = _with_report_titles(labelled.papers, sourced_reports)
+    papers = _with_report_titles(labelled.papers, labelled.reports, ctx) if labelled.reports else labelled.papers
     members = ctx.guarded(extract_membership, labelled.front, ctx) if "membership" in parts else None
     # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
     rag_tables = ctx.guarded(label_rag_tables, papers) if "rag_tables" in parts else None
+    reports = tuple(_reports(labelled.reports, agenda, status_test(rag_tables or ()), ctx)) if labelled.reports else ()
     planned = (ctx.guarded(label_work_plans, [paper], papers) for paper in papers if "work_plans" in parts)
     work_plans = [plan for plans in planned for plan in plans or ()]
     joins = joins_among(labelled.text_blocks())
@@ -66,8 +65,11 @@ def _minutes(labelled: LabelledPack, ctx: Context) -> list[models.Minutes]:
 
 
 def _reports(
-    labelled: Sequence[LabelledReport], agenda: Sequence[models.AgendaItem], ctx: Context
-) -> Iterator[tuple[LabelledReport, models.Report]]:
+    labelled: Sequence[LabelledReport],
+    agenda: Sequence[models.AgendaItem],
+    holds_status: Callable[[Table], bool],
+    ctx: Context,
+) -> Iterator[models.Report]:
     """Build each report, with the printed pages of its agenda item. The reports of one schedule share an item."""
     from agendaparse.extractors.reports import extract_report
 
@@ -77,18 +79,26 @@ def _reports(
     items: dict[int, str | None] = {}
     for source in labelled:
         part = replace(source.part, agenda_item=source.part.agenda_item or items.get(id(source.paper)))
-        report = ctx.guarded(extract_report, source.structure, part, source.appendix_tables, ctx)
+        own, appended = (
+            [one for one in tables if not holds_status(one.table)]
+            for tables in (source.structure.tables, source.appendix_tables)
+        )
+        report = ctx.guarded(extract_report, replace(source.structure, tables=own), part, appended, ctx)
         if report is not None:
             items[id(source.paper)] = report.agenda_item
-            yield source, report.model_copy(update={"pages": pages.get(number_key(report.agenda_item or ""))})
+            yield report.model_copy(update={"pages": pages.get(number_key(report.agenda_item or ""))})
 
 
-def _with_report_titles(
-    papers: Sequence[Paper], reports: Sequence[tuple[LabelledReport, models.Report]]
-) -> list[Paper]:
+def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledReport], ctx: Context) -> list[Paper]:
     """A paper that is one report and has no bookmark is named by the report's title."""
-    named = ((source.paper, report.title) for source, report in reports if source.part is source.paper)
-    titles = {id(paper): title for paper, title in named if title and not paper.bookmarked}
+    from agendaparse.extractors.reports import report_title
+
+    titles = {
+        id(one.paper): title
+        for one in reports
+        if one.part is one.paper and not one.paper.bookmarked
+        if (title := ctx.guarded(report_title, one.structure.title_block, one.paper))
+    }
     return revise_papers(
         papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper
     )

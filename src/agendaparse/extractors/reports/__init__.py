@@ -1,5 +1,5 @@
 """Build `Report` models from labelled reports."""
 
-from agendaparse.extractors.reports.extract import extract_report
+from agendaparse.extractors.reports.extract import extract_report, report_title
 
-__all__ = ["extract_report"]
+__all__ = ["extract_report", "report_title"]

@@ -28,7 +28,6 @@ from agendaparse.models.report import (
     Report,
     ReportParagraph,
 )
-from agendaparse.roles.rag import holds_status
 from agendaparse.roles.report.structure import BodyPart, DataTable, RecommendationText, ReportStructure, TitleBlock
 from agendaparse.split.paper import Paper
 
@@ -47,9 +46,9 @@ def extract_report(
         ctx: Cites the sources.
     """
     block = structure.title_block
-    tables = (extract_table(one, ctx) for one in (*structure.tables, *appendix_tables) if not holds_status(one.table))
+    tables = (extract_table(one, ctx) for one in (*structure.tables, *appendix_tables))
     return Report(
-        title=_title(block, paper),
+        title=report_title(block, paper),
         reference=block.reference,
         committee=block.committee,
         date=block.date,
@@ -93,7 +92,7 @@ def extract_report(
     )
 
 
-def _title(block: TitleBlock, paper: Paper) -> str | None:
+def report_title(block: TitleBlock, paper: Paper) -> str | None:
     """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
     if block.title or (block.site and not paper.bookmarked):
         return block.title or block.site

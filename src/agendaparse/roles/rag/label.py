@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
@@ -10,7 +10,7 @@ from agendaparse.document import Item, Role, RoleName, Table
 from agendaparse.roles.paper_like import PaperLike
 from agendaparse.roles.rag.legend import read_key
 from agendaparse.roles.rag.period import PeriodFinder
-from agendaparse.roles.rag.structure import RagStructure, read_structure
+from agendaparse.roles.rag.structure import RagStructure
 from agendaparse.roles.rag.tables import FoundRagTable, find_tables
 from agendaparse.roles.rag.totals import Totals, read_totals
 
@@ -39,9 +39,14 @@ class LabelledRagTable:
     sources: Sequence[Item]
 
 
-def holds_status(table: Table) -> bool:
-    """Whether a table is a RAG table or counts the statuses of one, and so is not an ordinary table."""
-    return bool(read_totals(table)) or read_structure(table) is not None
+def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
+    """Return a test of whether a table is in one of these or counts statuses, and so is not an ordinary table."""
+
+    def blocks_of(table: Table) -> Iterator[int]:  # a part that was cut from a table has the same blocks
+        return (id(block) for cell in table.cells for block in cell.blocks)
+
+    used = {block for one in found for part in one.sources if isinstance(part, Table) for block in blocks_of(part)}
+    return lambda table: not used.isdisjoint(blocks_of(table)) or bool(read_totals(table))
 
 
 def has_rag_table(paper: PaperLike) -> bool:
