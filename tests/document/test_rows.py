@@ -10,6 +10,8 @@ from agendaparse.document.rows import (
     group_into_columns,
     group_into_rows,
     in_one_column,
+    is_next_row,
+    printed_blocks,
     with_positions,
 )
 from tests.extractors.minutes.build import table
@@ -47,3 +49,14 @@ def test_a_table_without_geometry_has_the_same_rows_as_a_printed_one():
 @pytest.mark.parametrize(("height", "entry"), [(5, 0), (29, 0), (30, 1), (99, 2)])
 def test_the_entry_beside_a_height(height, entry):
     assert entry_beside([10, 30, 60], height) == entry
+
+
+@pytest.mark.parametrize(("y", "page", "is_next"), [(3, 1, False), (12, 1, True), (16, 1, False), (12, 2, False)])
+def test_the_next_row_is_lower_on_the_same_page_and_within_a_step(y, page, is_next):
+    assert is_next_row(cell("a", 0, 0), cell("b", 0, y, page), 1.5) is is_next
+
+
+def test_copies_and_tables_lead_to_the_printed_blocks_once():
+    source, grid = Block(text="Present"), table(["Ash", "Elm"])
+    items = [source.copy(), source.copy(), Block(table=grid), grid]
+    assert [block.text for block in printed_blocks(items)] == ["Present", "Ash", "Elm"]

@@ -12,21 +12,39 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from operator import attrgetter
-from typing import TypeVar
+from typing import NamedTuple, Protocol, TypeVar, cast
 
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document.blocks import Block, Cell, Item, Table
+from agendaparse.document.content import Run
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
+from agendaparse.document.texts import blocks_in
 
 T = TypeVar("T")
-Place = tuple[int, Box]
-"""A PDF page, and the box of a first line on it."""
 
 SAME_ROW = 0.5  # in line heights: the largest vertical offset between the cells of one row
 FIRST_LINE_PT = 14.0  # the height assumed for the first line of a paragraph, table or table cell
 GRID_COLUMN_PT, GRID_LINE_PT = 100.0, 10.0  # the grid on which text without geometry is placed
+
+
+class Placed(Protocol):
+    """Anything on one line of a page, such as a `Line` or a `TextCell`."""
+
+    @property
+    def page(self) -> int:
+        """Its PDF page."""
+
+    @property
+    def box(self) -> Box:
+        """Its bounding box."""
+
+
+class Place(NamedTuple):
+    """A PDF page, and the box of a first line on it."""
+
+    page: int
+    box: Box
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,17 +56,26 @@ class TextCell:
         page: Its PDF page; 0 if the source has none.
         box: Its bounding box, on the page or on the grid.
         block: The block that it is part of.
+        runs: Its runs, if it is part of a printed line.
     """
 
     text: str
     page: int
     box: Box
     block: Block
+    runs: Sequence[Run] = ()
+
+
+def printed_blocks(items: Iterable[Item]) -> list[Block]:
+    """Return the blocks of the layout that some tables and labelled blocks were made from, each once."""
+    originals = (item.table or item if isinstance(item, Block) else item for item in items)
+    found = (blocks_in([one]) if isinstance(one, Table) else one.sources or [one] for one in originals)
+    return list({id(block): block for blocks in found for block in blocks}.values())
 
 
 def printed_cells(block: Block) -> list[TextCell]:
     """Return the parts of a block's lines between wide gaps; none if its source has no geometry."""
-    return [TextCell(s.text, line.page, s.box, block) for line in block.lines for s in line.segments if s.text]
+    return [TextCell(s.text, line.page, s.box, block, s.runs) for line in block.lines for s in line.segments if s.text]
 
 
 def grid_cells(blocks: Iterable[tuple[Block, Position]]) -> Iterator[TextCell]:
@@ -76,22 +103,40 @@ def with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
             yield item, STANDALONE
 
 
-def group_into_rows(things: Iterable[T], place: Callable[[T], Place] = attrgetter("page", "box")) -> list[list[T]]:
+def group_into_rows(
+    things: Iterable[T], place: Callable[[T], Placed] = lambda one: cast("Placed", one)
+) -> list[list[T]]:
     """Group text cells, or anything else with a place, into rows: from the first page down, and from left to right."""
-    from_top = sorted(((place(one), one) for one in things), key=lambda one: (one[0][0], one[0][1].mid_y))
+    from_top = sorted(((place(one), one) for one in things), key=lambda one: (one[0].page, one[0].box.mid_y))
     rows = group_consecutive(from_top, lambda row, one: are_level(row[0][0], one[0]))
-    return [[thing for _, thing in sorted(row, key=lambda one: one[0][1].x0)] for row in rows]
+    return [[thing for _, thing in sorted(row, key=lambda one: one[0].box.x0)] for row in rows]
 
 
-def are_level(one: Place, other: Place) -> bool:
+def are_level(one: Placed, other: Placed) -> bool:
     """Whether two lines are in one row."""
-    (page, a), (other_page, b) = one, other
-    return page == other_page and abs(a.mid_y - b.mid_y) <= SAME_ROW * min(a.height, b.height)
+    a, b = one.box, other.box
+    return one.page == other.page and abs(a.mid_y - b.mid_y) <= SAME_ROW * min(a.height, b.height)
+
+
+def start_level(one: Block, other: Block) -> bool:
+    """Whether two blocks start in one row; false without geometry."""
+    return bool(one.lines and other.lines) and are_level(one.lines[0], other.lines[0])
+
+
+def is_next_row(upper: Placed, lower: Placed, max_step: float) -> bool:
+    """Whether a line is in the row under another, with their tops at most `max_step` line heights apart."""
+    a, b = upper.box, lower.box
+    return upper.page == lower.page and SAME_ROW * a.height < b.top - a.top <= max_step * a.height
+
+
+def follows_below(upper: Block, lower: Block, max_step: float) -> bool:
+    """Whether a block starts in the row under the last line of another; false without geometry."""
+    return bool(upper.lines and lower.lines) and is_next_row(upper.lines[-1], lower.lines[0], max_step)
 
 
 def top_of(page: int | None, box: Box) -> Place:
     """Return the place of the first line of a paragraph, table or table cell that fills a box."""
-    return page or 0, Box(box.x0, box.top, box.x1, box.top + FIRST_LINE_PT)
+    return Place(page or 0, Box(box.x0, box.top, box.x1, box.top + FIRST_LINE_PT))
 
 
 def entry_beside(tops: Sequence[float], height: float) -> int:
@@ -124,9 +169,14 @@ def group_into_columns(
     return sorted(columns, key=lambda column: box_of(column[0]).x0)
 
 
+def filled_cells(row: Iterable[Cell]) -> list[Cell]:
+    """Return the cells of a row that have text."""
+    return [cell for cell in row if cell.text]
+
+
 def filled_rows(rows: Iterable[Sequence[Cell]]) -> list[list[Cell]]:
     """Return the rows of a table without the cells and rows that have no text."""
-    return [cells for row in rows if (cells := [cell for cell in row if cell.text])]
+    return [cells for row in rows if (cells := filled_cells(row))]
 
 
 def visual_rows(table: Table) -> list[list[Cell]]:

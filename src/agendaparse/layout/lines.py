@@ -6,11 +6,12 @@ Tolerances are in ems (multiples of the font size) unless their name ends in `_P
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import pairwise
 from operator import attrgetter
 from statistics import median_low
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Box, Line, Run, Segment
 from agendaparse.grammar.text import SOFT_HYPHENS, normalise
 from agendaparse.layout.labels import is_label
@@ -229,6 +230,12 @@ def _segments_from(runs: list[Run], starts: Sequence[int]) -> list[Segment]:
     if not starts:
         return [_segment(runs[:])]
     return [_segment(runs[start:end]) for start, end in pairwise([0, *starts, len(runs)])]
+
+
+def cut_segment(segment: Segment, starts_cell: Callable[[list[Run], Run], bool]) -> list[Segment]:
+    """Split a segment where its words show a new cell. `starts_cell` gets the runs of the cell so far, and the next."""
+    groups = group_consecutive(segment.runs, lambda before, run: not starts_cell(before, run))
+    return [_segment(runs) for runs in groups] if len(groups) > 1 else [segment]
 
 
 def _segment(runs: list[Run]) -> Segment:

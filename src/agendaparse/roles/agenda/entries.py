@@ -13,7 +13,7 @@ from itertools import pairwise, zip_longest
 
 from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
-from agendaparse.document.rows import group_into_rows, top_of
+from agendaparse.document.rows import group_into_rows, start_level, top_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.meetings.venues import is_place
@@ -267,10 +267,7 @@ def _add_title(found: list[Block], block: Block, origin: Block) -> None:
 
 def side_by_side(number: Block, block: Block) -> bool:
     """Whether a number is on the line on which a block starts."""
-    a, b = number.first_line_box, block.first_line_box
-    if a is None or b is None:
-        return a is b
-    return number.pages[0] == block.pages[0] and abs(a.top - b.top) < a.height and b.x0 > a.x0
+    return (start_level(number, block) and block.left > number.left) or not (number.lines or block.lines)
 
 
 def _owner(found: Sequence[Block], part: Block) -> Block | None:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.document.blocks import lines_with
+from agendaparse.document.rows import follows_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.numbers.pages import find_page_range
@@ -43,16 +44,13 @@ def text_left(block: Block) -> float | None:
 
 def is_next_line(before: Block, block: Block) -> bool:
     """Whether a block is the next line of the previous one: same style, same edge, normal leading."""
-    a, b = (before.lines[-1].box if before.lines else None), block.first_line_box
-    if a is None or b is None or before.pages[-1] != block.pages[0]:
-        return False
-    if not 0 < b.top - a.top <= MAX_LEADING * max(a.height, 1.0):
+    if not follows_below(before, block, MAX_LEADING):
         return False
     if is_date_split(before.text, block.text):
         return True
     if line_style(before.lines[-1]) != line_style(block.lines[0]) or ends_clause(before.text):
         return False
-    left = text_left(before)
+    a, b, left = before.lines[-1].box, block.lines[0].box, text_left(before)
     edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}
     if left is not None:
         edges.add(round(left))

@@ -9,6 +9,7 @@ from itertools import pairwise, zip_longest
 from typing import NamedTuple
 
 from agendaparse.document import Block
+from agendaparse.document.rows import follows_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import (
@@ -208,10 +209,7 @@ def _heading_at(lines: Sequence[Block], *, english: bool) -> NamedBody | None:
 def _is_one_heading(lines: Sequence[Block]) -> bool:
     """Whether lines are in one style, close below each other, and none is a council's name."""
     for above, line in pairwise(lines):
-        a, b = above.first_line_box, line.first_line_box
-        if a is None or b is None or above.first_page != line.first_page or _style(line) != _style(above):
-            return False
-        if not 0 < b.top - a.top < MAX_HEADING_STEP * a.height:
+        if not follows_below(above, line, MAX_HEADING_STEP) or _style(line) != _style(above):
             return False
         if find_council_name(above.text) or is_council_name(line.text):
             return False

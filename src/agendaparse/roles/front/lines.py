@@ -7,7 +7,6 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import (
     Block,
     Box,
@@ -20,21 +19,20 @@ from agendaparse.document import (
     Role,
     RoleName,
     Run,
-    Segment,
 )
-from agendaparse.document.rows import in_one_column, with_positions
+from agendaparse.document.rows import follows_below, in_one_column, with_positions
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.meetings.agenda_words import is_supplement_heading
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.text_widths import GRID_FONT
-from agendaparse.layout.lines import text_of
+from agendaparse.layout.lines import cut_segment
 from agendaparse.roles.agenda import Agenda
 
 if TYPE_CHECKING:
     from agendaparse.roles.front.statements import FrontStatement
 
-MIN_STEP_LINES, MAX_STEP_LINES = 0.4, 3.2  # from the top of a line to the top of the next in its column
+MAX_STEP_LINES = 3.2  # from the top of a line to the top of the next in its column
 LABEL_GAP_EM = 0.5  # between words and the label of the next column
 ALIGNED_PT = 8.0  # by which the left edges or the centres of one column may differ
 RIGHT_ALIGNED_PT = 2.0
@@ -162,15 +160,9 @@ class FrontMatter:
         if box is None:
             return self.after(line) if line.position.table is None else self._below_in_table(line)
         centred = ESTIMATED_CENTRE_PT if line.style is not None and line.style.font == GRID_FONT else ALIGNED_PT
-        best, best_step = None, float("inf")
-        for other in self.lines:
-            if other.lines and other.first_page == line.first_page:
-                other_box = other.lines[0].box
-                step = other_box.top - box.top
-                is_next = MIN_STEP_LINES * box.height < step <= MAX_STEP_LINES * box.height and step < best_step
-                if is_next and _same_column(box, other_box, centred):
-                    best, best_step = other, step
-        return best
+        lower = (one for one in self.lines if follows_below(line, one, MAX_STEP_LINES))
+        in_column = (one for one in lower if _same_column(box, one.lines[0].box, centred))
+        return min(in_column, key=lambda one: one.lines[0].box.top, default=None)
 
     def _below_in_table(self, line: Block) -> Block | None:
         """The next line of a cell without geometry, or else the first line of the cell under it."""
@@ -192,10 +184,7 @@ class FrontMatter:
 
 def is_directly_below(above: Block, line: Block) -> bool:
     """Whether a line is directly under another."""
-    a, b = above.first_line_box, line.first_line_box
-    if a is None or b is None or above.first_page != line.first_page or abs(a.x0 - b.x0) > ALIGNED_PT:
-        return False
-    return 0 < b.top - a.top <= MAX_STEP_LINES / 2 * a.height
+    return follows_below(above, line, MAX_STEP_LINES / 2) and abs(above.left - line.left) <= ALIGNED_PT
 
 
 def _same_column(box: Box, other: Box, centred: float) -> bool:
@@ -281,7 +270,7 @@ def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     text = f"{block.label} {block.text}" if block.label else block.text
     parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]
     for line in block.lines:
-        segments = [part for segment in line.segments for part in _cut_at_labels(segment)]
+        segments = [part for segment in line.segments for part in cut_segment(segment, _starts_contact_label)]
         parts += [(one.text, [line if len(segments) == 1 else Line(line.page, [one])]) for one in segments]
     for text, lines in parts:
         if text:
@@ -291,18 +280,9 @@ def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
             yield copy
 
 
-def _cut_at_labels(segment: Segment) -> list[Segment]:
-    """Split a segment before the label of an adjacent column ("Town Hall, Tel:")."""
-    if len(segment.runs) < 2 or ":" not in segment.text:
-        return [segment]
-    groups = group_consecutive(segment.runs, lambda group, run: not _starts_contact_label(group[-1], run))
-    if len(groups) < 2:
-        return [segment]
-    return [Segment(text_of(runs), Box.around(run.box for run in runs), runs) for runs in groups]
-
-
-def _starts_contact_label(before: Run, run: Run) -> bool:
-    is_separate = run.box.x0 - before.box.x1 > LABEL_GAP_EM * run.style.size
+def _starts_contact_label(before: Sequence[Run], run: Run) -> bool:
+    """Whether a run is the label of an adjacent column: "Town Hall, Tel:"."""
+    is_separate = run.box.x0 - before[-1].box.x1 > LABEL_GAP_EM * run.style.size
     return is_separate and run.text.rstrip().endswith(":") and is_contact_line(run.text.strip())
 
 

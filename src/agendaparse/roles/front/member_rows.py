@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block
-from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column
+from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, is_next_row
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
@@ -62,8 +62,7 @@ def _join_wrapped(segments: Sequence[TextCell]) -> list[TextCell]:
 
 def _is_below(segment: TextCell, above: TextCell) -> bool:
     """Whether a segment is on the next line of the same column, allowing for a hanging indent."""
-    step = segment.box.top - above.box.top
-    if segment.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
+    if not is_next_row(above, segment, MAX_WRAP_STEP):
         return False
     if not segment.block.lines:
         return segment.block.position == above.block.position and not segment.block.sources[0].bullet

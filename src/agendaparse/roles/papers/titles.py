@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from itertools import islice, takewhile
 
 from agendaparse.document import Block, PageLayout, Table
+from agendaparse.document.rows import filled_cells
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
@@ -65,7 +66,7 @@ def _plain_title(page: PageLayout, blocks: Sequence[Block]) -> str | None:
     if appendix is not None or not isinstance(first, Table):
         return appendix
     if first.ruled:
-        cells = [cell for cell in first.rows[0] if cell.text]
+        cells = filled_cells(first.rows[0])
         text = cells[0].text if len(cells) == 1 and cells[0].colspan == first.width > 1 else ""
         return text if 0 < text.count(" ") < MAX_TITLE_WORDS and _may_be_title(text) else None
     emphasised = (one for one in blocks if one.style and (one.bold or one.style.size >= DISPLAY_SIZE_PT))

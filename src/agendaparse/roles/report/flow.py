@@ -7,7 +7,8 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Line, Position, Table
 from agendaparse.document.position import GridKind
-from agendaparse.document.rows import are_level, entry_beside
+from agendaparse.document.rows import entry_beside, filled_cells, start_level
+from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import split_merged_sections
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
@@ -111,7 +112,7 @@ class _FlowBuilder:
         self.row += 1
         if (numbered := _numbered_paragraphs(cells)) is not None:
             for number, source in numbered:
-                position = Position(row=self.row, grid=kind, number_left=_left_edge(cells))
+                position = Position(row=self.row, grid=kind, number_left=filled_cells(cells)[0].blocks[0].number_left)
                 self.flow.append(replace(working_copy(source, position), label=number))
                 self.row += 1
             return
@@ -177,7 +178,7 @@ def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:
 
 def _framed_heading(table: Table) -> Block | None:
     """The heading that is all a table holds, or None."""
-    blocks = [block for cells in table.rows for cell in cells for block in cell.blocks if block.text]
+    blocks = [block for block in blocks_in([table]) if block.text]
     short = len(blocks) == 1 and blocks[0].bold and blocks[0].word_count <= _MAX_FRAMED_HEADING_WORDS
     return blocks[0] if short and _FRAMED_HEADING.fullmatch(blocks[0].text) else None
 
@@ -211,7 +212,7 @@ def _with_merged_lines_split(flow: Flow) -> Flow:
 
 def _one_row_per_label(row: list[Cell]) -> list[list[Cell]]:
     """Split a row whose first cell has several labels below each other, with their values level in the second."""
-    filled = [cell for cell in row if cell.text]
+    filled = filled_cells(row)
     labels, *values = [[line for block in cell.blocks for line in block.lines] for cell in filled] or [[]]
     if len(values) != 1 or len(labels) < 2 or any(label_field(line.text) is None for line in labels):
         return [row]
@@ -232,7 +233,7 @@ def _cell_with(cell: Cell, lines: list[Line]) -> Cell:
 
 def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]] | None:
     """Pair the paragraphs of a cell with the numbers at their height in the cell before; None for any other row."""
-    filled = [cell for cell in cells if cell.text]
+    filled = filled_cells(cells)
     if len(filled) != 2 or len(filled[0].blocks) < 2:
         return None
     numbers = [(block.label or block.text, block) for block in _cell_blocks(filled[0])]
@@ -242,19 +243,9 @@ def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]
     if len(numbers) == len(paragraphs):
         return [(number, block) for (number, _), block in zip(numbers, paragraphs, strict=True)]
     return [
-        (next((number for number, source in numbers if _start_level(source.lines, block.lines)), block.label), block)
+        (next((number for number, source in numbers if start_level(source, block)), block.label), block)
         for block in paragraphs
     ]
-
-
-def _start_level(one: Sequence[Line], other: Sequence[Line]) -> bool:
-    """Whether two paragraphs start at the same height."""
-    return bool(one and other) and are_level((one[0].page, one[0].box), (other[0].page, other[0].box))
-
-
-def _left_edge(cells: Sequence[Cell]) -> float | None:
-    lines = next((cell.blocks[0].lines for cell in cells if cell.text), [])
-    return lines[0].box.x0 if lines else None
 
 
 def _is_number_of(number: Block, block: Block) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block, Table
+from agendaparse.document.rows import follows_below
 from agendaparse.grammar.names.posts import has_job_word, split_name_and_post
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, rows_of, section_kind_of
@@ -14,6 +15,7 @@ from agendaparse.roles.report.label_grid import Cells, mark_labels
 from agendaparse.roles.report.title_block.extent import starts_margin_headings
 
 _SAME_EDGE_PT = 5.0
+_MAX_LINE_STEP = 1.5  # in line heights, between the lines of one label
 _VALUE_INDENT_PT = 50.0  # from the left edge of the labels to that of their values, at least
 _MAX_ITEMS = 60  # of a title block
 _MAX_VALUE_WORDS = 30  # a longer paragraph starts the body
@@ -119,10 +121,9 @@ def _continued_cell(above: Cells, row: Sequence[Block], value_edge: float | None
 
 def _completes_label(above: Block, block: Block) -> bool:
     """Whether a line has the rest of the label directly above it: "Corporate Plan" / "Priority Area:"."""
-    if above.text.endswith((":", "?")) or not block.text.endswith((":", "?")) or not (above.lines and block.lines):
+    if above.text.endswith((":", "?")) or not block.text.endswith((":", "?")):
         return False
-    upper, lower = above.lines[-1].box, block.lines[0].box
-    return abs(lower.x0 - upper.x0) < _SAME_EDGE_PT and 0 <= lower.top - upper.bottom < upper.height / 2
+    return follows_below(above, block, _MAX_LINE_STEP) and abs(block.left - above.lines[-1].box.x0) < _SAME_EDGE_PT
 
 
 def _names_another_person(above: Block, block: Block) -> bool:

@@ -5,14 +5,21 @@ Layout joins lines into paragraphs and may join a column of names or labels wron
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.position import STANDALONE
-from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, with_positions
-from agendaparse.document.texts import blocks_in, sources_of
+from agendaparse.document.rows import (
+    TextCell,
+    grid_cells,
+    group_into_rows,
+    in_one_column,
+    printed_blocks,
+    printed_cells,
+    with_positions,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import name_shaped
@@ -86,33 +93,30 @@ class ListRow:
 
 def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
     """The rows as they are printed, without paragraph numbers; none if the source has no geometry."""
-    segments = _printed_segments(blocks)
-    is_bold = {id(printed): bold for printed, bold in segments}
+    numbers = {block.label for block in blocks if _is_numbered(block)}
+    cells = (cell for source in printed_blocks(blocks) for cell in _without_number(printed_cells(source), numbers))
     rows: list[ListRow] = []
     above: TextCell | None = None
-    for row in group_into_rows(printed for printed, _ in segments):
-        spans = [ListSpan(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
+    for row in group_into_rows(cells):
         first = row[0]
         gap = first.box.top - above.box.bottom if above is not None and above.page == first.page else 0.0
-        spaced = gap > PARAGRAPH_GAP * first.box.height
-        rows.append(ListRow(_without_fillers(_join_justified_words(spans)), spaced))
+        spans = _without_fillers(_join_justified_words([_printed_span(cell) for cell in row]))
+        rows.append(ListRow(spans, spaced=gap > PARAGRAPH_GAP * first.box.height))
         above = first
     return [row for row in rows if row.spans]
 
 
-def _printed_segments(blocks: Sequence[Block]) -> list[tuple[TextCell, bool]]:
-    """Each segment that some blocks were printed in, without a paragraph number, and whether it is bold."""
-    numbers = {block.label for block in blocks if _is_numbered(block)}
-    segments: dict[int, tuple[TextCell, bool]] = {}  # by segment, because blocks can share a source
-    for source in _page_blocks(blocks):
-        for line in source.lines:
-            for segment in line.segments:
-                first_word, _, rest = segment.text.partition(" ")
-                is_number = first_word in numbers and segment is source.lines[0].segments[0]
-                if text := rest if is_number else segment.text:
-                    bold = source.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
-                    segments.setdefault(id(segment), (TextCell(text, line.page, segment.box, source), bold))
-    return list(segments.values())
+def _without_number(cells: list[TextCell], numbers: Container[str | None]) -> list[TextCell]:
+    """The cells of a block without the paragraph number that the first starts with."""
+    number, _, rest = cells[0].text.partition(" ") if cells else ("", "", "")
+    if number not in numbers:
+        return cells
+    return [replace(cells[0], text=rest), *cells[1:]] if rest else cells[1:]
+
+
+def _printed_span(cell: TextCell) -> ListSpan:
+    bold = cell.block.underlined or all(run.style.bold for run in cell.runs if run.text.strip(" :-–"))
+    return ListSpan(cell.text, cell.box.x0, cell.box.x1, (cell.block,), bold)
 
 
 def cell_rows(blocks: Sequence[Block], tables: Iterable[Table]) -> list[ListRow]:
@@ -123,8 +127,7 @@ def cell_rows(blocks: Sequence[Block], tables: Iterable[Table]) -> list[ListRow]
         tables: The tables of the paper. Blocks outside them get a row each.
     """
     positions = {id(block): position for block, position in with_positions(tables)}
-    sources = {id(one): one for one in _page_blocks(blocks) if one.text}  # blocks can share a source
-    placed = [(one, positions.get(identity, STANDALONE)) for identity, one in sources.items()]
+    placed = [(one, positions.get(id(one), STANDALONE)) for one in printed_blocks(blocks) if one.text]
     rows: list[ListRow] = []
     last = STANDALONE
     for cells in group_into_rows(grid_cells(placed)):
@@ -143,12 +146,6 @@ def _is_numbered(block: Block) -> bool:
     """Whether a block has a paragraph number. A capital letter may be an initial or an attendance mark."""
     number = block.numeral
     return number is not None and not (number.isalpha() and (number.isupper() or number == block.label))
-
-
-def _page_blocks(blocks: Sequence[Block]) -> Iterator[Block]:
-    """The sources of some blocks as layout returned them, including the blocks in data tables."""
-    for block in blocks:
-        yield from blocks_in([block.table]) if block.table is not None else sources_of([block]) or [block]
 
 
 def with_initial(block: Block) -> str:

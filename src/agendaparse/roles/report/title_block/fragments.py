@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from agendaparse.consecutive import group_consecutive
-from agendaparse.document import Block, Box, Line, Run, Table
+from agendaparse.document import Block, Box, Line, Run
 from agendaparse.document.blocks import Segment
-from agendaparse.document.rows import group_into_rows
+from agendaparse.document.rows import group_into_rows, is_next_row, printed_blocks
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
+from agendaparse.layout.lines import cut_segment, text_of
 from agendaparse.roles.report.flow_blocks import Flow
 
 ALIGNMENT_PT = 4.0
@@ -64,16 +65,10 @@ class Fragment:
 
     def wraps_to(self, below: Fragment) -> bool:
         """Whether another fragment is on the next line of this one's column, at single spacing and in the same size."""
-        last, first = self.lines[-1].box, below.lines[0].box
-        if first.mid_y < last.bottom or abs(self.size - below.size) > 1:
-            return False
-        close = first.top - last.bottom < _LINE_GAP * self.size or below.blocks[0] is self.blocks[-1]
-        return (
-            close
-            and first.x0 < last.x1
-            and last.x0 < first.x1
-            and first.top - last.bottom < _MAX_GAP_IN_BLOCK * self.size
-        )
+        last, first = self.lines[-1], below.lines[0]
+        gap = _MAX_GAP_IN_BLOCK if below.blocks[0] is self.blocks[-1] else _LINE_GAP
+        is_next = is_next_row(last, first, 1 + gap * self.size / max(last.box.height, 1.0))
+        return is_next and last.box.overlap_x(first.box) > 0 and abs(self.size - below.size) <= 1
 
     def to_block(self) -> Block:
         """The fragment as a block of the flow."""
@@ -89,27 +84,22 @@ class Fragment:
 
 def fragments_of(head: Flow) -> list[Fragment]:
     """Cut the items of a title block into one-line fragments, in reading order; none unless all are on one page."""
-    blocks: dict[int, Block] = {}
-    for item in head:
-        sources = [block for cell in item.cells for block in cell.blocks] if isinstance(item, Table) else item.sources
-        blocks.update((id(block), block) for block in sources if block.text or block.label)
-    if not all(block.lines for block in blocks.values()):
+    blocks = [block for block in printed_blocks(head) if block.text or block.label]
+    if not all(block.lines for block in blocks) or len({line.page for block in blocks for line in block.lines}) != 1:
         return []
-    if len({line.page for block in blocks.values() for line in block.lines}) != 1:
-        return []
-    found = [Fragment([part], [block]) for block in blocks.values() for line in block.lines for part in _cut(line)]
+    found = [Fragment([part], [block]) for block in blocks for line in block.lines for part in _cut(line)]
     return in_reading_order([fragment for fragment in found if fragment.text])
 
 
 def in_reading_order(fragments: Sequence[Fragment]) -> list[Fragment]:
     """Sort fragments by their first lines: top to bottom, and left to right where they are level."""
-    rows = group_into_rows(fragments, lambda one: (one.lines[0].page, one.lines[0].box))
+    rows = group_into_rows(fragments, lambda one: one.lines[0])
     return [fragment for row in rows for fragment in row]
 
 
 def _cut(line: Line) -> list[Line]:
     """Cut a line at the gaps beside labels, dates and item numbers. Other gaps come from tabs and justified text."""
-    segments = (part for unsplit in line.segments if unsplit.text for part in _split_after_label(unsplit))
+    segments = (part for unsplit in line.segments if unsplit.text for part in cut_segment(unsplit, _starts_value))
     return [Line(line.page, group) for group in group_consecutive(segments, _is_in_fragment)]
 
 
@@ -126,16 +116,12 @@ def _starts_field(text: str) -> bool:
     return (label is not None and label.marked) or line_kind(text) in ("date", "item")
 
 
-def _split_after_label(segment: Segment) -> list[Segment]:
-    """Split a label from its value where only the padding of two borderless cells separates them."""
-    runs = [run for run in segment.runs if run.text.strip()]
-    for index in range(1, min(len(runs), _MAX_LABEL_RUNS + 1)):
-        gap = runs[index].box.x0 - runs[index - 1].box.x1
-        label = _normalised_text(runs[:index])
-        if gap > _CELL_GAP * runs[index].style.size and segment.text.startswith(label) and label_field(label):
-            parts = ((label, runs[:index]), (segment.text[len(label) :].strip(), runs[index:]))
-            return [replace(segment, text=text, runs=own, box=Box.around([r.box for r in own])) for text, own in parts]
-    return [segment]
+def _starts_value(before: Sequence[Run], run: Run) -> bool:
+    """Whether only the padding of two borderless cells separates a run from its label."""
+    words = [one for one in before if one.text.strip()]
+    if not 0 < len(words) <= _MAX_LABEL_RUNS or not run.text.strip():
+        return False
+    return run.box.x0 - words[-1].box.x1 > _CELL_GAP * run.style.size and label_field(text_of(before)) is not None
 
 
 def _normalised_text(runs: Sequence[Run]) -> str:

@@ -11,6 +11,7 @@ from itertools import zip_longest
 from typing import NamedTuple
 
 from agendaparse.document import Block
+from agendaparse.document.rows import follows_below
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.labels import label_field
@@ -54,6 +55,7 @@ _WITH_DATE_BONUS = 1.0
 _MAX_TITLE_WORDS = 40
 _SITE_SCORE = 2.8  # what a line must beat if the site of an application can name the report
 _EDGE_PT = 4.0
+_MAX_LINE_STEP = 2.0  # in line heights, between the lines of a title
 
 
 class ChosenLines(NamedTuple):
@@ -164,14 +166,9 @@ def _overlap(one: str, other: str) -> float:
 
 
 def _continues_title(above: Block, line: Block) -> bool:
-    if (
-        not above.lines
-        or line.first_line_box is None
-        or line.emphasis != above.emphasis
-        or line.position.row != above.position.row + 1
-    ):
+    is_next = line.position.row == above.position.row + 1 and follows_below(above, line, _MAX_LINE_STEP)
+    if not is_next or line.emphasis != above.emphasis:
         return False
-    a, b = above.lines[-1].box, line.first_line_box
-    aligned = abs(a.x1 - b.x1) < _EDGE_PT or abs((a.x0 + a.x1) - (b.x0 + b.x1)) < 2 * _EDGE_PT
-    adjacent = b.top <= a.bottom + a.height
-    return aligned and adjacent and abs(a.x0 - b.x0) >= _EDGE_PT and line_kind(line.text) in ("subject", "person")
+    a, b = above.lines[-1].box, line.lines[0].box
+    aligned = abs(a.x1 - b.x1) < _EDGE_PT or abs(a.mid_x - b.mid_x) < _EDGE_PT
+    return aligned and abs(a.x0 - b.x0) >= _EDGE_PT and line_kind(line.text) in ("subject", "person")
