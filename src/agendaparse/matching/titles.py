@@ -54,11 +54,14 @@ def terms_of(text: str | None) -> Terms:
 
 def term_list(text: str) -> list[str]:
     """Return the terms of a text in order; see `terms_of`."""
-    tokens = _TOKEN.findall(_CENTURY.sub(r"\1 \2", fold(text)))
-    return [term for token in tokens if (term := _term(token))]
+    return [term for word in fold(text).split() for term in _terms_in_word(word)]
 
 
 @lru_cache(maxsize=65_536)
+def _terms_in_word(word: str) -> tuple[str, ...]:
+    return tuple(filter(None, map(_term, _TOKEN.findall(_CENTURY.sub(r"\1 \2", word)))))
+
+
 def _term(token: str) -> str | None:
     if token.isdecimal():
         return token.lstrip("0") or None

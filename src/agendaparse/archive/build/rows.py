@@ -58,6 +58,11 @@ def tables_of(pack: models.AgendaPack, context: MeetingContext | None = None) ->
     return {name: to_arrow(name, rows) for name, rows in rows_of(pack, context).items() if rows}
 
 
+def meeting_rows(pack: models.AgendaPack, context: MeetingContext) -> list[Row]:
+    """Return the rows of `meetings` for the pack as a whole, without those of its minutes."""
+    return _add_meeting(RowNode.of_pack(pack, context), pack).rows["meetings"]
+
+
 def file_columns(pack: models.AgendaPack, context: MeetingContext) -> Row:
     """Return the columns of `files` that come from the parsed pack and its meeting."""
     source, quality = pack.source, pack.quality
@@ -84,6 +89,12 @@ def to_arrow(table: str, rows: Sequence[Row]) -> pa.Table:
     schema = TABLES[table].schema
     columns = [pa.array([row.get(field.name) for row in rows], field.type) for field in schema]
     return pa.Table.from_arrays(columns, schema=schema)
+
+
+def with_column(table: pa.Table, column: str, values: pa.ChunkedArray) -> pa.Table:
+    """Return a table with other values in a column."""
+    index = table.schema.get_field_index(column)
+    return table.set_column(index, table.schema.field(index), values)
 
 
 def _under_item_of(

@@ -28,6 +28,7 @@ from agendaparse.archive.storage.migrations import read_pack, read_part, read_ra
 Parts = dict[str, list[pa.Table]]
 
 _BATCH_ROWS = 2000  # that are converted to Arrow together, because each conversion has a fixed cost
+MERGED_ROWS = 20_000  # of a chunk that replaces several, because each part has a fixed cost too; 64 papers have as many
 
 LINKED_COLUMNS = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
 """Columns of `files` that may come from other papers of the same council."""
@@ -116,17 +117,36 @@ def select_files(catalogue: Catalogue, condition: pc.Expression) -> dict[str, li
     return {chunk: rows for chunk, part in parts if (rows := part.filter(condition).to_pylist())}
 
 
-def rewrite_chunk(
+def rewrite_chunks(
     catalogue: Catalogue,
-    chunk: str,
+    chunks: Iterable[str],
     change: Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]],
     run: str | None = None,
 ) -> None:
-    """Replace a chunk with what a function makes of its tables, unless that is the same."""
-    before = {name: _full_part(catalogue.store, name, chunk) for name in catalogue.chunks[chunk].tables}
-    after = change(before)
-    if any(not table.equals(before[name]) for name, table in after.items()):
-        commit_tables(catalogue.store, new_chunk(), {name: [table] for name, table in after.items()}, [chunk], run)
+    """Replace chunks with what a function makes of their tables, unless that is the same. Small ones are merged."""
+    for group in _merged(catalogue, chunks):
+        parts: Parts = {}
+        for chunk in group:
+            for name in catalogue.chunks[chunk].tables:
+                parts.setdefault(name, []).append(_full_part(catalogue.store, name, chunk))
+        before = {name: pa.concat_tables(one, promote_options="default").combine_chunks() for name, one in parts.items()}
+        after = change(before)
+        if any(name not in before or not table.equals(before[name]) for name, table in after.items()):
+            commit_tables(catalogue.store, new_chunk(), {name: [table] for name, table in after.items()}, group, run)
+
+
+def _merged(catalogue: Catalogue, chunks: Iterable[str]) -> list[list[str]]:
+    """Group consecutive chunks that are small enough to be one."""
+    groups: list[list[str]] = []
+    room = 0
+    for chunk in sorted(chunks):
+        rows = sum(catalogue.chunks[chunk].tables.values())
+        if rows > room:
+            groups.append([])
+            room = MERGED_ROWS
+        groups[-1].append(chunk)
+        room -= rows
+    return groups
 
 
 def _previous_rows(store: Store, chunks: Iterable[str]) -> dict[str, Row]:

@@ -9,6 +9,7 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.build.rows import with_column
 from agendaparse.archive.linking.items import ItemLink, LinkedItems
 from agendaparse.archive.names import ID_HASH_CHARS
 
@@ -75,7 +76,7 @@ def _with_persons(name: str, tables: Mapping[str, pa.Table]) -> pa.Table:
     for column, part in _PERSON_COLUMNS[name].items():
         mentions = people.filter(pc.field("part") == part if part else pc.field("part") != "substituted")
         found = pc.index_in(table["id"], value_set=mentions["record"].combine_chunks())
-        table = _with_column(table, column, mentions["person_id"].take(found))
+        table = with_column(table, column, mentions["person_id"].take(found))
     return table
 
 
@@ -89,9 +90,4 @@ def _updated(table: pa.Table, column: str, keys: pa.ChunkedArray, values: Mappin
         return table
     found = pc.index_in(keys, value_set=pa.array(known, pa.string()))
     new = pa.array([values[key] for key in known], pa.string()).take(found)
-    return _with_column(table, column, pc.if_else(pc.is_valid(found), new, table[column]))
-
-
-def _with_column(table: pa.Table, column: str, values: pa.ChunkedArray) -> pa.Table:
-    index = table.schema.get_field_index(column)
-    return table.set_column(index, table.schema.field(index), values)
+    return with_column(table, column, pc.if_else(pc.is_valid(found), new, table[column]))

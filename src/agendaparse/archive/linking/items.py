@@ -8,11 +8,10 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.meeting_context import context_of_file
-from agendaparse.archive.build.rows import file_columns
 from agendaparse.archive.build.urls import with_url
 from agendaparse.archive.build.writer import LINKED_COLUMNS
 from agendaparse.archive.linking.files import Meeting
+from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import Member
 from agendaparse.archive.names import ID_HASH_CHARS, meeting_key
 from agendaparse.archive.storage.folder import Store
@@ -44,14 +43,14 @@ class LinkedItems:
         records: Pack → path of a record in its JSON → its item.
         published: The packs for which `records` has every link, apart from those of minutes of other meetings.
         files: Id of a file → its columns `item_id`, `item_evidence` and `url`.
-        moved: Id of a file → its new row, if its meeting has changed and its records must be written again.
+        moves: The files whose council, meeting or agenda item has changed.
     """
 
     items: list[Row] = field(default_factory=list)
     records: dict[str, dict[str, ItemLink]] = field(default_factory=lambda: defaultdict(dict))
     published: set[str] = field(default_factory=set)
     files: dict[str, Row] = field(default_factory=dict)
-    moved: dict[str, Row] = field(default_factory=dict)
+    moves: Moves = field(default_factory=Moves)
 
     def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member]) -> None:
         """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
@@ -80,11 +79,8 @@ class LinkedItems:
         if member.file.is_duplicate:
             return
         self.published.add(pack.source.sha256)
-        new = row | _meeting_columns(meeting, member, pack, match)
-        new |= attached if not (pack.meeting or pack.minutes) else {}
-        new |= file_columns(pack, context_of_file(pack, new))
-        if new != row:
-            self.moved[row["id"]] = new
+        columns = _meeting_columns(meeting, member, pack, match)
+        self.moves.add(row, columns if pack.meeting or pack.minutes else columns | attached, pack)
 
 
 def _load(store: Store, member: Member) -> AgendaPack | None:

@@ -11,13 +11,14 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.rows import to_arrow
-from agendaparse.archive.build.writer import commit_tables, rewrite_chunk, write_chunk
+from agendaparse.archive.build.writer import commit_tables, rewrite_chunks, write_chunk
 from agendaparse.archive.linking.copies import find_copies
 from agendaparse.archive.linking.documents import find_links
 from agendaparse.archive.linking.files import Meeting, read_files, rows_in
 from agendaparse.archive.linking.ids import Ids
 from agendaparse.archive.linking.items import LinkedItems
 from agendaparse.archive.linking.matters import find_matters
+from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import Member, digest, place_files
 from agendaparse.archive.linking.state import LinkState
@@ -60,22 +61,22 @@ def update_links(store: Store, run: str | None = None, *, aliases: Aliases | Non
     items = LinkedItems()
     for meeting, members in changed.items():
         items.add_meeting(store, meeting, members)
-    _move_files(store, changed, items.moved, run)
+    _rebuild_files(store, changed, items.moves.rebuilt, run)
 
     catalogue = load_catalogue(store)
     unchanged = digests.keys() - {meeting.id for meeting in changed}
     stored_items = _stored(catalogue, "items")
     item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
     packs = _packs_of(changed.values())
-    added = packs if only_added and not _moves_linked_files(changed, items.moved, new_chunks) else None
-    persons = _update_persons(catalogue, added, aliases, run)
-    _update_documents(catalogue, added, run)
+    added = set(packs) if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
+    persons = _update_persons(catalogue, items.moves, added, aliases, run)
 
     ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
     rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
     packs |= _packs_of(members for meeting, members in groups.items() if meeting.id in rejoined)
-    for chunk in sorted(persons.chunks.union(_holding(catalogue, packs).chunks)):
-        rewrite_chunk(catalogue, chunk, ids.fill, run)
+    outdated = persons.chunks.union(_holding(catalogue, packs).chunks)
+    rewrite_chunks(catalogue, outdated, lambda tables: ids.fill(items.moves.apply(tables)), run)
+    _update_documents(load_catalogue(store), added, run)
     _update_table(catalogue, "items", stored_items, item_rows, run)
     check_token(store, run)
     catalogue = load_catalogue(store)
@@ -87,14 +88,14 @@ def _packs_of(groups: Iterable[list[Member]]) -> set[str]:
     return {member.file.row["pack"] for members in groups for member in members}
 
 
-def _moves_linked_files(groups: Groups, moved: Collection[str], new_chunks: Collection[str]) -> bool:
+def _moves_linked_files(groups: Groups, moved: Moves, new_chunks: Collection[str]) -> bool:
     """Whether a file that an earlier run linked leaves its council or meeting, whose links then change too."""
     files = (member.file for members in groups.values() for member in members)
     return any(file.row["id"] in moved and file.chunk not in new_chunks for file in files)
 
 
-def _move_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: str | None) -> None:
-    """Build the rows of the files whose council, meeting or agenda item has changed again, from their JSON."""
+def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: str | None) -> None:
+    """Build the rows of some moved files again, from their JSON."""
     by_chunk: dict[str, list[Row]] = defaultdict(list)
     for member in (member for members in groups.values() for member in members if member.published):
         if row := moved.get(member.file.row["id"]):
@@ -123,9 +124,13 @@ def _meeting_of(item: Row) -> str:
     return str(item["id"].rpartition("|")[0])
 
 
-def _update_persons(catalogue: Catalogue, packs: set[str] | None, aliases: Aliases, run: str | None) -> LinkedPersons:
+def _update_persons(
+    catalogue: Catalogue, moves: Moves, packs: set[str] | None, aliases: Aliases, run: str | None
+) -> LinkedPersons:
     """Update `persons` for the surnames in some packs, or for all."""
-    persons, stored = link_persons(catalogue, packs, aliases), _stored(catalogue, "persons")
+    people = map(moves.relabel, read_parts(catalogue, "people"))
+    persons = link_persons(dict(zip(catalogue.chunks_with("people"), people, strict=True)), packs, aliases)
+    stored = _stored(catalogue, "persons")
     kept = [row for row in stored if packs is not None and namesakes_key(row, aliases) not in persons.resolved]
     _update_table(catalogue, "persons", stored, [*kept, *persons.rows], run)
     return persons

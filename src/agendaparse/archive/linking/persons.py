@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 
 import pyarrow as pa
@@ -13,8 +13,6 @@ from agendaparse.archive.build.collect import Row
 from agendaparse.archive.people import Aliases, namesakes_key, resolve_people, stated_names
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.persons import ArchivedPerson, Mention
-from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import read_part
 
 Namesakes = tuple[str, str]
 """A council and a surname. People are resolved within these."""
@@ -37,11 +35,14 @@ class LinkedPersons:
     chunks: set[str] = field(default_factory=set)
 
 
-def link_persons(catalogue: Catalogue, packs: Collection[str] | None, aliases: Aliases) -> LinkedPersons:
-    """Resolve every mention of the surnames that some packs have, or all mentions if `packs` is None."""
+def link_persons(parts: Mapping[str, pa.Table], packs: Collection[str] | None, aliases: Aliases) -> LinkedPersons:
+    """Resolve every mention of the surnames that some packs have, or all mentions if `packs` is None.
+
+    `parts` has the rows of `people` by chunk.
+    """
     found = LinkedPersons()
     groups: dict[Namesakes, list[tuple[str, Row]]] = defaultdict(list)
-    for chunk, row in _mentions(catalogue, packs, aliases):
+    for chunk, row in _mentions(parts, packs, aliases):
         groups[namesakes_key(row, aliases)].append((chunk, row))
     for key, rows in groups.items():
         mentions = [from_row(Mention, row, {}) for _, row in rows]
@@ -56,13 +57,13 @@ def link_persons(catalogue: Catalogue, packs: Collection[str] | None, aliases: A
     return found
 
 
-def _mentions(catalogue: Catalogue, packs: Collection[str] | None, aliases: Aliases) -> Iterator[tuple[str, Row]]:
+def _mentions(
+    parts: Mapping[str, pa.Table], packs: Collection[str] | None, aliases: Aliases
+) -> Iterator[tuple[str, Row]]:
     """The rows of `people` with the surnames that some packs have in their councils, each with its chunk."""
-    store, chunks = catalogue.store, catalogue.chunks_with("people")
     if packs is None:
-        yield from ((chunk, row) for chunk in chunks for row in read_part(store, "people", chunk).to_pylist())
+        yield from ((chunk, row) for chunk, part in parts.items() for row in part.to_pylist())
         return
-    parts = {chunk: read_part(store, "people", chunk, ("pack", "council", "name")) for chunk in chunks}
     in_packs = pc.field("pack").isin(pa.array(sorted(packs), pa.string()))
     wanted = {namesakes_key(row, aliases) for part in parts.values() for row in part.filter(in_packs).to_pylist()}
     for chunk, part in parts.items():
@@ -73,7 +74,7 @@ def _mentions(catalogue: Catalogue, packs: Collection[str] | None, aliases: Alia
             if row["council"] is None or namesakes_key(row | {"pack": row["pack_min"]}, aliases) in wanted
         }
         if names:
-            rows = read_part(store, "people", chunk).filter(pc.field("name").isin(sorted(names))).to_pylist()
+            rows = part.filter(pc.field("name").isin(sorted(names))).to_pylist()
             yield from ((chunk, row) for row in rows if namesakes_key(row, aliases) in wanted)
 
 
