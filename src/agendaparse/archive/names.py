@@ -119,7 +119,7 @@ def name_patterns(words: str | None) -> list[str]:
     """Return case-insensitive patterns, for Arrow or `regex`, that must all match a name containing some words.
 
     Args:
-        words: Words or prefixes as a user types them ("queens ferry", "Ynys For", "stow-on-elm"), or the initials of
+        words: Words or prefixes as a user types them ("kings elm", "Bryn Mor", "stow-on-elm"), or the initials of
             the full name in upper case ("EDC").
 
     Returns:

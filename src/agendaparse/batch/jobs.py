@@ -79,8 +79,8 @@ class Setup:
     def version_for(self, pack: str | None) -> str:
         """The value of `files.version` for a paper: the parser version, and marks of the model and its corrections."""
         saved = self.corrections.get(pack or "")
-        is_answered = self.model is not None and self.model.digest and self.model.is_complete
-        version = f"{self.version}{MODELLED}{self.model.digest}" if self.model and is_answered else self.version
+        digest = self.model.digest if self.model and self.model.is_complete else None
+        version = f"{self.version}{MODELLED}{digest}" if digest else self.version
         return f"{version}{CORRECTED}{saved.mark}" if saved and saved.changes else version
 
 
@@ -170,19 +170,14 @@ class Outcome:
         return {**job, **values, "recorded": dt.datetime.now(dt.UTC)}
 
 
+def mark_in(version: str | None, prefix: str) -> str:
+    """Return what follows `PROFILED`, `MODELLED` or `CORRECTED` in a value of `files.version`; empty if it has none."""
+    return (version or "").partition(prefix)[2].partition("+")[0]
+
+
 def profile_digest(version: str | None) -> str:
     """The digest of the profile in a value of `files.version`; empty if no profile was used."""
-    return (version or "").partition(PROFILED)[2].partition("+")[0]
-
-
-def model_digest(version: str | None) -> str:
-    """The digest of the model's options in a value of `files.version`; empty if it has none."""
-    return (version or "").partition(MODELLED)[2].partition("+")[0]
-
-
-def corrections_mark(version: str | None) -> str:
-    """The mark of the corrections in a value of `files.version`; empty if none were applied."""
-    return (version or "").partition(CORRECTED)[2].partition("+")[0]
+    return mark_in(version, PROFILED)
 
 
 def file_id(source: str, pack: str | None) -> str:

@@ -15,7 +15,7 @@ from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
-from agendaparse.batch.jobs import FileLimits, Job, Outcome, corrections_mark, file_id, model_digest, profile_digest
+from agendaparse.batch.jobs import CORRECTED, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
@@ -183,7 +183,7 @@ class KnownFiles:
                 self._add_content(row)
                 if not self._is_outdated(row):
                     self._add_current(row)
-                elif corrections_mark(row["version"]) and row["pack"] not in self._marks:
+                elif mark_in(row["version"], CORRECTED) and row["pack"] not in self._marks:
                     self.lacking_corrections.add(row["id"])
                 else:
                     self._add_outdated(row, chunk)
@@ -206,7 +206,7 @@ class KnownFiles:
             return self._retry or (row["pack"] is not None and row["reason"] == "unreadable")  # a failed download
         if not self.has_current_options(row["version"]):
             return True
-        return row["pack"] in self._marks and self._marks[row["pack"]] != corrections_mark(row["version"])
+        return row["pack"] in self._marks and self._marks[row["pack"]] != mark_in(row["version"], CORRECTED)
 
     def _add_outdated(self, row: Mapping[str, Any], chunk: str) -> None:
         self.outdated[row["id"]] = chunk
@@ -237,7 +237,7 @@ class KnownFiles:
 
     def has_current_options(self, version: str | None) -> bool:
         """Return whether a result was parsed with this run's profile and, if it names one, its model."""
-        has_model = self._model in ("", model_digest(version))
+        has_model = self._model in ("", mark_in(version, MODELLED))
         return has_model and profile_digest(version) == profile_digest(self._version)
 
     def is_unchanged(self, found: FoundFile) -> bool:
@@ -286,7 +286,7 @@ def _has_ocr(version: str | None) -> bool:
 def corrected_papers(catalogue: Catalogue) -> set[str]:
     """Return the hashes of the papers whose stored result has corrections."""
     rows = (row for part in read_parts(catalogue, "files", ("pack", "version")) for row in part.to_pylist())
-    return {row["pack"] for row in rows if corrections_mark(row["version"])}
+    return {row["pack"] for row in rows if mark_in(row["version"], CORRECTED)}
 
 
 def _without_options(version: str | None) -> str | None:

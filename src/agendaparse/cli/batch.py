@@ -6,20 +6,11 @@ import os
 import shlex
 import sys
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal, Unpack
 
 import typer
 
-from agendaparse.cli.model import (
-    AnswersOption,
-    ConcurrentRequestsOption,
-    MaxRequestsOption,
-    ModelForOption,
-    ModelOption,
-    ModelUrlOption,
-    SendExemptOption,
-    usage_lines,
-)
+from agendaparse.cli.model import usage_lines, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.display.console import escape_controls
@@ -31,6 +22,7 @@ if TYPE_CHECKING:
     from agendaparse.batch.run import Summary
 
 
+@with_model_options
 def batch(
     sources: Annotated[
         list[str],
@@ -65,13 +57,7 @@ def batch(
     cluster: Annotated[
         str | None, typer.Option("--cluster", metavar="ADDRESS", help="A running Dask or Ray cluster.")
     ] = None,
-    model: ModelOption = None,
-    model_url: ModelUrlOption = None,
-    answers: AnswersOption = None,
-    model_for: ModelForOption = "all",
-    send_exempt: SendExemptOption = False,
-    max_requests: MaxRequestsOption = None,
-    concurrent_requests: ConcurrentRequestsOption = None,
+    **model_options: Unpack[ModelOptions],
 ) -> None:
     """Parse many packs into an archive that you can query.
 
@@ -88,10 +74,6 @@ def batch(
       agendaparse batch s3://bucket/packs/ --out s3://bucket/archive
       agendaparse batch packs/ --out archive --engine dask --cluster tcp://10.0.0.1:8786
     """  # noqa: D301 (click needs the \b character itself)
-    model_options = ModelOptions(
-        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests,
-    )  # fmt: skip
     with exit_codes():
         from agendaparse.batch import run_batch
 

@@ -4,20 +4,11 @@ from __future__ import annotations
 
 import shlex
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Unpack
 
 import typer
 
-from agendaparse.cli.model import (
-    AnswersOption,
-    ConcurrentRequestsOption,
-    MaxRequestsOption,
-    ModelForOption,
-    ModelOption,
-    ModelUrlOption,
-    SendExemptOption,
-    reporting_reader,
-)
+from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
 from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched
@@ -31,6 +22,7 @@ if TYPE_CHECKING:
 _COLUMNS = ("source", "council", "reasons", "coverage", "error")
 
 
+@with_model_options
 def check(
     sources: Annotated[
         list[str], typer.Argument(metavar="SOURCE", help="An archive, papers, folders, or JSON written by `parse`.")
@@ -45,13 +37,7 @@ def check(
     ocr: OcrOption = None,
     profile: ProfileOption = None,
     corrections: CorrectionsOption = None,
-    model: ModelOption = None,
-    model_url: ModelUrlOption = None,
-    answers: AnswersOption = None,
-    model_for: ModelForOption = "all",
-    send_exempt: SendExemptOption = False,
-    max_requests: MaxRequestsOption = None,
-    concurrent_requests: ConcurrentRequestsOption = None,
+    **model_options: Unpack[ModelOptions],
 ) -> None:
     """List the papers whose results need review, worst first.
 
@@ -65,10 +51,6 @@ def check(
       agendaparse check archive -o to-check.csv         one row for each paper
       agendaparse check minutes/ pack.pdf parsed.jsonl
     """  # noqa: D301 (click needs the \b character itself)
-    model_options = ModelOptions(
-        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests,
-    )  # fmt: skip
     with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
         from agendaparse.triage import check as check_sources
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import inspect
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal, TypeVar
 
 import typer
 
@@ -16,38 +17,53 @@ if TYPE_CHECKING:
     from agendaparse.model_reader.asking import Usage
     from agendaparse.model_reader.reader import ModelReader
 
-ModelOption = Annotated[
-    str | None,
-    typer.Option(
-        "--model",
-        metavar="NAME",
-        help="A language model as a second reader, or manual to write request files. Without it nothing is sent.",
-    ),
-]
-ModelUrlOption = Annotated[
-    str | None,
-    typer.Option(
-        "--model-url",
-        metavar="URL",
-        help="A server with OpenAI's chat protocol; or set AGENDAPARSE_MODEL_URL. The key is AGENDAPARSE_MODEL_KEY.",
-    ),
-]
-AnswersOption = Annotated[
-    Path | None,
-    typer.Option("--answers", metavar="DIR", help="The model's stored answers. Without --model, no model is called."),
-]
-ModelForOption = Annotated[
-    Literal["all", "flagged"], typer.Option("--model-for", help="Ask about all papers, or those that need review.")
-]
-SendExemptOption = Annotated[
-    bool, typer.Option("--send-exempt", help="Also send papers that are marked confidential or not for publication.")
-]
-MaxRequestsOption = Annotated[
-    int | None, typer.Option("--max-requests", min=0, metavar="N", help="The most requests to send to the model.")
-]
-ConcurrentRequestsOption = Annotated[
-    int | None, typer.Option("--concurrent-requests", min=1, metavar="N", help="Requests to send at once. [default: 4]")
-]
+Command = TypeVar("Command", bound=Callable[..., None])
+
+
+def _declare(
+    model: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME",
+            help="A language model as a second reader, or manual to write request files. Without it nothing is sent.",
+        ),
+    ] = None,
+    model_url: Annotated[
+        str | None,
+        typer.Option(
+            metavar="URL",
+            help="A server with OpenAI's chat protocol; or set AGENDAPARSE_MODEL_URL. "
+            "The key is AGENDAPARSE_MODEL_KEY.",
+        ),
+    ] = None,
+    answers: Annotated[
+        Path | None,
+        typer.Option(metavar="DIR", help="The model's stored answers. Without --model, no model is called."),
+    ] = None,
+    model_for: Annotated[
+        Literal["all", "flagged"], typer.Option(help="Ask about all papers, or those that need review.")
+    ] = "all",
+    send_exempt: Annotated[
+        bool,
+        typer.Option("--send-exempt", help="Also send papers that are marked confidential or not for publication."),
+    ] = False,
+    max_requests: Annotated[
+        int | None, typer.Option(min=0, metavar="N", help="The most requests to send to the model.")
+    ] = None,
+    concurrent_requests: Annotated[
+        int | None, typer.Option(min=1, metavar="N", help="Requests to send at once. [default: 4]")
+    ] = None,
+) -> None:
+    """Declare the keys of `ModelOptions` as Typer expects the parameters of a command."""
+
+
+def with_model_options(command: Command) -> Command:
+    """Give a command the model's options, which it receives as `**model_options`."""
+    signature = inspect.signature(command, eval_str=True)
+    own = [one for one in signature.parameters.values() if one.kind is not one.VAR_KEYWORD]
+    shared = inspect.signature(_declare, eval_str=True).parameters.values()
+    command.__signature__ = signature.replace(parameters=[*own, *shared])  # type: ignore[attr-defined]
+    return command
 
 
 @contextmanager

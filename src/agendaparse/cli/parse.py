@@ -2,20 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Unpack
 
 import typer
 
-from agendaparse.cli.model import (
-    AnswersOption,
-    ConcurrentRequestsOption,
-    MaxRequestsOption,
-    ModelForOption,
-    ModelOption,
-    ModelUrlOption,
-    SendExemptOption,
-    reporting_reader,
-)
+from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
@@ -44,6 +35,7 @@ _EXTENSIONS = {"json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": 
 """The formats of `parse`, and their file extensions."""
 
 
+@with_model_options
 def parse(
     files: Annotated[
         list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
@@ -69,13 +61,7 @@ def parse(
     corrections: CorrectionsOption = None,
     parts: PartsOption = None,
     merge: Annotated[bool, typer.Option("--merge", help="Treat the files as the parts of one pack.")] = False,
-    model: ModelOption = None,
-    model_url: ModelUrlOption = None,
-    answers: AnswersOption = None,
-    model_for: ModelForOption = "all",
-    send_exempt: SendExemptOption = False,
-    max_requests: MaxRequestsOption = None,
-    concurrent_requests: ConcurrentRequestsOption = None,
+    **model_options: Unpack[ModelOptions],
 ) -> None:
     """Parse packs and print them as JSON, Markdown or chunks.
 
@@ -99,10 +85,6 @@ def parse(
       agendaparse parse pack.pdf --model manual         write requests for a language model
       curl -s URL | agendaparse parse -                 from standard input
     """  # noqa: D301 (click needs the \b character itself)
-    model_options = ModelOptions(
-        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests,
-    )  # fmt: skip
     with exit_codes() as status, reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
         format = _checked_format(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
         options = ParseOptions(

@@ -4,20 +4,11 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Unpack
 
 import typer
 
-from agendaparse.cli.model import (
-    AnswersOption,
-    ConcurrentRequestsOption,
-    MaxRequestsOption,
-    ModelForOption,
-    ModelOption,
-    ModelUrlOption,
-    SendExemptOption,
-    reporting_reader,
-)
+from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import (
     CorrectionsOption,
     FileArgument,
@@ -34,6 +25,7 @@ from agendaparse.errors import UsageError
 from agendaparse.pipeline.model_options import ModelOptions
 
 
+@with_model_options
 def review(
     file: Annotated[
         list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
@@ -47,13 +39,7 @@ def review(
     page: Annotated[
         int | None, typer.Option("--page", "-p", metavar="N", help="The PDF page to show first, from 1.")
     ] = None,
-    model: ModelOption = None,
-    model_url: ModelUrlOption = None,
-    answers: AnswersOption = None,
-    model_for: ModelForOption = "all",
-    send_exempt: SendExemptOption = False,
-    max_requests: MaxRequestsOption = None,
-    concurrent_requests: ConcurrentRequestsOption = None,
+    **model_options: Unpack[ModelOptions],
 ) -> None:
     """Write an HTML page for checking and correcting a paper's data.
 
@@ -67,10 +53,6 @@ def review(
       agendaparse review agenda.pdf report-5.pdf report-6.pdf
       agendaparse review pack.pdf --corrections saved.json     continue from saved corrections
     """  # noqa: D301 (click needs the \b character itself)
-    model_options = ModelOptions(
-        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests,
-    )  # fmt: skip
     with exit_codes(), reporting_reader(model_options) as reader:
         from agendaparse.display.review import review as write_review
 
