@@ -20,7 +20,7 @@ NOTEBOOK = Path(__file__).with_suffix(".ipynb")
 
 def run(folder: Path, papers: Path) -> NotebookNode:
     """Run the notebook in a folder, on a copy of some papers. A failing cell raises an error."""
-    shutil.copytree(papers, folder / "packs")
+    shutil.copytree(papers, folder / "packs", dirs_exist_ok=True)
     notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:

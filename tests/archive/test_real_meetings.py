@@ -1,4 +1,4 @@
-"""The queries of `docs/queries.md` on the separately published papers of six real meetings of a county.
+"""The notebook and the queries of the docs, on the separately published papers of six real meetings of a county.
 
 The expected answers were read by a model from the printed minutes.
 """
@@ -7,17 +7,15 @@ from __future__ import annotations
 
 import json
 import re
+import runpy
+import shutil
 from collections import Counter
 
 import pytest
 
 import agendaparse
-from agendaparse.archive.build.writer import write_chunk
-from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.storage.folder import open_store
-from tests.archive.small import store_pack
+from agendaparse.batch import run_batch
 from tests.conftest import ROOT, SHARED
-from tests.corpus import parsed
 
 COLLECTION = SHARED.parent / "meetings" / "kent"
 QUERY = re.compile(r'^##+ ([^\n]+)\n(?:(?!^#).)*?^\$ agendaparse query ashcombe-archive "(.*?)"', re.M | re.S)
@@ -26,12 +24,28 @@ QUERIES = dict(QUERY.findall((ROOT / "docs/queries.md").read_text("utf8")))
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not COLLECTION.is_dir(), reason="the shared papers are missing")]
 
 
-def test_the_documented_queries_give_the_printed_answers(tmp_path):
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    """A folder with `packs` and `archive`, as the notebook leaves it, so that the papers are parsed once."""
+    folder = tmp_path_factory.mktemp("county")
+    run_batch([shutil.copytree(COLLECTION / "papers", folder / "packs")], folder / "archive")
+    return folder
+
+
+def test_the_notebook_runs_on_separately_published_papers(folder):
+    pytest.importorskip("nbclient")
+    pytest.importorskip("typst")
+    notebook = runpy.run_path(str(ROOT / "docs/notebook.py"))["run"](folder, COLLECTION / "papers")
+    outputs = [output.data for cell in notebook.cells for output in cell.get("outputs", ())]
+    assert [list(data) for data in outputs].count(["text/html"]) == 5
+    assert sum("image/png" in data for data in outputs) == 2  # a hit and the plot; the sample's action is not there
+    assert "Kent County Council" in outputs[1]["text/html"]
+
+
+def test_the_documented_queries_give_the_printed_answers(folder, tmp_path):
     gold = json.loads((COLLECTION / "gold.json").read_text("utf8"))
-    store = open_store(tmp_path, create=True)
-    paths = sorted((COLLECTION / "papers").rglob("*.pdf"))
-    write_chunk(store, "c1", [store_pack(store, parsed(one), str(one)) | {"council": gold["council"]} for one in paths])
-    update_links(store)
+    shutil.copytree(folder / "archive", tmp_path, dirs_exist_ok=True)
+    assert run_batch([folder / "packs"], tmp_path, council=gold["council"]).parsed == 0
     # Two councillors have the same initial and surname, and roll calls give only "Mr" or "Ms" and the surname.
     (she,) = (name for name in gold["people"] if name.startswith("Ms ") and f"Mr {name[3:]}" in gold["people"])
     he = f"Mr {she[3:]}"
