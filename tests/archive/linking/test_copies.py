@@ -129,4 +129,4 @@ def test_copies_are_rewritten_only_when_something_changed(tmp_path: Path) -> Non
     assert load_catalogue(store).chunks == before
     small.add(store, "c9", [standalone("again.pdf", minutes())])
     update_links(store)
-    assert len(load_catalogue(store).chunks) > len(before) + 1
+    assert load_catalogue(store).rows("copies") > sum(one.tables.get("copies", 0) for one in before.values())

@@ -129,7 +129,9 @@ def rewrite_chunks(
         for chunk in group:
             for name in catalogue.chunks[chunk].tables:
                 parts.setdefault(name, []).append(_full_part(catalogue.store, name, chunk))
-        before = {name: pa.concat_tables(one, promote_options="default").combine_chunks() for name, one in parts.items()}
+        before = {
+            name: pa.concat_tables(one, promote_options="default").combine_chunks() for name, one in parts.items()
+        }
         after = change(before)
         if any(name not in before or not table.equals(before[name]) for name, table in after.items()):
             commit_tables(catalogue.store, new_chunk(), {name: [table] for name, table in after.items()}, group, run)
