@@ -102,6 +102,18 @@ def test_a_correct_result_has_no_findings(text):
     assert check_completeness(AgendaPack.model_validate(result(text))) == []
 
 
+@pytest.mark.parametrize(
+    ("path", "value"),
+    [
+        ("items.2.resolutions", [{"text": "that a lime be planted."}] * 3),  # the numbers show that none is missing
+        ("attendance", [{"person": {"name": name}, "status": "present"} for name in ("A BIRCH", "B COLE", "C DUNN")]),
+    ],
+)
+def test_a_usual_form_is_no_missed_heading_or_implausible_name(path, value):
+    codes = {one.code for one in check_completeness(with_fault(MINUTES, f"minutes.0.{path}", value))}
+    assert codes.isdisjoint({"heading-unclaimed", "value-implausible"})
+
+
 def assert_reported(pack, code, words):
     found = [(one.code, one.message) for one in check_completeness(pack)]
     assert any(code == reported and words in message for reported, message in found), found
@@ -120,6 +132,7 @@ def assert_reported(pack, code, words):
         ("attendance.4", DELETE, "field-missing", "officers"),
         ("attendance.5", DELETE, "attendance-unaccounted", "Frost"),
         ("attendance.4.person.name", "Ida Voss Planning Manager", "value-implausible", "one person"),
+        ("attendance.4.person.name", "QUESTION TIME", "value-implausible", "one person"),
         ("attendance.2", DELETE, "mover-not-present", "Dunn"),
         ("items.2", DELETE, "heading-unclaimed", "3. Trees"),
         ("items.1.declarations", [], "declaration-unclaimed", "Minute 2"),
@@ -142,6 +155,9 @@ def assert_reported(pack, code, words):
         ("items.2.paragraphs.0.text", "An amendment fell by 1 vote to 3.", "vote-unclaimed", "count"),
         ("items.3.applications", [], "application-unclaimed", "planning application"),
         ("items.3.applications.0.outcome", None, "application-unclaimed", "outcome"),
+        ("items", [{"title": "PC(4)1 Trees"}, {"title": "PC(4)2 Paths"}], "value-implausible", "item's number"),
+        ("items", [{"title": "Trees", "resolutions": [{"text": "To plant."}] * 3}], "heading-unclaimed", "3 decisions"),
+        ("items", [{"title": "Trees", "paragraphs": [{"text": "A lime fell."}] * 101}], "heading-unclaimed", "most of"),
         ("items", [{"title": "Trees"}] * 3, "minute-items-empty", "3 of 3"),
         ("items", [{"paragraphs": [{"text": "Agreed to plant."}]}] * 2, "decision-unclaimed", "No resolution"),
     ],
@@ -191,6 +207,7 @@ def test_a_fault_in_a_report_is_reported(path, value, code, words):
         (RAG, "rag_tables.0.rows", [{"status": "red"}], "field-missing", "titles, targets, actual values, directions"),
         (RAG, "rag_tables.0.rows.0.actual", "44 Green", "value-implausible", "another cell"),
         (RAG, "rag_tables.0.rows.0.title", "1) Trees planted", "value-implausible", "reference"),
+        (PLAN, "work_plans.0.entries.0.items", ["Trees", "To agree a plan", "6.30pm"], "value-implausible", "one of 2"),
         (PLAN, "work_plans", [], "table-unclaimed", "No work plan"),
         (PLAN, "work_plans.0.entries.0", {"items": ["Trees"]}, "field-missing", "dates of meetings"),
     ],

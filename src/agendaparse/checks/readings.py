@@ -38,7 +38,7 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
         Diagnostic(
             code="outline-uncertain",
             severity="info" if abs(used - other) == 1 else "warning",
-            message=f"{used} items were found in the {kind}, but an outline with {other} is about as likely.",
+            message=f"{used} items were found in the {kind}, but another outline with {other} is about as likely.",
             where=(ctx.cite_box(paper.first_page),),
             counts={"items": used, "alternative": other},
         )

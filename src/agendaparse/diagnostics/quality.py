@@ -86,7 +86,8 @@ ENTRIES = (
     CatalogueEntry(
         "heading-unclaimed",
         "warning",
-        "A line is printed like the heading of an agenda item or minute, but did not become an item.",
+        "A line is printed like the heading of an agenda item or minute, but did not become an item; or an "
+        "unnumbered minute holds most of the text or many decisions.",
         "Compare the items with the headings on the page. If some are missed, give an example in a profile.",
     ),
     CatalogueEntry(

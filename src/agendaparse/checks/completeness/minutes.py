@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from agendaparse.checks.completeness.findings import implausible, missing_fields
+from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
 from agendaparse.checks.completeness.headings import check_headings
 from agendaparse.checks.completeness.printed import Blocks, is_open_meeting
 from agendaparse.checks.completeness.values import check_bodies, check_titles
@@ -14,6 +14,8 @@ from agendaparse.models import Diagnostic, Minutes
 MIN_EMPTY_ITEMS = 3
 EMPTY_ITEM_SHARE = 0.5  # a heading over sub-items is empty too, so a few are normal
 MAX_TITLE_WORDS = 60
+MANY_DECISIONS = 3  # under one heading
+MIN_WORDS = 300  # shorter minutes may well have one main item
 
 
 def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
@@ -22,6 +24,7 @@ def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnost
     yield from missing_fields("minutes", values, minutes.where)
     yield from check_bodies(minutes.committee, minutes.council, minutes.where)
     yield from _check_empty_items(minutes)
+    yield from _check_overfull_items(minutes)
     yield from check_titles(minutes.items)
     yield from check_headings(minutes.items, blocks, "minutes")
     yield from _check_number_prefix(minutes, blocks)
@@ -42,6 +45,21 @@ def _check_number_prefix(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnosti
 
 def _is_prefix(text: str) -> bool:
     return " " not in text and not any(map(str.islower, text))
+
+
+def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
+    """Report an item that may hold several. Without numbers, no gap in a sequence shows that a heading was missed."""
+    if 2 * sum(item.number is None for item in minutes.items) <= len(minutes.items):
+        return
+    lengths = [sum(paragraph.text.count(" ") + 1 for paragraph in item.paragraphs) for item in minutes.items]
+    total = sum(lengths)
+    for item, words in zip(minutes.items, lengths, strict=True):
+        decisions = max(len(item.resolutions), sum(motion.kind == "original" for motion in item.motions))
+        if decisions >= MANY_DECISIONS or 2 * words > total > MIN_WORDS:
+            holds = f"{decisions} decisions" if decisions >= MANY_DECISIONS else "most of the text"
+            message = f"The minute {quoted(item.title or '')} holds {holds}, so headings in it may have been missed."
+            yield Diagnostic(code="heading-unclaimed", message=message, where=item.where[:1])
+            return
 
 
 def _check_empty_items(minutes: Minutes) -> Iterator[Diagnostic]:

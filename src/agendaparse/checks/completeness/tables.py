@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
+from agendaparse.checks.completeness.values import MIN_ODD_TITLES
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, Table, WorkPlan
 
@@ -27,6 +28,7 @@ _COLOUR = regex.compile(r"\b(?:red|amber|green)\b", regex.IGNORECASE)
 _LOOSE_STATUS = regex.compile(r"(?<![a-z] )\b(?:Red|Amber|Green|RED|AMBER|GREEN)\b(?! (?:[A-Z][a-z]+ )?[a-z])")
 _LEADING_NUMBER = regex.compile(r"\(?(?:\d{1,2}|\p{L})[.)]\ ")
 _PLAN_TITLE = regex.compile(r"\b(?:work\ ?(?:programme|plan)|forward\ plan)\b", regex.IGNORECASE)
+_NOT_A_PLANNED_TITLE = regex.compile(r"(?:To )?\p{Ll}+\b|\W*\d\d?[.:]\d\d")  # a purpose, the rest of a line or a time
 _MEETING_HEADER = regex.compile(r"\b(?:meeting|date)\b", regex.IGNORECASE)
 
 
@@ -82,6 +84,10 @@ def _check_plan(plan: WorkPlan) -> Iterator[Diagnostic]:
         "items": bool(plan.register) or any(entry.items for entry in plan.entries),
     }
     yield from missing_fields("work plan", values, plan.where)
+    planned = [(title, entry.where) for entry in plan.entries for title in entry.items]
+    odd = [(title, where) for title, where in planned if _NOT_A_PLANNED_TITLE.match(title)]
+    if MIN_ODD_TITLES <= len(odd) < len(planned):  # some plans word all their items as sentences
+        yield implausible("planned item", odd[0][0], f"is one of {len(odd)} that do not look like titles", odd[0][1])
 
 
 def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:

@@ -11,6 +11,7 @@ from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, Minute
 
 MAX_BODY_WORDS = 14
 MAX_NAME_WORDS = 3  # not counting initials, honorifics and particles
+MAX_UPPER_CASE_SHARE = 0.25  # of the names in a list; so few in capitals are more likely to be headings
 MIN_ODD_TITLES = 2
 ODD_TITLE_SHARE = 0.1  # of the items
 
@@ -39,6 +40,8 @@ _NOT_A_TITLE = regex.compile(
     """,
     regex.VERBOSE,
 )
+_STARTS_WITH_NUMBER = regex.compile(r"(?P<number>[^\s\d]*\d\S*)\s+\p{L}")
+_DIGITS = regex.compile(r"\d+")
 _NOT_COUNTED_IN_NAMES = frozenset(
     """
     mr mrs ms miss mx dr sir dame rev revd reverend prof professor lord lady flt sgt lt col cdr capt insp supt
@@ -77,13 +80,27 @@ def check_titles(items: Sequence[AgendaItem | MinuteItem]) -> Iterator[Diagnosti
     if len(odd) >= max(MIN_ODD_TITLES, ODD_TITLE_SHARE * len(items)):
         why = f"is one of {len(odd)} that do not look like titles"
         yield implausible("item title", odd[0].title or "", why, odd[0].where)
+    elif len(numbered := _with_number_in_title(items)) >= max(MIN_ODD_TITLES, len(items) / 3):
+        why = f"is one of {len(numbered)} that may start with the item's number"
+        yield implausible("item title", numbered[0].title or "", why, numbered[0].where)
+
+
+def _with_number_in_title(items: Sequence[AgendaItem | MinuteItem]) -> list[AgendaItem | MinuteItem]:
+    """The largest group of items without a number whose titles start with numbers of one shape."""
+    by_shape: dict[str, list[AgendaItem | MinuteItem]] = {}
+    for item in items:
+        if item.number is None and (match := _STARTS_WITH_NUMBER.match(item.title or "")):
+            by_shape.setdefault(_DIGITS.sub("0", match["number"]), []).append(item)
+    return max(by_shape.values(), key=len, default=[])
 
 
 def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:
-    """Report the first name that looks like two names, a post or a label."""
-    for person in people:
-        if person.name and not is_plausible_name(person.name):
-            yield implausible("name", person.name, "does not look like one person's name", person.where)
+    """Report the first name that looks like two names, a post, a label or a heading."""
+    named = [(person.name, person.where) for person in people if person.name]
+    mostly_mixed_case = sum(name.isupper() for name, _ in named) <= MAX_UPPER_CASE_SHARE * len(named)
+    for name, where in named:
+        if not is_plausible_name(name) or (mostly_mixed_case and name.isupper()):
+            yield implausible("name", name, "does not look like one person's name", where)
             return
 
 
