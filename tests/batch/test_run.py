@@ -152,7 +152,7 @@ def test_redo_parses_everything_and_keeps_every_row_once(run, papers, tmp_path):
     assert content(tmp_path / "archive") == before
     store = open_store(tmp_path / "archive")
     assert len(load_catalogue(store).replaced) == 1  # linking merged the three chunks of the first run
-    assert vacuum(store, load_catalogue(store)) > 6
+    assert vacuum(store, load_catalogue(store)) > 2  # its manifest and its parts
     assert load_catalogue(store).replaced == frozenset()
     assert content(tmp_path / "archive") == before
 
