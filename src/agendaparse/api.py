@@ -5,7 +5,7 @@ from __future__ import annotations
 import gc
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from typing import TYPE_CHECKING, Literal, cast
 
 from agendaparse.arguments import checks_types
@@ -123,7 +123,7 @@ def parse(
             )
             return _layout_of(document, table_reader)
 
-        with _collector_paused():
+        with _collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
             front_only = pages is None and corrections is None and reader is None and is_pdf(opened, form)
             pack = parse_front(lay_out_pages, gather, wanted, merged=file is not source) if front_only else None
             pack = pack or read_layout(lay_out_pages(pages), reader, wanted).pack

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+from dataclasses import replace
 
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports.tables import extract_table
@@ -72,6 +73,6 @@ def test_one_grid_with_several_titled_tables_is_split() -> None:
 def test_a_single_cell_below_the_header_is_a_group_row() -> None:
     rows = [["Service", "2031", "2032"], ["**Direct services**", "", ""], ["Parks", "12", "14"], ["Baths", "20", "21"]]
     grid = build.table(*rows, header=True)
-    grid.cells[3].blocks[0].text, grid.cells[3].blocks[0].bold = "Direct services", True
+    grid.cells[3].set_blocks([replace(grid.cells[3].blocks[0], text="Direct services", bold=True)])
     (found,) = build.report_of([build.heading("Accounts"), build.para("The accounts follow."), grid]).tables
     assert (found.columns, found.rows[0]) == (("Service", "2031", "2032"), ("Direct services", "", ""))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from tests.roles.rag.builders import codes, read_one, read_tables, table
@@ -114,5 +116,5 @@ def test_symbols_that_look_like_bullets() -> None:
     source = table([*HEADERS, "Trend"], [*row_with_status("Green"), "x"], *[[*row, "x"] for row in USUAL])
     for cell in source.cells:
         if cell.column == 5 and cell.row:
-            cell.blocks[0].label, cell.blocks[0].text = "►", ""
+            cell.set_blocks([replace(cell.blocks[0], label="►", text="")])
     assert [row.direction for row in read_one(source).rows] == ["stable"] * 3
