@@ -126,6 +126,31 @@ def test_the_item_of_a_file(paper, number):
     assert numbers(WALL, HOURS, paper) == ["4", "5", number]
 
 
+def headed(name, heading, text=""):
+    """A file whose name says nothing."""
+    one = file(name, text)
+    blocks = (m.SectionBlock(kind="heading", text=heading), *one.pack.sections[0].blocks)
+    section = m.Section(kind="appendix" if "Appendix" in heading else "other", blocks=blocks)
+    return MeetingFile(one.pack.model_copy(update={"sections": (section,)}), name)
+
+
+@pytest.mark.parametrize(("heading", "number"), [("Appendix A", "4"), ("Appendix A: Ferry Timetable", None)])
+def test_a_label_is_not_enough_if_the_heading_has_another_subject(heading, number):
+    assert numbers(WALL, report("r2.pdf", "Library Opening Hours"), headed("s481.pdf", heading)) == ["4", "5", number]
+
+
+def test_a_listed_form_does_not_take_those_of_other_items():
+    wall = report("r1.pdf", "Flood Wall, Mill Lane", LEANING, appendices=("Appendix A - Impact Assessment",))
+    forms = headed("s481.pdf", "Impact Assessment", LEANING), headed("s482.pdf", "Impact Assessment", "Ferries run.")
+    assert numbers(wall, HOURS, *forms, headed("s483.pdf", "Impact Assessment")) == ["4", "5", "4", None, None]
+
+
+@pytest.mark.parametrize(("mention", "number"), [("to the report", "4"), ("of the Constitution", None)])
+def test_a_report_may_mention_the_appendix_of_another_document(mention, number):
+    wall = report("r1.pdf", "Flood Wall, Mill Lane", f"See Appendix C {mention}.")
+    assert numbers(wall, HOURS, file("Appendix C.pdf")) == ["4", "5", number]
+
+
 def test_leading_numbers_count_if_other_files_follow_them():
     reports = report("04 Report.pdf", "Mill Lane Flood Wall"), report("05 Report.pdf", "Library Opening Hours")
     assert numbers(*reports, file("05a Map.pdf")) == ["4", "5", "5"]

@@ -46,7 +46,7 @@ class _Rounds:
     """The papers that are not matched yet, with their own evidence for each item."""
 
     def __init__(self, papers: Sequence[Paper], dossiers: Sequence[Dossier], meeting: MeetingName) -> None:
-        self._scorer = Scorer(meeting, dossiers)
+        self._scorer = Scorer(meeting, dossiers, papers)
         self._own = {paper: {one: self._scorer.own_clues(paper, one) for one in dossiers} for paper in papers}
         self._matches: dict[Paper, Match] = {}
 

@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.items import Item
-from agendaparse.matching.papers import CONTENT_CHARS, Listed, MeetingName, Paper, subject_of
+from agendaparse.matching.papers import CONTENT_CHARS, Listed, MeetingName, Paper
 from agendaparse.matching.titles import (
     Terms,
     has_acronym,
@@ -101,13 +101,14 @@ class Dossier:
 class Scorer:
     """Scores papers against the items of one meeting."""
 
-    def __init__(self, meeting: MeetingName, dossiers: Sequence[Dossier]) -> None:
+    def __init__(self, meeting: MeetingName, dossiers: Sequence[Dossier], papers: Sequence[Paper] = ()) -> None:
         """Prepare to score. The names of the council and committee are in many titles, so they count for nothing."""
-        self._meeting, self._dossiers = meeting, dossiers
+        self._meeting, self._dossiers, self._papers = meeting, dossiers, papers
         self._common = terms_of(meeting.council) | terms_of(meeting.committee)
         self._has_ranges = sum(dossier.page_count is not None for dossier in dossiers) > 1
         self._content: _Content | None = None
         self._free_pages: dict[Dossier, int] = {}
+        self._fits: dict[Listed, dict[Paper, float]] = {}
 
     def start_round(self) -> None:
         """Forget what was computed from the papers of the items, because more have been matched."""
@@ -125,6 +126,8 @@ class Scorer:
             return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
         factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
         title = self._best(paper.subjects, dossier.titles)
+        if title and not paper.is_main_report and not self._share_two_words(paper.subjects, dossier.titles):
+            factor = APPENDIX_TITLE_FACTOR  # its first lines may be an address or a greeting
         description = frozenset() if is_procedural(item.title) else terms_of(item.description)
         described = max((self._share(terms, description) for terms in paper.subjects if description), default=0.0)
         clues |= {
@@ -141,7 +144,7 @@ class Scorer:
         main, is_procedure = dossier.main_papers, is_procedural(dossier.item.title)
         if is_procedure and not dossier.papers and not dossier.page_count:
             return {}
-        listed = max((self._listed(paper, entry) for one in main for entry in one.listed), default=0.0)
+        listed = max((self._listed(paper, entry, dossier) for one in main for entry in one.listed), default=0.0)
         references = frozenset(reference for one in main for reference in one.references)
         clues = {
             "listed": listed,
@@ -170,11 +173,23 @@ class Scorer:
         best = max((similarity(one - self._common, other - self._common) for one, other in pairs), default=0.0)
         return best if best >= MIN_TITLE_SIMILARITY else 0.0
 
+    def _share_two_words(self, titles: Sequence[Terms], others: Sequence[Terms]) -> bool:
+        return any(len(words_only(one & other) - self._common) > 1 for one in titles for other in others)
+
     def _share(self, title: Terms, text: Terms) -> float:
         terms = title - self._common
         return share_in(terms, text) if len(words_only(terms)) > 1 else 0.0
 
-    def _listed(self, paper: Paper, entry: Listed) -> float:
+    def _listed(self, paper: Paper, entry: Listed, dossier: Dossier) -> float:
+        """An entry stands for one paper. Several on the same form share its evidence, until the item has one."""
+        if entry not in self._fits:
+            self._fits[entry] = {one: fit for one in self._papers if (fit := self._fit(one, entry))}
+        if not (own := self._fits[entry].get(paper)):
+            return 0.0
+        rivals = [one for one, fit in self._fits[entry].items() if fit == own]
+        return 0.0 if any(one in dossier.papers for one in rivals) else own / len(rivals)
+
+    def _fit(self, paper: Paper, entry: Listed) -> float:
         other_label = paper.label and entry.label and paper.label != entry.label
         best = self._best(paper.subjects, [entry.terms])
         return best * (APPENDIX_TITLE_FACTOR if other_label else EXACT_LISTING_FACTOR if best == 1 else 1.0)
@@ -187,7 +202,7 @@ class Scorer:
         listed = [entry for one in main for entry in one.listed]
         if same := [entry.terms for entry in listed if entry.label == paper.label]:
             is_described = any(not words_only(terms) or share_in(terms, frozenset(paper.words)) > 0.5 for terms in same)
-            return 1.0 if is_described or len(words_only(subject_of(paper.name))) < 2 else 0.5
+            return 1.0 if is_described or paper.has_bare_label else 0.5
         if self._room(paper, dossier) < 0 and dossier.page_count:
             return 0.0  # its report refers to the appendices of another item
         if mentions := [entry for one in main for entry in one.mentioned if entry.label == paper.label]:

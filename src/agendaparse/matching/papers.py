@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, names_appendix
 from agendaparse.grammar.text import words_in
-from agendaparse.matching.titles import Terms, references_in, spaced_name, term_list, terms_of
+from agendaparse.matching.titles import Terms, references_in, spaced_name, term_list, terms_of, words_only
 from agendaparse.models import AgendaPack, Minutes, Report, Section
 
 HEADING_BLOCKS = 3  # blocks at the start of a file that may be its heading
@@ -27,6 +27,7 @@ _LABEL_TEXT = r"(?:\d{1,2}[a-z]?|[a-z]|[ivx]{2,4})\b"
 _LABEL = regex.compile(
     rf"(?<![a-z])(?:{APPENDIX}|{APPENDICES}|app(?:x|\b|(?=\d))\.?)[\s_-]*({_LABEL_TEXT})", regex.IGNORECASE
 )
+_OF_OTHER_DOCUMENT = regex.compile(r"\s+(?:of|to)\s+the\s+(?!report\b)", regex.IGNORECASE)  # "of the Constitution"
 _LIST_LABEL = regex.compile(rf"\(?({_LABEL_TEXT}) ?[-–.):]\s", regex.IGNORECASE)  # "1. Map", "B: Map"
 _IN_FILE_NAME = regex.compile(rf"(?<![a-z])(?:{APPENDIX}(?![a-z]{{2}})|{APPENDICES}|appx? ?(?:\d{{1,2}}|[a-z])\b)")
 _AND_APPENDIX = regex.compile(
@@ -93,6 +94,12 @@ class Paper:
         return self.heading and (label_in(self.name) or label_in(self.heading))
 
     @cached_property
+    def has_bare_label(self) -> bool:
+        """Whether it has a label without a subject beside it: "Appendix B", and not "Appendix B: Flood Map"."""
+        labelled = next((text for text in (self.name, *self.titles) if label_in(text)), None)
+        return labelled is not None and len(words_only(subject_of(labelled))) < 2
+
+    @cached_property
     def named_number(self) -> str | None:
         """The agenda item that the name of the file or its folder gives: "Item 07 Appendix A" gives "7"."""
         texts = (self.name, self.folder, self.heading or "")
@@ -129,11 +136,12 @@ class Paper:
 
     @cached_property
     def mentioned(self) -> list[Listed]:
-        """The appendices that its text refers to."""
+        """The appendices of its own that its text refers to."""
         text = self._text
         return [
             Listed(found[1].casefold(), frozenset(term_list(text[start : found.end() + MENTION_CHARS])))
             for found in _LABEL.finditer(text)
+            if not _OF_OTHER_DOCUMENT.match(text, found.end())
             for start in [max(found.start() - MENTION_CHARS, 0)]
         ]
 

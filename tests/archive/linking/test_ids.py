@@ -108,6 +108,29 @@ def test_files_have_the_item_that_they_were_published_under(archive):
     assert texts["The buttresses lean by four degrees."] == texts["That the wall be rebuilt."] == f"{JUNE}|3"
 
 
+def test_files_in_a_folder_of_many_meetings_are_found_by_reference_and_label(tmp_path):
+    june = AGENDA.replace("Library Opening Hours", "30/00142 - Library Opening Hours")
+    again = REPORT.replace("4 June", "2 July").replace("Cabinet", "Full Council").replace("Appendix A", "Appendix D")
+    papers = {"/1.md": june, "/2.md": PAPERS["/july/agenda.md"], "/3.md": REPORT, "/4.md": again}
+    papers |= {"/Appendix D.md": APPENDIX, "/30-00142 Rota.md": "Mondays.", "/30-00143 Rota.md": "Fridays."}
+    with linked(tmp_path, papers) as archive:
+        found = column(archive, "files", "name", "item_id")
+    assert [found[name] for name in ("Appendix D.md", "30-00142 Rota.md", "30-00143 Rota.md")] == [
+        f"{JULY}|3", f"{JUNE}|4", None,
+    ]  # fmt: skip
+
+
+def test_setting_the_columns_of_a_moved_file_gives_the_rows_of_its_json(archive, tmp_path):
+    store = open_store(tmp_path, create=True)
+    write_chunk(
+        store,
+        "c1",
+        [small.store_pack(store, archive.pack(row["pack"]), "") | row for row in archive.tables.files.rows()],
+    )
+    update_links(store)
+    assert_same(tmp_path, archive.store.url)
+
+
 def test_the_council_comes_from_the_other_papers(archive):
     assert set(column(archive, "files", "source", "council").values()) == {small.ELMBURY}
     assert column(archive, "files", "name", "council_from")["x.md"] == "pack"

@@ -84,6 +84,11 @@ class StoredFile:
     reports: list[Row] = field(default_factory=list)
 
     @property
+    def name(self) -> str:
+        """Its name without the folder."""
+        return self.row["name"] or ""
+
+    @property
     def is_duplicate(self) -> bool:
         """Whether another file with the same content was parsed instead."""
         return not self.row["json"]

@@ -55,10 +55,7 @@ class LinkedItems:
     def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member]) -> None:
         """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
         loaded = [(member, pack) for member in members if (pack := _load(store, member)) is not None]
-        files = [
-            MeetingFile(pack, one.file.row["name"] or "", one.subfolder, one.published, one.minutes)
-            for one, pack in loaded
-        ]
+        files = [MeetingFile(pack, one.file.name, one.subfolder, one.published, one.minutes) for one, pack in loaded]
         items, matches = match_meeting(files, meeting.name)
         ids = _record_ids([pack for _, pack in loaded])
         self.items += [_item_row(meeting, item, position, ids) for position, item in enumerate(items)]

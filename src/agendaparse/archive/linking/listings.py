@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
@@ -11,10 +12,11 @@ from agendaparse.archive.linking.files import Meeting, StoredFile, rows_in
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.matching.evidence import address_key, link_keys
 from agendaparse.matching.papers import Listed, label_in, listed_appendix
-from agendaparse.matching.titles import Terms, terms_of, words_only
+from agendaparse.matching.titles import MIN_REFERENCE_DIGITS, Terms, has_reference, references_in, terms_of, words_only
 
 MIN_TITLE_WORDS = 2  # a title of one word ("Map") fits too many appendices
 MAX_CANDIDATES = 50  # a title that more meetings have is no evidence
+_NUMBER = re.compile(r"\d+")
 
 
 class Listings:
@@ -40,24 +42,38 @@ class Listings:
         """Return the only meeting whose saved page links to a file, by its URL or else by its name."""
         if not self._links:
             return None
-        found = self._links.get(file.row["source"]) or self._links.get(address_key(file.row["name"] or ""))
+        found = self._links.get(file.row["source"]) or self._links.get(address_key(file.name))
         return _only_meeting(found or (), file, strict=not file.minutes and not file.is_appendix)
 
     def listing(self, file: StoredFile, council: str | None) -> Meeting | None:
-        """Return the only meeting that has an item with a report's title, or a report that lists an appendix."""
-        if not file.is_appendix:
-            titles = {terms_of(row["title"]) for row in file.reports}
-            return _only_meeting(self._titles.get((council, titles.pop()), ()), file) if len(titles) == 1 else None
+        """Return the only meeting that has an item with a file's title or reference, or a report that lists it."""
+        by_title = self._listing_appendix(file, council) if file.is_appendix else self._listing_report(file, council)
+        return by_title or _only_meeting(self._with_reference(file, council), file)
+
+    def _listing_report(self, file: StoredFile, council: str | None) -> Meeting | None:
+        titles = {terms_of(row["title"]) for row in file.reports}
+        return _only_meeting(self._titles.get((council, titles.pop()), ()), file) if len(titles) == 1 else None
+
+    def _listing_appendix(self, file: StoredFile, council: str | None) -> Meeting | None:
+        heading = file.row["appendix"]
+        label = label_in(file.name) or label_in(heading)  # a reprint keeps the label that it had elsewhere
         for scope in filter(None, (file.folder, council)):
-            found = list(self._reports_naming(scope, file.row["appendix"]))
+            found = list(self._reports_naming(scope, terms_of(heading), label))
             listed, titled = ({meeting for kind, meeting in found if kind == wanted} for wanted in ("listed", "title"))
             if meeting := _only_meeting(listed & titled or listed or titled, file):
                 return meeting
         return None
 
-    def _reports_naming(self, scope: str, heading: str) -> Iterator[tuple[str, Meeting]]:
+    def _with_reference(self, file: StoredFile, council: str | None) -> set[Meeting]:
+        """The meetings that have an item with a decision or application number that is in a file's name."""
+        numbers = _NUMBER.findall(file.name)
+        joined = ("".join(numbers[start : start + size]) for start in range(len(numbers)) for size in (1, 2, 3))
+        keys = {digits for digits in joined if len(digits) >= MIN_REFERENCE_DIGITS}
+        found = (pair for digits in keys for pair in self._references.get((council, digits), ()))
+        return {meeting for reference, meeting in found if has_reference(file.name, reference)}
+
+    def _reports_naming(self, scope: str, terms: Terms, label: str | None) -> Iterator[tuple[str, Meeting]]:
         """The reports of a folder or council that list an appendix by its title, or whose title it repeats."""
-        terms, label = terms_of(heading), label_in(heading)
         for term in terms:
             for (kind, entry), meetings in self._appendices.get((scope, term), {}).items():
                 if entry.terms <= terms and (label is None or entry.label in (None, label)):
@@ -74,14 +90,32 @@ class Listings:
         return found
 
     @cached_property
-    def _titles(self) -> dict[tuple[str | None, Terms], set[Meeting]]:
-        found: dict[tuple[str | None, Terms], set[Meeting]] = defaultdict(set)
+    def _items(self) -> list[tuple[str | None, Meeting]]:
+        """The title of each agenda item and minute whose council is known."""
+        found = []
         for table in ("agenda_items", "minutes"):
             for row in rows_in(self._catalogue, table, "id", "title"):
                 steps = row["id"].split("/")
                 meeting = self._meetings.get("/".join(steps[:3]) if table == "minutes" else f"{steps[0]}/meeting")
-                if meeting and meeting.name.council and (terms := terms_of(row["title"])):
-                    found[meeting.name.council, terms].add(meeting)
+                if meeting and meeting.name.council:
+                    found.append((row["title"], meeting))
+        return found
+
+    @cached_property
+    def _titles(self) -> dict[tuple[str | None, Terms], set[Meeting]]:
+        found: dict[tuple[str | None, Terms], set[Meeting]] = defaultdict(set)
+        for title, meeting in self._items:
+            if terms := terms_of(title):
+                found[meeting.name.council, terms].add(meeting)
+        return found
+
+    @cached_property
+    def _references(self) -> dict[tuple[str | None, str], list[tuple[str, Meeting]]]:
+        """The references in the titles of items, by council and by their digits."""
+        found: dict[tuple[str | None, str], list[tuple[str, Meeting]]] = defaultdict(list)
+        for title, meeting in self._items:
+            for reference in references_in([title]):
+                found[meeting.name.council, "".join(_NUMBER.findall(reference))].append((reference, meeting))
         return found
 
     @cached_property
