@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from agendaparse.grammar.meetings.paper_words import CUES, _phrases, cues_in, has_cue
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.roles.papers.boundaries import starts_paper
 from agendaparse.roles.papers.first_pages import is_appendix
@@ -295,3 +296,10 @@ BUSINESS = (
 )
 def test_an_agenda_is_known_by_its_title_and_its_usual_items(text: str, kind: str) -> None:
     assert next(iter(likely_kinds(paper_of(text).pages, first=True))) == kind
+
+
+def test_every_phrase_of_a_cue_passes_the_test_for_its_keywords() -> None:
+    for cue, phrases in CUES.items():
+        for phrase in _phrases(phrases):
+            text = " ".join(word.replace("#", "7").replace("'", "’") for word in phrase if word not in "^$").upper()
+            assert has_cue(text, cue) == (cue in cues_in(text)), text

@@ -291,14 +291,20 @@ _DISTRICT = regex.compile(  # in Ireland, the councillors of part of a county me
     regex.VERBOSE,
 )
 _LINKING_WORDS = frozenset(("and", "of", "the", "for", "on", "upon", "in", "with", "to", "a", "y", "yr", "o"))
+_NAME_WORDS = (*dict.fromkeys(head.replace("-", " ").split()[-1] for head in COMMITTEE_HEADS), "district")
 _THIS_ONE = regex.compile(r"(?:the|this|that|our|your|each|any|every)\s+\S+$", regex.IGNORECASE)
+
+
+def may_name_body(text: str) -> bool:
+    """Whether a text has a word that the name of a body can be built on. It is a cheap test before the patterns."""
+    return contains_any(text.lower(), _NAME_WORDS)
 
 
 @lru_cache(maxsize=1024)  # the split, the front sheet and the title block all test the same first lines
 def is_committee(text: str) -> bool:
     """Whether the whole text is the name of a committee, a council or another body that meets."""
     name = " ".join(text.split())
-    if len(name) > 2 * MAX_NAME_CHARS or name.endswith((".", ",")) or not name[:1].isupper():
+    if len(name) > 2 * MAX_NAME_CHARS or name.endswith((".", ",")) or not name[:1].isupper() or not may_name_body(name):
         return False
     name = _ONE_OF_SEVERAL.sub("", name)
     if not 4 < len(name) < MAX_NAME_CHARS or not (_has_head_noun(name) or _is_complete_form(name)):

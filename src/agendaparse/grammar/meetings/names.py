@@ -12,6 +12,7 @@ from agendaparse.grammar.meetings.bodies import (
     has_name_form,
     is_committee,
     is_council_name,
+    may_name_body,
 )
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.grammar.names.words import CHAIR
@@ -147,6 +148,8 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
         text: The heading.
         english: Whether the English name is wanted where it has both a Welsh and an English one.
     """
+    if not may_name_body(text):
+        return None
     text = text.strip(" .,:-–")
     if (shortened := _DOCUMENT_SUFFIX.sub("", text)) != text:
         text = without_meeting_kind(shortened)

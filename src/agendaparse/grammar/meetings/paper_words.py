@@ -12,11 +12,12 @@ from functools import cache, lru_cache
 from itertools import product
 from typing import TypeAlias
 
+from agendaparse.grammar.text import contains_any
+
 Trie: TypeAlias = "dict[str, Trie]"
 """Phrases by their first word, then their second, and so on. The key "" holds the cues of a phrase that ends there."""
 
-MAX_PHRASE_TOKENS = 8
-_WORDS = re.compile(r"[^\W\d_]+(?:'[^\W\d_]+)?|\d[\d.,:/]*|[-:.£%]")
+_WORDS = re.compile(r"([^\W\d_]+(?:'[^\W\d_]+)?|[-:.£%])|\d[\d.,:/]*")  # the group is empty for a number
 _LABEL_TOKENS = frozenset({"#", ".", ":", "-"})  # the number or bullet of a block
 
 CUES: dict[str, str] = {
@@ -220,32 +221,38 @@ def _trie() -> Trie:
     return trie
 
 
+@cache
+def _keywords(cue: str) -> tuple[str, ...]:
+    """A part of each phrase of a cue that a text must contain: its longest word, or a spaced-out word."""
+    phrases = ([word for word in phrase if word not in "^$#"] for phrase in _phrases(CUES[cue]))
+    words = {" ".join(one) if len(one) == len("".join(one)) > 2 else max(one, key=len, default="") for one in phrases}
+    return tuple({word.partition("'")[0] for word in words})
+
+
 @lru_cache(maxsize=1024)  # several tests read the top of each page
 def cues_in(text: str) -> tuple[str, ...]:
     """The cues in the text of a block, once for each word at which one of their phrases starts."""
-    words = ["#" if word[0].isdecimal() else word for word in _WORDS.findall(text.lower().replace("’", "'"))]
+    words = [word or "#" for word in _WORDS.findall(text.lower().replace("’", "'"))]
     start = 0
     while start < len(words) and (words[start] in _LABEL_TOKENS or _is_list_letter(words, start)):
         start += 1
-    words, trie = ["^", *words[start:], "$"], _trie()
+    words, trie = ["^", *words[start:], "$", "$"], _trie()  # no phrase continues after the first "$"
     found: list[str] = []
-    for index, word in enumerate(words):
-        node = trie.get(word)
-        if node is None:
-            continue
-        cues = set(node.get("", ()))
-        for following in words[index + 1 : index + MAX_PHRASE_TOKENS]:
-            node = node.get(following)
-            if node is None:
-                break
-            cues.update(node.get("", ()))
-        found.extend(cues)
+    for index in [index for index, word in enumerate(words) if word in trie]:
+        node: Trie | None = trie[words[index]]
+        cues: Trie = {}
+        while node is not None:
+            if "" in node:
+                cues |= node[""]
+            index += 1
+            node = node.get(words[index])
+        found += cues
     return tuple(found)
 
 
 def has_cue(text: str, cue: str) -> bool:
     """Whether a text has a phrase of a cue."""
-    return cue in cues_in(text)
+    return contains_any(text.lower(), _keywords(cue)) and cue in cues_in(text)
 
 
 def _is_list_letter(words: Sequence[str], index: int) -> bool:

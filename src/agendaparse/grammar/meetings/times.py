@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import make_time, parse_int
 
 MORNING = 9  # councils meet between nine in the morning and nine in the evening
@@ -37,6 +38,7 @@ _IN_WORDS = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _PARTS = {"half": 30, "quarter": 15, None: 0}
+_IN_ANY_TIME = (*"0123456789", "clock", "half", "quarter", "noon", "mid", "hanner")
 _AMBIGUOUS = regex.compile(r"(?!0\d:)[\d.:]+(?:\s*o\b.*)?$")  # without "am" or "pm", and without a leading zero
 
 
@@ -47,6 +49,8 @@ def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
         text: Any text.
         earliest: The earliest plausible hour. An earlier one without "am" is taken to be after noon.
     """
+    if not contains_any(text.lower(), _IN_ANY_TIME):
+        return []
     found = find_times(text)
     taken = [(time.start, time.end) for time in found] + [(date.start, date.end) for date in find_dates(text)]
     for match in _WITHOUT_SUFFIX.finditer(text):

@@ -11,7 +11,7 @@ from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, RUN_ON_LABELS, Field
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.vocabulary import WordList, cached
 
 RELEASE_STATUSES = r"""
@@ -66,7 +66,8 @@ _JOINING = frozenset(("and", "or", "(", "."))
 _PLURAL = regex.compile(
     r"\s*\((?:s|es|ies|(?:if|where)\s+\w+|including\s+[\w ]{3,20})\)|\s*/s\b|[’']s\b", regex.IGNORECASE
 )
-_TRAILING_PUNCTUATION = regex.compile(r"(?<![\s.:?\-–—*])[\s.:?\-–—*]+$")
+_TRAILING_PUNCTUATION = " \t\n.:?-–—*"
+_MARKS_IN_LABEL = "(/’'“”\""  # most labels have none, and are spared three patterns
 _QUESTION_OPENING = regex.compile(
     r"(?:is|are)\s+(?:this|it|the\s+(?:decision|report|item|matter))\s+(?:an?\s+|(?=open|public))|relevant\s+"
     r"|(?:is|will\s+(?:this|it)\s+be)\s+(?:an?\s+)?(?=key\b)",
@@ -165,7 +166,9 @@ def opening_field(text: str) -> Field | None:
 
 def _label_words(text: str) -> tuple[str, ...]:
     """The words a label is compared by, without the opening of a question ("Is this a ...")."""
-    stripped = _TRAILING_PUNCTUATION.sub("", _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)))
+    stripped = text.rstrip(_TRAILING_PUNCTUATION)
+    if "defined" in text.lower() or contains_any(text, _MARKS_IN_LABEL):
+        stripped = _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)).rstrip(_TRAILING_PUNCTUATION)
     opening = _QUESTION_OPENING.match(stripped)
     stripped = stripped[opening.end() :] if opening is not None else stripped
     return tuple(word for word in words_of(stripped) if word not in _JOINING)

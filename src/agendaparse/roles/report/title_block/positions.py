@@ -1,8 +1,8 @@
 """Pair the labels of a title block with their values by position alone.
 
 The result is the same whether the grid has borders, structure tags or neither. Which fragments are labels is not
-known in advance, because values look like labels too ("Key", "For Decision"). So the caller names a style that the
-labels may have, tries each, and compares the results.
+known in advance, because values look like labels too ("Key", "For Decision"). So each style that the labels may
+have is tried, and the caller compares the results.
 """
 
 from __future__ import annotations
@@ -55,25 +55,36 @@ def join_wrapped_labels(fragments: Sequence[Fragment]) -> list[Fragment]:
         chain = [remaining.pop(0)]
         while len(chain) < _MAX_LABEL_LINES and (below := next(filter(chain[-1].wraps_to, remaining), None)):
             chain.append(below)
-        count = _label_line_count(chain, fragments)
+        count = _label_line_count(chain, fragments) if len(chain) > 1 else 1
         joined.append(reduce(add, chain[:count]))
         remaining = [fragment for fragment in remaining if fragment not in chain[1:count]]
     return joined
 
 
-def pair_by_position(fragments: Sequence[Fragment], style: LabelStyle) -> list[Block]:
-    """Read a title block on the assumption that its labels have a style.
+def pair_by_position(fragments: Sequence[Fragment]) -> Iterator[tuple[LabelStyle, list[Block]]]:
+    """Read a title block once for each style of label, except those that give the same labels as an earlier one.
 
-    Returns:
-        Its blocks in reading order, each label followed by its value.
+    Yields:
+        The style, and the blocks in reading order, each label followed by its value.
     """
+    readings: dict[tuple[tuple[Fragment, LabelText], ...], LabelStyle] = {}
+    for style in LABEL_STYLES:
+        readings.setdefault(tuple((pair.fragment, pair.label) for pair in _labels_in(fragments, style)), style)
+    for labels, style in readings.items():
+        yield style, _with_values([_Pair(*label) for label in labels], fragments)
+
+
+def _labels_in(fragments: Sequence[Fragment], style: LabelStyle) -> list[_Pair]:
     pairs: list[_Pair] = []
     for fragment in fragments:
         label = _read_label(fragment, fragments, style)
         if label is not None and not any(_is_value_of(pair, fragment, label) for pair in _open_pairs(pairs)):
             pairs.append(_Pair(fragment, label))
-    if sum(pair.label.known for pair in pairs) < 2:  # not a form, so style alone makes no label
-        pairs = [pair for pair in pairs if pair.label.known]
+    known = [pair for pair in pairs if pair.label.known]
+    return pairs if len(known) > 1 else known  # style alone makes a label only in a form
+
+
+def _with_values(pairs: Sequence[_Pair], fragments: Sequence[Fragment]) -> list[Block]:
     free = [fragment for fragment in fragments if not any(fragment is pair.fragment for pair in pairs)]
     labels = [pair.fragment for pair in pairs]
     for take in (_take_beside, _take_wrapped, _take_below):

@@ -18,7 +18,7 @@ from agendaparse.roles.report.segmenter import segment
 from agendaparse.roles.report.title_block.extent import find_extent
 from agendaparse.roles.report.title_block.fields import read_identity, site_of
 from agendaparse.roles.report.title_block.fragments import fragments_of
-from agendaparse.roles.report.title_block.positions import LABEL_STYLES, join_wrapped_labels, pair_by_position
+from agendaparse.roles.report.title_block.positions import join_wrapped_labels, pair_by_position
 
 LAYOUT = "layout"
 """The name of the reading that follows the tables and paragraphs found by layout."""
@@ -64,8 +64,8 @@ def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Choice[R
 def _by_position(head: Flow) -> Iterator[tuple[str, Flow]]:
     """The readings that ignore tables and paragraphs, one for each style of label."""
     fragments = join_wrapped_labels(fragments_of(head))
-    for style in LABEL_STYLES if fragments else ():
-        yield f"labels by {style}", list(pair_by_position(fragments, style))
+    for style, blocks in pair_by_position(fragments) if fragments else ():
+        yield f"labels by {style}", list(blocks)
 
 
 def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> Reading[ReportHead]:
