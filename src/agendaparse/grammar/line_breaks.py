@@ -17,7 +17,7 @@ OPEN_END_CHARS = 32  # at the end of a line, in which its last words are looked 
 
 _LINKS = "and|or|of|the|to|in|for|by|with|from|at|on"
 _WEAK_LINKS = "that|as|between|until|via|within|ac|ar|yn"  # a title may end in some of these; the last three are Welsh
-_OPEN_END = regex.compile(  # searched from the end
+_OPEN_END = regex.compile(  # matched from the end
     rf"""(?r)(?: [,&/(\-–—]
                | (?<!\p{{Ll}}\ (?=\p{{Lu}}{{2}}))                        # not the initials in "Ann Tye AT"
                  \b(?i:{_LINKS}|{_WEAK_LINKS})
@@ -25,7 +25,7 @@ _OPEN_END = regex.compile(  # searched from the end
         )$""",
     regex.VERBOSE,
 )
-_NEEDS_NEXT_WORD = regex.compile(  # searched from the end
+_NEEDS_NEXT_WORD = regex.compile(  # matched from the end
     rf"""(?r)(?: \b(?:{_LINKS}|an?) | &                                      # "the report of"
                | (?<=\S\ )(?:{ANY_TITLE}|{SHORT_TITLE}\.)(?:\ \p{{Lu}}\.?)*   # "moved by Cllr J."
         )$""",
@@ -81,13 +81,12 @@ def judge_break(above: str, below: str) -> Break:
 
 def ends_mid_phrase(text: str, *endings: Ending) -> bool:
     """Return whether a line breaks off after a comma, a dash, a word such as "of" or "and", or one of `endings`."""
-    start = max(len(text) - OPEN_END_CHARS, 0)
-    return _OPEN_END.search(text, start) is not None or any(_ENDINGS[one].search(text, start) for one in endings)
+    return _OPEN_END.match(text) is not None or any(_ENDINGS[one].match(text) for one in endings)
 
 
 def needs_next_word(text: str) -> bool:
     """Return whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
-    return _NEEDS_NEXT_WORD.search(text, max(len(text) - OPEN_END_CHARS, 0)) is not None
+    return _NEEDS_NEXT_WORD.match(text, max(len(text) - OPEN_END_CHARS, 0)) is not None
 
 
 def is_house_number(above: str, number: str) -> bool:

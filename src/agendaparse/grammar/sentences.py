@@ -7,8 +7,6 @@ from collections.abc import Iterator
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
 
-ENDING_CHARS = 16  # at the end of a text, which the patterns for its last word need
-
 _SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Rev|Prof|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
 _ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|\p{{Lu}})"
 _SENTENCE_END = regex.compile(
@@ -23,10 +21,11 @@ _SENTENCE_END = regex.compile(
     regex.VERBOSE,
 )
 
-_LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
-_CLAUSE_END = regex.compile(r"[.:;?!…][\"'”’)\]]*[-–—]?$")
-_ABBREVIATION_END = regex.compile(rf"{_ABBREVIATION}\.$")
-_FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
+# `(?r)` makes `match` start at the end of a text.
+_LEAD_IN_END = regex.compile(r"(?r)(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
+_CLAUSE_END = regex.compile(r"(?r)[.:;?!…][\"'”’)\]]*[-–—]?$")
+_ABBREVIATION_END = regex.compile(rf"(?r){_ABBREVIATION}\.$")
+_FULL_STOP_END = regex.compile(r"(?r)[.!?][\"”’)]*$")
 
 
 def has_open_bracket(text: str) -> bool:
@@ -46,22 +45,22 @@ def with_bracket_closed(text: str) -> str:
 
 def is_unfinished(text: str) -> bool:
     """Return whether a paragraph leads into the next: it ends in a colon, a comma or a word such as "that"."""
-    return _LEAD_IN_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+    return _LEAD_IN_END.match(text) is not None
 
 
 def is_finished(text: str) -> bool:
     """Return whether a text ends in a full stop."""
-    return _FULL_STOP_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+    return _FULL_STOP_END.match(text) is not None
 
 
 def ends_clause(text: str) -> bool:
     """Return whether a text ends in a full stop, a colon or a semicolon."""
-    return _CLAUSE_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+    return _CLAUSE_END.match(text) is not None
 
 
 def ends_in_abbreviation(text: str) -> bool:
     """Return whether the full stop at the end of a text is that of an abbreviation or an initial."""
-    return _ABBREVIATION_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+    return _ABBREVIATION_END.match(text) is not None
 
 
 def sentence_end(text: str, start: int = 0) -> int:

@@ -27,7 +27,12 @@ _STEMS = (
     "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
     "cytunwyd", "argymhellwyd", "nodwyd", "r e s o l",
 )  # fmt: skip
-_FORMAL_WORDS = ("resolved", "agreed", "decided", "approved", "recommended", "ordered", "penderfynwyd")
+_INNER_VERBS = (  # of `patterns.INSIDE`, in the case that it accepts
+    "esolved", "decided", "Decided:", "Agreed:", "RESOLVED", "AGREED", "APPROVED", "RECOMMENDED", "ORDERED", "DECIDED",
+    "PENDERFYNWYD",
+)  # fmt: skip
+_AFTER_VOTE_VERBS = ("agreed", "approved")  # these count only after a seconder or a vote, or before a list
+_VOTE_STEMS = ("second", "carried", "finding", ":")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
 _BODY_ONLY = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
 _DECISION_START = regex.compile(
@@ -116,10 +121,11 @@ def find_cues(text: str, *, emphasised: bool = False) -> tuple[Cue, ...]:
     """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
     first = opening_cue(text, emphasised=emphasised)
     found = [first] if first is not None else []
-    start, lower = first.end if first is not None else 0, text.lower()
-    verbs = [index for word in _FORMAL_WORDS if (index := lower.find(word, start)) >= 0]
-    if verbs:
-        inside = patterns.INSIDE.finditer(text, max(start, min(verbs) - MAX_CHARS_BEFORE_VERB))
+    start = first.end if first is not None else 0
+    words = _INNER_VERBS + _AFTER_VOTE_VERBS if contains_any(text.lower(), _VOTE_STEMS) else _INNER_VERBS
+    verbs = [text.find(word, start) for word in words if word in text]
+    if (earliest := min((at for at in verbs if at >= 0), default=None)) is not None:
+        inside = patterns.INSIDE.finditer(text, max(start, earliest - MAX_CHARS_BEFORE_VERB))
         found += [
             _cue(match, match.start(), _inner_start(match), starts_paragraph=False)
             for match in inside

@@ -18,8 +18,10 @@ from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.voters import OFFICE, holder_of
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.text import contains_any
 
 MAX_LINE_CHARS = 200
+MAX_NAME_CHARS = 60  # of a line that has only a name or a number
 MAX_TOKENS = 12
 
 
@@ -52,6 +54,11 @@ class MotionLine(NamedTuple):
     end: int
 
 
+_OUTCOMES = (
+    "carried", "lost", "defeated", "passed", "failed", "adopted", "agreed", "approved", "withdrawn", "deferred",
+    "tabled",
+)  # fmt: skip
+_LABEL_STEMS = (*_OUTCOMES, "resol", "decision", "recommend", "move", "propos", "second", "2nd", "motion", "amend", "/")
 _BODY = r"(?:council|committee|board|panel|sub-?committee|commission)(?:['’]s)?"
 _QUESTION = r"""
     (?:the\s+)? (?:(?:main|original|initial|substantive|procedural|amended|amending|first|second|third|further)\s+){0,2}
@@ -65,7 +72,7 @@ _TOKEN = regex.compile(
     (?:[\s:;,.()\[\]–—&-]|\b(?i:and|it\s+was)\b)*+
     (?: (?i: (?P<OUTCOME> (?:(?:result|outcome)\s*:\s*)? (?:{_QUESTION},?\s+)?
                (?:was\s+)? (?:put\s+and\s+)? (?:declared\s+)? (?:unanimously\s+)?
-               (?:(?:not\s+)?carried|lost|defeated|passed|failed|adopted|agreed|approved|withdrawn|deferred|tabled)\b
+               (?:not\s+carried|{"|".join(_OUTCOMES)})\b
                (?:[\s,(]+(?:unanimous(?:ly)?|as\s+amended|by\s+(?:all|the\s+required|an?)(?:\s+[\w/-]+){{0,3}}))*
                (?:[\s(:]+\d{{1,2}}\s?(?:[/:–-]|to)\s?\d{{1,2}}\b)? )
            | (?P<CUE> (?:officer(?:['’]?s['’]?)?\s+recommendation\s*(?:/|and)\s*)?
@@ -109,6 +116,8 @@ _MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  #
 @lru_cache(maxsize=2048)  # the outline and the debate ask for the same text
 def parse_motion_line(text: str) -> MotionLine | None:
     """Read a text that has only labels and names, up to its end or to wording that starts with "That"."""
+    if len(text) > MAX_NAME_CHARS and not contains_any(text[:MAX_LINE_CHARS].lower(), _LABEL_STEMS):
+        return None
     tokens: list[Token] = []
     at = 0
     while len(tokens) < MAX_TOKENS and (match := _TOKEN.match(text, at, MAX_LINE_CHARS)) is not None:

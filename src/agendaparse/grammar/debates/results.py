@@ -38,6 +38,7 @@ _STEMS = (
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
+_QUESTION_STEMS = ("motion", "amendment", "recommendation", "propos", "resolution")
 _NOT_ASSERTED = regex.compile(
     r"""
       “[^“”]*” | "[^"]*"                                                # a quotation
@@ -275,7 +276,8 @@ def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
     """Split a sentence that reports on two questions: "The amendment was lost and the motion was carried"."""
     background = _BACKGROUND.match(sentence)
     start = background.end() if background else 0
-    for match in _CLAUSE_BREAK.finditer(sentence, start):
+    names_question = contains_any(sentence.lower(), (*_QUESTION_STEMS, "put"))
+    for match in _CLAUSE_BREAK.finditer(sentence, start) if names_question else ():
         left = sentence[start : match.start()]
         if outcome_of(left) is not None or _BECAME_SUBSTANTIVE.search(left):
             yield start, left
@@ -285,12 +287,12 @@ def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
 
 def _parse_clause(clause: str, start: int) -> VoteResult | None:
     end = start + len(clause)
-    if "amendment" in clause.lower():
+    lower = clause.lower()
+    if "amendment" in lower:
         if _ACCEPTED.search(clause):
             return VoteResult(start, end, QuestionReference("amendment"), accepted=True)
         if _DECLINED.search(clause):
             return None
-    lower = clause.lower()
     if "seconde" in lower and _NO_SECONDER.search(clause) and outcome_of(_NO_SECONDER.sub("", clause)) is None:
         return VoteResult(start, end, reference_in(clause), unseconded=True)
     vote, put = _vote_in(clause), contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
@@ -300,11 +302,12 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     if misses_majority(clause) and not _CONDITIONAL.search(clause):
         return VoteResult(start, end, reference_in(clause), "lost", vote, put)
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
-    if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "substantive" in lower):
+    after_seconder = contains_any(lower, ("seconde", *_QUESTION_STEMS)) and _AFTER_SECONDER.search(clause) is not None
+    if not (voted or vote or after_seconder or _DECLARED.search(clause) or "substantive" in lower):
         return None
     result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
     result = _with_outcome(result, clause)
-    if counted or (result.outcome is not None and (_AFTER_SECONDER.search(clause) or _ANNOUNCED.search(clause))):
+    if counted or (result.outcome is not None and (after_seconder or _ANNOUNCED.search(clause))):
         return result
     if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):
         return None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import QuestionReference, reference_in
@@ -95,8 +96,9 @@ _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the
             | favou?r | support | blaid | against | oppos | dissent | erbyn | abs | ymatal | vot | conflict )""",
     regex.VERBOSE,
 )
-_MARKED_SIDE = regex.compile(  # a cheap test for a heading that does not start its paragraph
-    r"(?i:\bvot|\babst|\bopposed\W*$|\b(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
+_SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against")
+_MARKED_SIDE = regex.compile(  # a cheap test, on lower case, for a heading that does not start its paragraph
+    r"\b(?:vot|abst|opposed\W*$|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
 )
 HEADING_WINDOW = 40  # characters at the start of a paragraph in which the word for the side is expected
 
@@ -140,7 +142,7 @@ def find_roll(text: str) -> RollText | None:
 
 @cached(maxsize=1024)
 def _roll_in(text: str) -> RollText | None:
-    if len(text) > MAX_ROLL_CHARS or not (_starts_like_heading(text) or _MARKED_SIDE.search(text)):
+    if len(text) > MAX_ROLL_CHARS or not (_starts_like_heading(text) or _has_marked_side(text.lower())):
         return None
     headings = [match for match in _HEADING.finditer(text) if _is_heading(match)]
     sides: list[SideText] = []
@@ -217,8 +219,13 @@ def _supporters(question: str, count: str | None) -> SideText:
     return SideText("ayes", parse_number(count) if count else None, reference=reference_in(question))
 
 
+@lru_cache(maxsize=2048)  # roles, declarations and the debate all test the same text
 def _starts_like_heading(text: str) -> bool:
     return _SIDE_WORD.search(text[:HEADING_WINDOW].lower()) is not None
+
+
+def _has_marked_side(lower: str) -> bool:
+    return contains_any(lower, _SIDE_STEMS) and _MARKED_SIDE.search(lower) is not None
 
 
 def _is_heading(match: regex.Match[str]) -> bool:

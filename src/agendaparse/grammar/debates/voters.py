@@ -138,7 +138,7 @@ def _with_commas_restored(people: Sequence[PersonText], attending: Sequence[Pers
 
 def _surnames_first(text: str, _attending: Sequence[PersonText]) -> list[PersonText]:
     """Read "Ash, B. Elm, T.R.", in which the commas do not separate people."""
-    matches = list(_SURNAME_FIRST.finditer(text))
+    matches = list(_SURNAME_FIRST.finditer(text)) if _SURNAME_FIRST.match(text) else []
     if sum(len(match.group()) for match in matches) < len(text.strip()):
         return []
     return [PersonText(name=match["name"], raw=match["name"]) for match in matches]
