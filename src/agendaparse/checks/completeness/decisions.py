@@ -105,6 +105,7 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagn
 
 def _count_decisions(texts: Sequence[str]) -> int:
     """The number of paragraphs with a decision cue. A heading "DECISION" over another cue is not counted."""
+    texts = [text for text in texts if not text.endswith(("...", "…"))]  # an excerpt on a web page
     cued = [bool(count_cues(_DECISION_CUE, [text], _CUE_WORDS)) for text in texts]
     following = [*cued[1:], False]
     return sum(cue and not (then and " " not in text) for text, cue, then in zip(texts, cued, following, strict=False))

@@ -66,7 +66,7 @@ _AFTERWORD = regex.compile(
     [(\[]?\s*
     (?: (?: (?P<reason>reasons?(?:\s?\(s\))?) | rhes(?:wm|ymau) | conditions?\s*(?:/|and|&)\s*reasons?
           | actions?(?:\s?\(s\))?(?:\s+(?:by|points?|required|arising))?
-          | notes? | n\.?b\.? | voting | votes? | implementation(?:\s+date)? | key\s+decision | call[\s-]in
+          | notes? | n\.?b\.? | (?P<vote>voting|votes?) | implementation(?:\s+date)? | key\s+decision | call[\s-]in
           | wards?\s+affected
           | (?:lead|responsible|contact)\s+officers? | officers?\s+responsible(?:\s+for\s+[\w\s]{3,30})? | reference
           | supporting\s+documents | background\s+papers | comments? | discussion | minutes )
@@ -139,6 +139,12 @@ def is_afterword(text: str) -> bool:
 def is_action(text: str) -> bool:
     """Return whether a paragraph only says who acts on a decision: "Action: Town Clerk"."""
     return _ACTION.match(text) is not None
+
+
+def is_vote_line(text: str) -> bool:
+    """Return whether a paragraph is labelled "Voting:", as the one after each clause of a decision may be."""
+    match = _AFTERWORD.match(text)
+    return match is not None and match["vote"] is not None
 
 
 def is_reason(text: str) -> bool:

@@ -61,8 +61,12 @@ _AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the mot
     (?:\s*\((?P<count>{NUMBER})\))? [.;,)]*""",
     regex.IGNORECASE | regex.VERBOSE,
 )
-_OUTCOME_AFTER_NAMES = regex.compile(  # "... and Oak (3)| - whereupon the motion was declared carried"
-    r"(?:\s[-–—]|[,;])?\s(?:whereupon|(?:and|so)\s(?:accordingly\s)?the\s(?:motion|amendment)\s(?:\w+\s)?was)\s"
+_OUTCOME_AFTER_NAMES = regex.compile(
+    r"""(?:\s[-–—]|[,;])? \s
+    (?: whereupon\s                                                     # and Oak (3) - whereupon it was carried
+      | (?:and|so)\s(?:accordingly\s)?the\s(?:motion|amendment)\s(?:\w+\s)?was\s
+      | (?=(?i:carried|lost|defeated)(?:\s\d\d?[/:-]\d\d?)?\.?$) )       # and Oak CARRIED 5/3""",
+    regex.VERBOSE,
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
 _IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")

@@ -229,3 +229,16 @@ def test_a_footnote_between_two_clauses_is_no_part_of_the_resolution():
     assert [one.text for one in minutes.items[0].resolutions] == [
         "that: (a) the hall be let; and (b) the rent be raised."
     ]
+
+
+def test_a_vote_on_each_clause_does_not_end_the_resolution():
+    text = (
+        "It was RESOLVED that:\n1. the hall be let; and\nVoting: unanimous\n2. the rent be raised.\nVoting: unanimous\n"
+    )
+    assert resolutions_of(text) == ["that: 1. the hall be let; and 2. the rent be raised."]
+
+
+def test_an_excerpt_is_a_resolution_only_if_the_full_text_is_missing():
+    excerpt = "Therefore, it was RESOLVED that the hall be ...\n"
+    assert resolutions_of(excerpt, "RESOLVED that the hall be let.\n") == ["that the hall be let."]
+    assert resolutions_of(excerpt) == ["that the hall be ..."]

@@ -23,6 +23,8 @@ MOVED = "Councillor Elm moved, seconded by Councillor Fir, that dues be raised."
 
 
 RECORDED = [
+    ["In Favour: Crs Ash, Elm and Yew\nAbstained: Cr Oak\nAgainst: Cr Fir carried 3/1"],
+    [table(["For", ""], ["Ann Ash", "Ben Elm"], ["Eve Yew", ""]), table(["Against", ""], ["Cy Fir", ""]), table(["Abstain", ""], ["Di Oak", ""])],
     ["For: Councillors Ash, Elm and Yew\nAgainst: Councillor Fir\nAbstained: Councillor Oak"],
     ["YES - 3\nAsh, Elm and Yew\nNO - 1\nFir\nABSTAIN - 1\nOak"],
     ["FOR: 3 as follows:-", table(["Ash, A.\nElm, B.", "Yew, E."]), "AGAINST: 1 as follows:-\nFir, C.\nABSTENTIONS: 1 as follows:-\nOak, D."],

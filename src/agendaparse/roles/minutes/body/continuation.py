@@ -55,6 +55,7 @@ class Continuation:
         paragraph_starts: The ids of the blocks that start a numbered paragraph of the minute.
         interrupts: Whether a block starts something else, such as another decision or a vote.
         is_narrative: Whether a paragraph is narrative, and so no part of the text.
+        is_aside: Whether a paragraph is a note that each clause may have, such as who acts on it.
     """
 
     intro: Block
@@ -62,6 +63,7 @@ class Continuation:
     paragraph_starts: Set[int]
     interrupts: Callable[[Block], bool]
     is_narrative: Callable[[str], bool] = is_narrative
+    is_aside: Callable[[str], bool] = is_action
     _blocks: list[Block] = field(default_factory=list)
     _unsure: list[Block] = field(default_factory=list)
     _labels: list[Label] = field(default_factory=list)  # the last label of each list that is open
@@ -104,7 +106,7 @@ class Continuation:
             return _Judgement.UNSURE
         if block.has_role(RoleName.CLOSING) or self._is_next_field(block) or is_footnote(block, self.intro.size):
             return _Judgement.STOP
-        if is_action(block.text):  # each clause may have its own
+        if self.is_aside(block.text):
             return _Judgement.UNSURE if self._labels else _Judgement.STOP
         is_verb = block.text[:4].lower() == "note" and (self._expects_more or block.label is not None)
         if is_afterword(block.text) and not is_verb:
@@ -190,7 +192,7 @@ class Continuation:
         if not self._is_displayed or any(self.is_narrative(one.text) for one in self._unsure if one.table is None):
             return False
         lead = self._unsure[-1]
-        if is_reason(lead.text) or is_action(lead.text):
+        if is_reason(lead.text) or self.is_aside(lead.text):
             return False
         if is_operative(block.text):
             return True

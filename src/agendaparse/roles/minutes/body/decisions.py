@@ -26,6 +26,7 @@ from agendaparse.grammar.debates.narrative import (
     is_operative,
     is_reason,
     is_recital,
+    is_vote_line,
     starts_with_deciding_verb,
 )
 from agendaparse.grammar.debates.results import find_results
@@ -129,7 +130,7 @@ def find_decisions(
         if motion is not None:
             found += filter(None, [_decision_of(motion)])
             index = motion.end
-    found = _without_advice(_without_narrative(found, body), body)
+    found = _without_advice(_without_narrative(_without_excerpts(found), body), body)
     for decision in found:
         decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
     return found
@@ -229,7 +230,8 @@ def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int])
     def interrupts(block: Block) -> bool:
         return _interrupts(block) and not (block is first and _completes_cue(block, decision))
 
-    blocks = Continuation(decision.first, decision.inline_text, starts, interrupts).read(body[index:])
+    continuation = Continuation(decision.first, decision.inline_text, starts, interrupts, is_aside=_is_aside)
+    blocks = continuation.read(body[index:])
     if blocks:
         decision.continuation = _without_notes(blocks, decision.inline_text)
         decision.end = index + len(blocks)
@@ -243,12 +245,16 @@ def _repeats_cue(block: Block) -> bool:
     return cue.verb == "resolved" or (cue.verb == "agreed" and cue.capitals)
 
 
+def _is_aside(text: str) -> bool:
+    return is_action(text) or is_vote_line(text)
+
+
 def _without_notes(blocks: Sequence[Block], inline_text: str) -> list[Block]:
-    """Leave out the action or the reason after each clause. The reasons for a refusal or a condition are kept."""
+    """Leave out the action, vote or reason after each clause. The reasons for a refusal or a condition are kept."""
     kept: list[Block] = []
     keeps_reasons = _HAS_OWN_REASONS.search(inline_text) is not None
     for block in blocks:
-        if not is_action(block.text) and (keeps_reasons or not is_reason(block.text)):
+        if not _is_aside(block.text) and (keeps_reasons or not is_reason(block.text)):
             kept.append(block)
             keeps_reasons = keeps_reasons or _HAS_OWN_REASONS.search(block.text) is not None
     return kept
@@ -328,6 +334,17 @@ def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
         return False
     above = body[index - 1]
     return above.table is None and not above.emphasised and above.text[-1:].isalpha() and is_narrative(above.text)
+
+
+def _without_excerpts(decisions: Sequence[Decision]) -> list[Decision]:
+    """Drop a decision that a web page cuts short with an ellipsis, if the minute also has it in full."""
+    texts = [one.text for one in decisions]
+
+    def is_excerpt(text: str) -> bool:
+        start = text.rstrip(".… ")
+        return text.endswith(("...", "…")) and any(other != text and other.startswith(start) for other in texts)
+
+    return [one for one, text in zip(decisions, texts, strict=True) if not is_excerpt(text)]
 
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:

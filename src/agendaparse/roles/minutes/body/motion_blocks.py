@@ -27,12 +27,13 @@ from agendaparse.grammar.debates.motion_lines import (
 )
 from agendaparse.grammar.debates.motions import MotionKind, find_moves, has_move
 from agendaparse.grammar.debates.movers import parse_movers_heading
-from agendaparse.grammar.debates.narrative import is_afterword, is_narrative, is_operative, is_recital
+from agendaparse.grammar.debates.narrative import is_afterword, is_narrative, is_operative, is_recital, is_vote_line
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.grammar.numbers.labels import follows
 from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
@@ -311,7 +312,7 @@ def _wording_below(rows: Sequence[_Row], start: int) -> tuple[int, bool]:
     end = start + is_marked
     while end < len(rows) and not _ends_wording(rows[end]):
         end += 1
-    if start < end < len(rows) and _is_vote(rows[end]):
+    if start < end < len(rows) and _is_vote(rows[end]) and not _is_between_clauses(rows, end):
         return end, True
     if not is_marked:
         return start, False
@@ -319,6 +320,12 @@ def _wording_below(rows: Sequence[_Row], start: int) -> tuple[int, bool]:
     if any(block.text.endswith("as follows:") for block in (first, *rest[:1])):  # a schedule, whatever its wording
         return end, False
     return start + 1 + len(Continuation(first, first.full_text, frozenset(), lambda _: False).read(rest)), False
+
+
+def _is_between_clauses(rows: Sequence[_Row], at: int) -> bool:
+    """Whether a row is the vote on one clause, and the next clause is below it."""
+    above, below = rows[at - 1].block.number, rows[at + 1].block.number if at + 1 < len(rows) else None
+    return above is not None and below is not None and follows(above, below) and is_vote_line(rows[at].block.text)
 
 
 def _wording_above(rows: Sequence[_Row], free: int, end: int) -> int:

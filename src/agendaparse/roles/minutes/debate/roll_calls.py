@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.texts import sources_of
@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column
+from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
 from agendaparse.grammar.debates.voters import find_voters, is_known, split_count
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.names.titles import ANY_CLLR
@@ -96,7 +96,7 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
         block = body[index]
         if current is not None and (not block.text or _TITLE_ONLY.fullmatch(block.text)):  # or a page number
             continue
-        lead, headings, tail = _headings_in(block)
+        lead, headings, tail = _headings_in(block, attending)
         if headings and (current is None or (not lead and _are_new(roll, headings))):
             before, after = before or lead, tail
             for heading in headings:
@@ -128,16 +128,25 @@ def add_voters(side: TallySide, text: str, sources: Sequence[VoteSource], attend
     return bool(voters)
 
 
-def _headings_in(block: Block) -> tuple[str, Sequence[SideText], str]:
+def _headings_in(block: Block, attending: Sequence[PersonText]) -> tuple[str, Sequence[SideText], str]:
     """Return the text before the headings of sides in a block, the headings, and the text after their names."""
     if block.table is not None:
-        return "", (), ""
+        return "", _side_in_table(block.table, attending), ""
     label_is_count = block.label is not None and block.label.isdecimal()  # "1 Member abstained"
     text = block.full_text if label_is_count else block.text
     if (found := find_roll(text)) is not None:
         return text[: found.start].strip(), found.sides, text[found.end :].strip()
     column = parse_division_column(text)
     return "", (column,) if column is not None and column.count is not None else (), ""
+
+
+def _side_in_table(table: Table, attending: Sequence[PersonText]) -> list[SideText]:
+    """Return the side that has a table to itself: its heading in the first cell, and members in all the others."""
+    first, *rest = [cell.text for cell in table.cells if cell.text] or [""]
+    side = parse_side(first)
+    if side is None or side.names or not rest or not all(is_known(text, attending) for text in rest):
+        return []
+    return [replace(side, names="; ".join(rest))]
 
 
 def _are_rivals(a: QuestionReference, b: QuestionReference) -> bool:
