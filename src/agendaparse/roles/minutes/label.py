@@ -11,7 +11,8 @@ from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_applications, powers_of, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.body.decisions import find_decisions
-from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks, join_movers
+from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks
+from agendaparse.roles.minutes.body.motion_rows import join_movers
 from agendaparse.roles.minutes.body.paragraphs import footnotes_last, group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.declarations import label_declarations
