@@ -260,6 +260,13 @@ def test_a_saved_page_keeps_the_links_of_its_items(head, start):
     ]  # fmt: skip
 
 
+def test_a_page_that_is_saved_as_one_file_has_its_address():
+    head = 'MIME-Version: 1.0\nContent-Type: multipart/related; boundary="b"\n\n--b\nContent-Type: text/html\n'
+    pack = parsed(f"{head}Content-Location: {SITE}/\n meeting.aspx?MId=3\n\n{PAGE.format(head='')}\n--b--\n", "html")
+    assert pack.source.url == f"{SITE}/meeting.aspx?MId=3"
+    assert pack.agenda[1].documents[0].url == f"{SITE}/documents/s7/Lease%20Report.pdf"
+
+
 def test_the_links_of_a_page_match_files_and_give_citations_their_url(tmp_path):
     papers = {
         f"https://user:secret@{SITE[8:]}/meeting.html": PAGE.format(head=""),

@@ -16,6 +16,8 @@ _HEAD = regex.compile(
 )
 _META_CHARSET = regex.compile(r"""<meta\s[^<>]{0,200}?charset\s*=\s*["']?([\w.:-]{1,40})""", regex.IGNORECASE)
 _CONTAINER = re.compile(rb"content-type:\s*(?:multipart|message)/")
+_URL = re.compile(r"https?://[!#-;=?-~]{1,2000}")  # ASCII, without quotes and angle brackets
+_HTML_TAG = re.compile(rb"<html\b", re.IGNORECASE)
 _HEAD_BYTES = 4096
 # Pages that declare these are often in UTF-8 or Windows-1252, and detection does better than the declaration.
 _UNRELIABLE = ("ascii", "iso8859-1", "cp1252")
@@ -27,9 +29,16 @@ def is_web_archive(text: str) -> bool:
 
 
 def page_in(data: bytes, name: str) -> tuple[bytes, str | None]:
-    """The first web page in an MHTML file, empty if there is none, and the character set of its MIME header."""
+    """The first web page in an MHTML file, empty if there is none, and the character set of its MIME header.
+
+    The page's address is added as the comment that browsers write when they save a page as HTML.
+    """
     for part in mime_message(data, name).walk():
         if part.get_content_type() == "text/html" and isinstance(page := part.get_payload(decode=True), bytes):
+            location = "".join(str(part.get("Content-Location", "")).split())  # a long one is folded
+            if _URL.fullmatch(location) and (start := _HTML_TAG.search(page, 0, _HEAD_BYTES)):
+                note = f"<!-- saved from url=({len(location):04}){location} -->".encode()
+                page = page[: start.start()] + note + page[start.start() :]
             return page, part.get_content_charset()
     return b"", None
 
