@@ -24,6 +24,7 @@ from agendaparse.models import AgendaPack
 from tests.archive import small
 from tests.cli.commands import run
 from tests.models.example import pack as example_pack
+from tests.text.papers import AGENDA, APPENDIX, REPORT
 
 PACK = Path(__file__).resolve().parents[2] / "fixtures/packs/wickmere-parish/agenda.pdf"
 
@@ -205,6 +206,17 @@ def test_export_command(folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert of_pack.stdout.splitlines() == ["one.sqlite", "one.metadata.json"]
     assert query(tmp_path / "one.sqlite", "select count(*) > 3 from agenda_items") == [(1,)]
     assert run("export", "nowhere", "--to", "csv").exit_code == SourceError.exit_code
+
+
+def test_exported_papers_are_linked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    papers = {"agenda.md": AGENDA, "report.md": REPORT, "survey.md": APPENDIX}
+    for name, text in papers.items():
+        Path(name).write_text(text)
+    assert run("export", *papers, "--to", "sqlite", "-o", "all.sqlite").exit_code == 0
+    found = query(tmp_path / "all.sqlite", "select name, title from files join items on items.id = item_id order by 1")
+    assert found == [("report.md", "Mill Lane Flood Wall"), ("survey.md", "Mill Lane Flood Wall")]
+    assert query(tmp_path / "all.sqlite", "pragma foreign_key_check") == []
 
 
 def test_printed_tables_have_a_sheet_or_file_each(tmp_path: Path) -> None:

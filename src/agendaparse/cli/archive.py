@@ -229,10 +229,12 @@ def _warn_of_missing_text(rowset: Rowset) -> None:
 def _rowset(sources: list[str], options: ParseOptions) -> Rowset:
     """Open the source as an archive if it is one, else parse the sources."""
     from agendaparse.archive.open import open_archive
+    from agendaparse.archive.people import aliases_of
     from agendaparse.exporters.rowsets import ArchiveRows, PackRows
 
     if len(sources) > 1 or Path(sources[0]).is_file() or sources[0] == "-":
-        return PackRows(*map(options.parse, sources))
+        aliases = aliases_of(None, options.profile.people) if options.profile else None
+        return PackRows(*map(options.parse, sources), sources=sources, aliases=aliases)
     return ArchiveRows(open_archive(sources[0]))
 
 

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
-from agendaparse.archive.build.meeting_context import context_of
-from agendaparse.archive.build.rows import file_columns, tables_of, to_arrow
+from agendaparse.archive.build.rows import with_column
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.definitions.schema import RECORD_TABLES
+from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import ID_HASH_CHARS
-from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
-from agendaparse.archive.query.tables import combine_meetings
+from agendaparse.archive.people import Aliases
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
+from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.models import AgendaPack, TextChunk
 
 if TYPE_CHECKING:
@@ -54,35 +59,34 @@ class ArchiveRows:
 
 
 class PackRows:
-    """The rows that an archive of only these packs would have before it is linked."""
+    """The rows that an archive of only these packs would have. Records that are copies of others are kept."""
 
-    def __init__(self, *packs: AgendaPack) -> None:
-        """Build the rows of the packs. A pack that is given twice is included once."""
+    def __init__(self, *packs: AgendaPack, sources: Sequence[str] = (), aliases: Aliases | None = None) -> None:
+        """Build and link the rows of the packs. A pack that is given twice is included once.
+
+        Args:
+            packs: The packs.
+            sources: The path of each, because folders show which belong together. The default is its name.
+            aliases: What a profile says about people.
+        """
         self._packs = {pack.source.sha256: pack for pack in packs}
-        self._tables = [self._build_tables(pack) for pack in self._packs.values()]
-
-    def _build_tables(self, pack: AgendaPack) -> dict[str, pa.Table]:
-        source, context = pack.source, context_of(pack)
-        file_row: Row = {
-            "id": source.sha256[:ID_HASH_CHARS],
-            "pack": source.sha256,
-            "source": source.name,
-            "name": source.name,
-            "status": "parsed",
-            **file_columns(pack, context),
+        paths = {
+            pack.source.sha256: path.encode(errors="replace").decode()
+            for pack, path in zip(packs, sources, strict=False)
         }
-        return {"files": to_arrow("files", [file_row]), **tables_of(pack, context)}
+        with TemporaryDirectory() as folder:
+            store = open_store(folder, create=True)
+            write_chunk(store, new_chunk(), [_stored(store, one, paths.get(sha)) for sha, one in self._packs.items()])
+            update_links(store, aliases=aliases)
+            tables = Tables(load_catalogue(store))
+            with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
+            self._tables = {name: tables[with_copies.get(name, name)].to_arrow() for name in tables}
+        files = self._tables["files"]
+        self._tables["files"] = with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
-        if table == "decisions":
-            sources = {name: list(rows(self, name)) for name in DECISION_SOURCES}
-            batches: list[pa.RecordBatch] = combine_decisions(sources).to_batches()
-            return iter(batches)
-        if table == "meetings":
-            meetings = [tables[table] for tables in self._tables if table in tables]
-            return iter(combine_meetings(pa.concat_tables(meetings)).to_batches() if meetings else [])
-        return (batch for tables in self._tables if table in tables for batch in tables[table].to_batches())
+        return iter(self._tables[table].to_batches())
 
     def packs(self) -> Iterator[AgendaPack]:
         """The packs."""
@@ -91,6 +95,14 @@ class PackRows:
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""
         return (chunk for pack in self._packs.values() for chunk in pack.chunks(max_chars))
+
+
+def _stored(store: Store, pack: AgendaPack, path: str | None) -> Row:
+    """Write the JSON of a pack, and return its row of `files`."""
+    sha256, name = pack.source.sha256, pack.source.name
+    row: Row = {"id": sha256[:ID_HASH_CHARS], "pack": sha256, "source": path or name, "name": name, "status": "parsed"}
+    store.write(json_name(sha256, "export"), compress(pack.to_json()))
+    return row | {"json": json_name(sha256, "export")}
 
 
 def rows(rowset: Rowset, table: str) -> Iterator[Row]:
