@@ -506,3 +506,23 @@ def test_items_taken_together_are_one_item_and_leave_no_gap() -> None:
     found = read_agenda([paper_of("# AGENDA\n1. Apologies\n2. Minutes\n3-5. Fees\n6. Close")], ctx)
     assert [(item.number, item.title, item.level) for item in found][2:] == [("3-5", "Fees", 0), ("6", "Close", 0)]
     assert not ctx.diagnostics
+
+
+@pytest.mark.parametrize(
+    "cover",
+    [
+        "**1 Mill Lane, Hazelmoor**",
+        "**Our Priorities**\n**1. Safe Streets**\n**2. Clean Rivers**\n**3. Good Homes**\n**4. More Jobs**",
+        "**1. Access**\nThe hall has a ramp.\n**2. Fire Alarm**\nLeave by the door.\n**3. Phones**\nSwitch them off.",
+    ],
+)
+@pytest.mark.parametrize("line", ["**{n}. {title}**", "{n}. {title}", "**{title}**"])
+def test_a_cover_gives_no_items(cover: str, line: str) -> None:
+    titles = ["Apologies", "Declarations of Interest", "Minutes", "Repairs to the Pier"]
+    listed = "\n".join(line.format(n=n, title=title) for n, title in enumerate(titles, 1))
+    assert [item.title for item in items(f"**Ordinary Meeting**\n**Council Chamber**\n{cover}\n{listed}")] == titles
+
+
+def test_items_above_the_first_standing_title_are_not_a_cover() -> None:
+    listed = "Members are summoned.\nPlease be early.\n1. Karakia\n2. Apologies\n3. Minutes\n4. Questions"
+    assert [item.number for item in items(listed)] == list("1234")

@@ -13,6 +13,7 @@ from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
+from agendaparse.grammar.numbers.time_slots import are_times
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import (
@@ -24,7 +25,6 @@ from agendaparse.roles.agenda.entries import (
     with_number,
 )
 from agendaparse.roles.agenda.paragraphs import text_left
-from agendaparse.roles.agenda.titles import are_times
 from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
 from agendaparse.roles.outlines.series import (
     MIN_PLAIN_NUMBERS,

@@ -23,6 +23,7 @@ from agendaparse.roles.agenda.unnumbered import unnumbered_titles
 from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading, propose_by_style, score_outline
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
 from agendaparse.roles.outlines.scoring import MIN_PLAUSIBLE_SCORE
+from agendaparse.roles.outlines.series import cover_numbers
 from agendaparse.roles.readings import Choice, Reading, choose
 
 RULES = "rules"  # the source of the default reading
@@ -30,6 +31,7 @@ PAGE_RANGES = 2.0  # the weight of an item that has a page range
 MIN_LEAD = 1.5  # by which an outline must beat the rules
 MIN_LEAD_OF_SUPERSET = 0.25  # the same for one that keeps every item of the rules
 MIN_TYPICAL_ITEMS = 2  # standing titles or page ranges that an unnumbered outline needs
+MIN_TYPICAL_AFTER_COVER = 3  # the same, to show that the numbers above them are not items
 HEADING_DISTANCE = 3  # entries from the heading of a part to its first item
 MAX_PARAGRAPHS_TO_RANGE = 12  # from a title to its page range
 
@@ -65,6 +67,7 @@ def choose_items(
     """
     start = 0 if heading is None else heading + 1
     candidates = number_candidates(entries, heading or 0, breaks)
+    candidates = candidates if supplement else _without_cover(entries, start, candidates)
     series = item_series(entries, heading or 0, candidates, supplement=supplement)
     series = _without_other_lists(entries, series, names_part)
     if not _is_enough(entries, series, heading, supplement=supplement):
@@ -80,6 +83,14 @@ def choose_items(
         return MIN_LEAD_OF_SUPERSET if series and rules.indices < {one.index for one in rival} else MIN_LEAD
 
     return choose((_scored(entries, one, paged, by_example) for one in readings), lead=lead_needed)
+
+
+def _without_cover(entries: Sequence[Block], start: int, candidates: list[HeadingCandidate]) -> list[HeadingCandidate]:
+    """Drop the numbers above the first typical item that it does not continue, unless they are under the heading."""
+    typical = _typical_of_items(entries, range(start, len(entries)))
+    cover = cover_numbers(candidates, typical[0]) if len(typical) >= MIN_TYPICAL_AFTER_COVER else []
+    is_agenda = start > 0 and bool(cover) and cover[0].index < start + HEADING_DISTANCE - 1
+    return candidates if is_agenda else candidates[len(cover) :]
 
 
 def _without_other_lists(

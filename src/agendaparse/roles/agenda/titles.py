@@ -14,14 +14,12 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 
-MIN_TIMED_ITEMS = 3  # that make an agenda a timetable
 MIN_PRESENTERS = 3  # that show names after titles to be a habit, rather than the subjects of items
 MIN_RECURRING_NAMES = 2
 TAIL_WINDOW = 75  # characters at the end of a title in which its presenters are looked for
 
-_TIME = r"(?:[01]?\d|2[0-3])[.:][0-5][05](?:\s?[ap]\.?m\b\.?)?"
-_TIME_SLOT = regex.compile(rf"{_TIME}(?:\s*(?:[-–—]|to)\s*{_TIME})?(?:\s*[-–—:]\s+|\s+|$)", regex.IGNORECASE)
 _TAIL = regex.compile(r"\s?[-–—]\s(?P<tail>(?:[^–—()-]|-(?!\s)){4,70})$|(?:^|\s)\((?P<tail>[^()]{4,70})\)$")
 _BETWEEN_PEOPLE = regex.compile(r",\s|\s(?:and|&)\s|\s?/\s?")
 _DESCRIPTION = Role(RoleName.DESCRIPTION, "is printed beside the title")
@@ -33,24 +31,15 @@ def without_time_slots(groups: Sequence[Group]) -> list[Group]:
     """In a timetable, take each item's time out of its title, or out of its number where the time was taken for one."""
     items = [group[0] for group in groups if group[0].has_role(RoleName.ITEM, RoleName.SUB_ITEM)]
     as_numbers = are_times([item.label or "" for item in items])
-    if len(items) < MIN_TIMED_ITEMS or not (as_numbers or _most(items, _TIME_SLOT)):
+    if not (as_numbers or start_with_times([item.text for item in items])):
         return list(groups)
     return [_without_time(group, is_number=as_numbers) for group in groups]
-
-
-def are_times(labels: Sequence[str]) -> bool:
-    """Whether what look like the numbers of items are the times of a timetable: "10.00", "10.15", "11.30"."""
-    return len(labels) >= MIN_TIMED_ITEMS and all(map(_TIME_SLOT.fullmatch, labels))
-
-
-def _most(items: Sequence[Block], pattern: regex.Pattern[str]) -> bool:
-    return 2 * sum(pattern.match(item.text) is not None for item in items) > len(items)
 
 
 def _without_time(group: Group, *, is_number: bool) -> Group:
     heading, *under = group
     text = heading.full_text if is_number else heading.text
-    slot = _TIME_SLOT.match(text)
+    slot = TIME_SLOT.match(text)
     if slot is None or not (under or text[slot.end() :]):
         return group
     time = replace(heading.excerpt(slot.group().strip(" -–—:")), role=_DESCRIPTION, side_blocks=())

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Item, Role, RoleName
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
+from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
@@ -104,6 +105,7 @@ def find_outline(items: Sequence[Item]) -> Outline:
     number_items_from_text(blocks)
     outline = _group_blocks(blocks)
     outline.choice, outline.blocks = choice, blocks
+    _move_time_slots(outline.items)
     if not is_plausible(choice.best):
         outline.items.clear()
     elif not outline.items:
@@ -166,6 +168,17 @@ def _start_item(block: Block, group: str | None) -> OutlineItem:
         run_in.role = business_role(run_in)
         heading.body.append(run_in)
     return heading
+
+
+def _move_time_slots(items: Sequence[OutlineItem]) -> None:
+    """In a timetable, move each item's time from its number or title to its first paragraph."""
+    as_numbers = are_times([item.number or "" for item in items])
+    for item in items if as_numbers or start_with_times([item.title or "" for item in items]) else ():
+        printed = f"{item.number} {item.title or ''}" if as_numbers else item.title or ""
+        if (slot := TIME_SLOT.match(printed)) is not None:
+            item.number, item.title = None if as_numbers else item.number, printed[slot.end() :] or None
+            time = Block(text=slot.group().strip(" -–—:"), sources=item.sources[0].sources)
+            item.body.insert(0, replace(time, role=Role(RoleName.PARAGRAPH, "is printed beside the title")))
 
 
 def _add_untitled_item(outline: Outline) -> None:

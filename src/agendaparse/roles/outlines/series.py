@@ -322,6 +322,21 @@ def end_of(series: Sequence[HeadingCandidate], lines: Sequence[HeadingCandidate]
     return series[-1].index + 1
 
 
+def cover_numbers(lines: Sequence[HeadingCandidate], opening: int) -> list[HeadingCandidate]:
+    """The numbered lines of a cover, such as an address or a list of priorities.
+
+    They are above the position at which the meeting opens, and the numbers from there on do not continue them.
+    """
+    above = [line for line in lines if line.index < opening]
+    below = lines[len(above) :]
+    alike = [line for line in below if above and (line.shape, line.emphasis) == (above[-1].shape, above[-1].emphasis)]
+    following, end = [*below[:1], *alike[:1]], opening
+    for line in reversed(above):
+        if any(continuity(line.number, one.number) >= SMALL_GAP for one in following):
+            following, end = [line], line.index
+    return [line for line in above if line.index < end]
+
+
 def ranges_in_series(blocks: Sequence[Block]) -> dict[int, Label]:
     """The numbers such as "22-24" that fill a gap among the numbers of blocks with the same emphasis, by position."""
     found: dict[int, Label] = {}

@@ -126,3 +126,47 @@ def test_the_title_above_a_table_of_attendees_is_not_an_item():
     body = items("**Welcome**", "**Mill Pond**", "**Hall Roof**", text=TEXT)
     minutes = minutes_of("**Harbour Board Minutes**\n27.03.30", attendees, body)
     assert [item.title for item in minutes.items] == ["Welcome", "Mill Pond", "Hall Roof"]
+
+
+TITLES = ["Welcome", "Mill Pond", "Hall Roof", "Parking"]
+COVERS = [
+    "**Council Chamber**\n**1 Mill Lane, Hazelmoor**\n**Our Vision**\nA district where everyone can thrive.",
+    "**Our Priorities**\n**1. Safe Streets**\n**2. Clean Rivers**\n**3. Good Homes**\n**4. More Jobs**",
+    "**1. Access**\nThe hall has a ramp.\n**2. Fire Alarm**\nLeave by the door.\n**3. Phones**\nSwitch them off.",
+    "**Contents**\n" + "\n".join(f"**{title} {page}**" for page, title in enumerate(TITLES, 2)),
+]
+
+
+@pytest.mark.parametrize("cover", COVERS)
+@pytest.mark.parametrize("heading", ["**{n}. {title}**", "**4{n}. {title}**", "{n}. {title}", "**{title}**"])
+def test_a_cover_gives_no_items(cover, heading):
+    body = items(*(heading.format(n=n, title=title) for n, title in enumerate(TITLES, 1)))
+    assert [item.title for item in minutes_of("**HAZELMOOR COUNCIL**", cover, PRESENT, body).items] == TITLES
+
+
+def test_items_above_the_attendance_are_not_a_cover():
+    found = minutes_of("**1. Karakia**\n**2. Members**", PRESENT, items("**3. Mill Pond**", "**4. Parking**")).items
+    assert [item.number for item in found] == list("1234")
+
+
+@pytest.mark.parametrize("entry", ["**{title} ........ {n}**", "**{n}. {title} ........ {n}**", "**{title} {n}**"])
+def test_a_table_of_contents_below_the_attendance(entry):
+    contents = "\n".join(entry.format(n=n, title=title) for n, title in enumerate(TITLES, 1))
+    assert outline(contents, items(*(f"**{title}**" for title in TITLES))) == [f"- {title}" for title in TITLES]
+
+
+@pytest.mark.parametrize("time", ["10.{}", "10:{}", "10.{} am"])
+def test_a_time_slot_is_neither_title_nor_number(time):
+    times = [time.format(minutes) for minutes in ("00", "15", "30", "50")]
+    found = minutes_of(PRESENT, items(*(f"**{at} {title}**" for at, title in zip(times, TITLES, strict=True)))).items
+    assert [(item.number, item.title) for item in found] == [(None, title) for title in TITLES]
+    assert [item.paragraphs[0].text for item in found] == times
+
+
+def test_the_numbered_headings_of_a_long_motion_are_not_items():
+    opening = items("**84/31 APOLOGIES**", "**85/31 DECLARATIONS OF INTEREST**", "**86/31 QUESTIONS**", text="Nil")
+    parts = items(
+        *(f"**{n}. {title.upper()}**" for n, title in enumerate([*TITLES[1:], "Fees", "Rates"], 1)), text="£9;"
+    )
+    motion = f"{MOVERS}\nThat the budget be adopted as follows:\n{parts}\nThe motion was put and carried."
+    assert [one[:5] for one in outline(opening, "**87/31 BUDGET**", motion)] == ["84/31", "85/31", "86/31", "87/31"]

@@ -12,9 +12,12 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
+from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label, integers_in
@@ -23,11 +26,15 @@ from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.blocks import cues_in
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
+from agendaparse.roles.outlines import describe_heading
+from agendaparse.roles.outlines.series import cover_numbers
 
 MAX_OUTCOME_CHARS = 60  # of a line such as "Motion passed (5 to 0)"
 MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
 MIN_CLOSED_SHARE = 0.75  # of the motions that end in an outcome line, where that is the paper's habit
 MIN_CONTENTS_ENTRIES = 3
+MIN_LEADER_CHARS = 7  # of a page number with the dots that lead to it
+TAIL_CHARS = 12  # at the end of a text, in which a page number is looked for
 MIN_LABEL_REPEATS = 3  # of a title, which make it a label in the template of every item: "Purpose of report"
 COMPARED_CHARS = 24  # at the start of a title, by which its entry in a table of contents is recognised
 
@@ -56,10 +63,11 @@ class Business:
         self._length = len(blocks)
         self.end = max(outcomes or self._decided, default=len(blocks))
         self.in_motions = _within_motions(blocks, outcomes)
-        contents = _table_of_contents(blocks, self._decided[0] if self._decided else len(blocks))
+        first = self._decided[0] if self._decided else len(blocks)
         self.not_headings = {
             *self.in_motions,
-            *contents,
+            *_cover(blocks, first),
+            *_table_of_contents(blocks, first),
             *outcomes,
             *_advice_captions(blocks),
             *(index for index, block in enumerate(blocks) if _is_caption(block)),
@@ -163,16 +171,34 @@ def return_serial_numbers(blocks: Sequence[Block]) -> None:
             below.label, title.label, title.number = title.label, None, None
 
 
-def _table_of_contents(blocks: Sequence[Block], end: int) -> range:
-    """The run of blocks, before the first business at `end`, whose titles are printed again further down."""
-    if sum(bool(a.label and b.label) for a, b in pairwise(blocks[:end])) < MIN_CONTENTS_ENTRIES - 1:
-        return range(0)
+def _cover(blocks: Sequence[Block], end: int) -> list[int]:
+    """The numbered blocks above the attendance that are not items; the first business is at `end`."""
+    opening = next((index for index in range(end) if _opens_meeting(blocks[index])), 0)
+    first = next((index for index in range(opening) if blocks[index].number), None)
+    if first is None or any(is_narrative(block.text) for block in blocks[first:opening]):
+        return []
+    numbered = [describe_heading(blocks, index) for index, block in enumerate(blocks) if block.number]
+    return [one.index for one in cover_numbers(numbered, opening)]
+
+
+def _opens_meeting(block: Block) -> bool:
+    """Whether a block starts the attendance, or is a numbered item that most meetings have."""
+    return attendance_label(block.text) is not None or (block.number is not None and is_standing_title(block.text))
+
+
+def _table_of_contents(blocks: Sequence[Block], end: int) -> set[int]:
+    """The blocks before the first business at `end` that lead to a page number or whose titles are printed again."""
+    paged = {index: page for index in range(end) if (page := _PAGE_NUMBER.search(blocks[index].text[-TAIL_CHARS:]))}
+    found = {index for index, page in paged.items() if len(page[0]) > MIN_LEADER_CHARS}
+    possible = {index for index in range(end) if blocks[index].number or index in paged}
+    if sum(index + 1 in possible for index in possible) < MIN_CONTENTS_ENTRIES - 1:
+        return found
     keys = [fold(_PAGE_NUMBER.sub("", block.text[: 2 * COMPARED_CHARS]))[:COMPARED_CHARS] for block in blocks]
     last = {key: index for index, key in enumerate(keys)}
-    listed = {index for index in range(end) if blocks[index].number and keys[index] and last[keys[index]] > index + 1}
+    listed = {index for index in possible if keys[index] and last[keys[index]] > index + 1}
     entries = sorted(index for index in listed if index - 1 in listed or index + 1 in listed)
     is_contents = len(entries) >= MIN_CONTENTS_ENTRIES and all(last[keys[index]] > entries[-1] for index in entries)
-    return range(entries[0], entries[-1] + 1) if is_contents else range(0)
+    return {*found, *range(entries[0], entries[-1] + 1)} if is_contents else found
 
 
 def _advice_captions(blocks: Sequence[Block]) -> set[int]:

@@ -15,6 +15,7 @@ from operator import attrgetter
 
 from agendaparse.document import Block
 from agendaparse.grammar.debates.narrative import is_narrative, is_operative
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.numbers.heading_numbers import step_between
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.blocks import is_standalone_cue
@@ -123,7 +124,8 @@ def _without_lists(
     """Drop each further run of numbers that has no business, if it is inside an item or is a list after the last."""
     runs = _runs(blocks, [one for one in headings if one.number is not None])
     decided = business.under(map(_by_index, headings))
-    main = max(runs, key=lambda run: (sum(one.index in decided for one in run), len(run)))
+    typical = decided | {one.index for one in headings if is_standing_title(one.title)}
+    main = max(runs, key=lambda run: (sum(one.index in typical for one in run), len(run)))
     mostly_decided = 2 * sum(one.index in decided for one in main) >= len(main)
     dropped: set[int] = set()
     for run in runs:
