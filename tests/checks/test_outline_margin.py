@@ -5,6 +5,8 @@ import pytest
 from agendaparse.checks.readings import check_outline
 from agendaparse.document import PageLayout
 from agendaparse.extractors.context import Context
+from agendaparse.grammar.numbers.heading_numbers import parse_number
+from agendaparse.roles.outlines import HeadingCandidate
 from agendaparse.roles.readings import Reading, choose
 from agendaparse.split import Paper
 
@@ -22,3 +24,17 @@ def test_only_a_narrow_margin_is_reported(rival, warns):
 def test_one_item_more_or_fewer_is_no_reason_for_review(rival, severity):
     choice = choose([Reading("rules", (1, 2, 3), 7), Reading("bold", rival, 6.9)], lead=0.5)
     assert [one.severity for one in check_outline(choice, PAPER, Context())] == [severity]
+
+
+@pytest.mark.parametrize(
+    ("number", "score", "warns"), [("1", 0.9, True), ("1", 1.2, False), ("", 1.2, True), ("", 2, False)]
+)
+def test_an_outline_with_little_evidence_is_reported(number, score, warns):
+    choice = choose([Reading("rules", (HeadingCandidate(0, parse_number(number)),), score)])
+    assert [one.code for one in check_outline(choice, PAPER, Context())] == ["outline-uncertain"] * warns
+
+
+def test_a_rejected_outline_is_neither_used_nor_a_rival():
+    readings = [Reading("rules", (1, 2, 3), 7), Reading("bold", (4, 5), 3)]
+    choice = choose(readings, objection=lambda one: "it is a list" if one.name == "rules" else None)
+    assert (choice.best.name, choice.runner_up, choice.readings[0].objection) == ("bold", None, "it is a list")

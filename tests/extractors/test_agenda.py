@@ -526,3 +526,20 @@ def test_a_cover_gives_no_items(cover: str, line: str) -> None:
 def test_items_above_the_first_standing_title_are_not_a_cover() -> None:
     listed = "Members are summoned.\nPlease be early.\n1. Karakia\n2. Apologies\n3. Minutes\n4. Questions"
     assert [item.number for item in items(listed)] == list("1234")
+
+
+def test_the_agenda_of_an_earlier_meeting_is_not_a_cover() -> None:
+    first = "Annual Assembly\nAll are invited.\n1. To elect a warden\n2. To hear electors"
+    assert len(items(f"{first}\n1. Apologies\n2. Minutes\n3. Questions")) == 5
+
+
+def test_a_numbered_list_under_an_unnumbered_item_is_not_the_agenda() -> None:
+    opening = "**Apologies**\n**Declarations of Interest**\n**Minutes**\n**Letters**\nFrom Councillor Ann Ash"
+    found = items(f"{opening}\n1. Bus times\n2. Grit bins\n3. Tree survey\n**Any Other Business**")
+    assert [item.title for item in found] == [
+        "Apologies",
+        "Declarations of Interest",
+        "Minutes",
+        "Letters",
+        "Any Other Business",
+    ]

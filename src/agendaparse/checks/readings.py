@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
-from agendaparse.roles.outlines import HeadingCandidate, is_plausible
+from agendaparse.roles.outlines import HeadingCandidate
 from agendaparse.roles.readings import Choice
 from agendaparse.split import Paper
 
@@ -16,30 +16,35 @@ if TYPE_CHECKING:
     from agendaparse.roles.report.title_block.readings import ReportHead
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
+WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 1.0, 1.5  # most outlines that score less are wrong or incomplete
 NARROW_TITLE_MARGIN = 0.1  # the same for title blocks, where a main field scores 2
 NAMES_SHOWN = 6
 
 
 def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` if two scored nearly alike.
+    """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` for a weak or narrow win.
 
     One item more or fewer is only `info`, because most of the result then holds either way.
     """
-    if choice is None:
+    if choice is None or not choice.best.value:
         return []
-    kind = paper.kind.replace("_", " ")
-    if not is_plausible(choice.best):
-        message = f"No set of headings in the {kind} looks like a list of items, so none is returned."
-        return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
-    if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN or not choice.best.value:
+    kind, best, where = paper.kind.replace("_", " "), choice.best, (ctx.cite_box(paper.first_page),)
+    used = len(best.value)
+    if best.objection:
+        message = f"No items are returned for the {kind}. The best outline was rejected because {best.objection}."
+        return [Diagnostic(code="items-unreadable", message=message, where=where)]
+    if best.score < WEAK_UNNUMBERED_SCORE and (best.score < WEAK_SCORE or not any(one.number for one in best.value)):
+        message = f"Little shows that the headings found in the {kind} are those of its items."
+        return [Diagnostic(code="outline-uncertain", message=message, where=where, counts={"items": used})]
+    if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
         return []
-    used, other = len(choice.best.value), len(choice.runner_up.value)
+    other = len(choice.runner_up.value)
     return [
         Diagnostic(
             code="outline-uncertain",
             severity="info" if abs(used - other) == 1 else "warning",
             message=f"{used} items were found in the {kind}, but another outline with {other} is about as likely.",
-            where=(ctx.cite_box(paper.first_page),),
+            where=where,
             counts={"items": used, "alternative": other},
         )
     ]

@@ -37,8 +37,8 @@ ENTRIES = (
     CatalogueEntry(
         "outline-uncertain",
         "warning",
-        "Another set of headings fits the paper about as well as the items that were returned. It is only `info` if it "
-        "has one item more or fewer.",
+        "There is little evidence for the items that were returned, or another set of headings fits the paper about as "
+        "well. It is only `info` if that set has one item more or fewer.",
         "Compare the items with the headings on the page.",
     ),
     CatalogueEntry(

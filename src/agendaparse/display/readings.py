@@ -19,4 +19,5 @@ def describe_choice(subject: str, choice: Choice[object]) -> str:
 def _describe(reading: Reading[object]) -> str:
     value = reading.value
     count = f", {len(value)} found" if isinstance(value, list | tuple) else ""
-    return f"{reading.name.replace('_', ' ')}{count}, score {reading.score:.2f}"
+    rejected = f", rejected because {reading.objection}" if reading.objection else ""
+    return f"{reading.name.replace('_', ' ')}{count}, score {reading.score:.2f}{rejected}"

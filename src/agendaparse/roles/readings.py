@@ -10,7 +10,7 @@ Outlines, agendas, attendance lists, title blocks and the kinds of papers are al
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from operator import attrgetter
 from typing import Generic, TypeVar
 
@@ -28,11 +28,13 @@ class Reading(Generic[T_co]):
         name: What proposed it, in a few words.
         value: What it found.
         score: Higher is better. Only the scores of one choice can be compared.
+        objection: Why it cannot be right whatever its score, or None. A best reading that has one is not used.
     """
 
     name: str
     value: T_co
     score: float
+    objection: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +67,7 @@ def choose(
     *,
     lead: float | Callable[[T], float] = 0.0,
     key: Callable[[T], object] = lambda value: value,
+    objection: Callable[[Reading[T]], str | None] = lambda _: None,
 ) -> Choice[T]:
     """Choose the reading with the highest score. Of equal readings the earlier one wins.
 
@@ -72,10 +75,14 @@ def choose(
         readings: At least one reading. The first is the default.
         lead: By how much another reading must beat the default, or a function that gives this for its value.
         key: The result of a value. Readings with equal results agree, so one is not the runner-up of the other.
+        objection: Why a reading cannot be right, or None. If the winner has one, the best reading without one wins.
     """
     readings = tuple(readings)
     default, best = readings[0], max(readings, key=_by_score)
     if best is not default and best.score - default.score < (lead(best.value) if callable(lead) else lead):
         best = default
-    rivals = (one for one in readings if one is not best and key(one.value) != key(best.value))
+    if objection(best) is not None:
+        readings = tuple(replace(one, objection=objection(one)) for one in readings)
+        best = max(readings, key=lambda one: (one.objection is None, one.score))
+    rivals = (one for one in readings if one is not best and not one.objection and key(one.value) != key(best.value))
     return Choice(best, max(rivals, key=_by_score, default=None), readings)

@@ -121,6 +121,10 @@ class EntryClassifier:
                     entry.number = item_number(number.value, self._level(number.value)) if number.value else None
             self._advance(entry)
 
+    def is_leading_item(self, index: int) -> bool:
+        """Whether an entry above the first number is an item."""
+        return index >= self.start and (self._is_listed_row(index) or self._is_unnumbered_item(index))
+
     def _role(self, index: int) -> Role | None:
         entry = self.entries[index]
         if number := self.numbers.get(index):

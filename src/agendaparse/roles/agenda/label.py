@@ -25,7 +25,7 @@ from agendaparse.roles.agenda.listing import ListedItem, list_items
 from agendaparse.roles.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.roles.agenda.readings import choose_items
 from agendaparse.roles.agenda.subitems import mark_sub_items
-from agendaparse.roles.outlines import HeadingCandidate, is_plausible
+from agendaparse.roles.outlines import HeadingCandidate
 from agendaparse.roles.outlines.series import missing_between
 from agendaparse.roles.readings import Choice
 
@@ -99,7 +99,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     breaks = {index for index, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
     breaks |= {index for index in range(len(entries)) if is_lettered_part(entries, index)}
     choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
-    series = choice.best.value if is_plausible(choice.best) else ()
+    series = () if choice.best.objection else choice.best.value
     label_unpunctuated_numbers(entries, series)
     supplement = supplement or _lists_only_some(entries, series)
     if series:

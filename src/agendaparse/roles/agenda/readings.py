@@ -14,15 +14,17 @@ from typing import NamedTuple
 
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
+from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.members import is_certain_member
+from agendaparse.roles.agenda.classify import EntryClassifier
 from agendaparse.roles.agenda.entries import has_page_range
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
 from agendaparse.roles.outlines import HeadingCandidate, Proposal, describe_heading, propose_by_style, score_outline
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
-from agendaparse.roles.outlines.scoring import MIN_PLAUSIBLE_SCORE
+from agendaparse.roles.outlines.objections import MIN_PLAUSIBLE_SCORE, objection_to
 from agendaparse.roles.outlines.series import cover_numbers
 from agendaparse.roles.readings import Choice, Reading, choose
 
@@ -70,8 +72,14 @@ def choose_items(
     candidates = candidates if supplement else _without_cover(entries, start, candidates)
     series = item_series(entries, heading or 0, candidates, supplement=supplement)
     series = _without_other_lists(entries, series, names_part)
+
+    def is_inner_list(series: Sequence[HeadingCandidate]) -> bool:
+        return not supplement and _is_inner_list(entries, series, heading)
+
     if not _is_enough(entries, series, heading, supplement=supplement):
         series = _unnumbered(unnumbered_titles(entries, start, names_part))
+    elif is_inner_list(series):
+        series = _unnumbered(unnumbered_titles(entries, start, names_part)) or series
     rules = AgendaReading(RULES, series)
     rivals = {one.indices: one for one in _challengers(entries, start, rules, candidates, names_part)}
     by_example = propose_by_example(entries, lambda one: one.index < start)
@@ -82,14 +90,33 @@ def choose_items(
     def lead_needed(rival: Sequence[HeadingCandidate]) -> float:
         return MIN_LEAD_OF_SUPERSET if series and rules.indices < {one.index for one in rival} else MIN_LEAD
 
-    return choose((_scored(entries, one, paged, by_example) for one in readings), lead=lead_needed)
+    def objection(reading: Reading[Sequence[HeadingCandidate]]) -> str | None:
+        return "it is a list under one of the items" if is_inner_list(reading.value) else objection_to(reading)
+
+    scored = (_scored(entries, one, paged, by_example) for one in readings)
+    return choose(scored, lead=lead_needed, objection=objection)
+
+
+def _is_inner_list(entries: Sequence[Block], series: Sequence[HeadingCandidate], heading: int | None) -> bool:
+    """Whether a series has no typical item, and the standing titles above it cannot be items of the same list."""
+    if not series or _typical_of_items(entries, (one.index for one in series)):
+        return False
+    above = range(0 if heading is None else heading + 1, series[0].index)
+    standing = [index for index in above if is_standing_title(entries[index].text)]
+    return len(standing) >= MIN_TYPICAL_ITEMS and not any(
+        map(EntryClassifier(entries, series, heading).is_leading_item, standing)
+    )
 
 
 def _without_cover(entries: Sequence[Block], start: int, candidates: list[HeadingCandidate]) -> list[HeadingCandidate]:
-    """Drop the numbers above the first typical item that it does not continue, unless they are under the heading."""
+    """Drop the numbers above the first typical item that it does not continue, unless they are an agenda too.
+
+    That of another meeting is directly under the heading, or is worded as business: "To elect a chair".
+    """
     typical = _typical_of_items(entries, range(start, len(entries)))
     cover = cover_numbers(candidates, typical[0]) if len(typical) >= MIN_TYPICAL_AFTER_COVER else []
-    is_agenda = start > 0 and bool(cover) and cover[0].index < start + HEADING_DISTANCE - 1
+    under_heading = (start, start + 1) if start else ()
+    is_agenda = any(is_operative(one.title) or one.index in under_heading for one in cover[:2])
     return candidates if is_agenda else candidates[len(cover) :]
 
 

@@ -26,7 +26,7 @@ from agendaparse.roles.minutes.headings.readings import choose_reading
 from agendaparse.roles.minutes.headings.titles import title_end
 from agendaparse.roles.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.title_block import MinutesHeading
-from agendaparse.roles.outlines import Headings, is_plausible
+from agendaparse.roles.outlines import Headings
 from agendaparse.roles.readings import Choice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
@@ -106,7 +106,7 @@ def find_outline(items: Sequence[Item]) -> Outline:
     outline = _group_blocks(blocks)
     outline.choice, outline.blocks = choice, blocks
     _move_time_slots(outline.items)
-    if not is_plausible(choice.best):
+    if choice.best.objection:
         outline.items.clear()
     elif not outline.items:
         _add_untitled_item(outline)

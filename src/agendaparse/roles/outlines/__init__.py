@@ -8,13 +8,15 @@ and the best wins:
     choice = choose_outline(blocks, by_rules, propose_by_style(blocks), is_usual_title=...)
 
 `styles` describes how a block is set, `candidates` reads it as a heading, `wrapping` joins headings that layout left
-in several blocks, `series` finds the numbers that count up, `proposals` groups headings by style, and `scoring` chooses
-between outlines. `grammar.numbers.heading_numbers` parses the numbers.
+in several blocks, `series` finds the numbers that count up, `proposals` groups headings by style, `scoring` chooses
+between outlines, and `objections` rejects one that is not a list of items.
+`grammar.numbers.heading_numbers` parses the numbers.
 """
 
 from agendaparse.roles.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
+from agendaparse.roles.outlines.objections import objection_to
 from agendaparse.roles.outlines.proposals import Proposal, propose_by_style
-from agendaparse.roles.outlines.scoring import Headings, choose_outline, is_plausible, score_outline
+from agendaparse.roles.outlines.scoring import Headings, choose_outline, score_outline
 from agendaparse.roles.outlines.series import continuity, find_series
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
 from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
@@ -31,9 +33,9 @@ __all__ = [
     "continuity",
     "describe_heading",
     "find_series",
-    "is_plausible",
     "join_wrapped_numbers",
     "join_wrapped_titles",
+    "objection_to",
     "propose_by_style",
     "score_outline",
     "style_of",

@@ -32,8 +32,6 @@ ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it dif
 MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
 MIN_MARGIN = 0.5  # by which an outline from styles must beat the rules
 SHORTLIST_MARGIN = 1.0  # an outline that is further behind the best is not completed
-MIN_JUDGED_HEADINGS = 4
-MIN_PLAUSIBLE_SCORE = 0.5  # ten plain headings reach it with two usual titles
 MAX_IRREGULAR_SHARE = 0.25  # of the headings of an outline that may be misprinted
 MIN_RUN_IN_CHARS = 20  # of the text that follows a title in the same block
 MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
@@ -53,6 +51,7 @@ def choose_outline(
     is_usual_title: TitleTest,
     with_business: BusinessTest | None = None,
     complete: Callable[[Headings], Headings] | None = None,
+    objection: Callable[[Reading[Headings]], str | None] = lambda _: None,
 ) -> Choice[Headings]:
     """Keep the outline of the rules unless another scores clearly higher.
 
@@ -63,6 +62,7 @@ def choose_outline(
         is_usual_title: Whether a title is common in this kind of paper, as "Apologies" is in minutes.
         with_business: Given the positions of headings, those that have a motion or decision under them.
         complete: Corrects an outline. It is applied to those that may win, which then compete as corrected.
+        objection: Why a corrected outline cannot be right, or None.
     """
     scorer = _Scorer(blocks, is_usual_title, with_business)
     challengers = list(challengers)
@@ -84,27 +84,17 @@ def choose_outline(
         return choice
 
     def completed(one: Reading[Headings]) -> Reading[Headings]:
-        if one.score < choice.best.score - SHORTLIST_MARGIN:
-            return one
         headings = complete(one.value)
         if _key(headings) == _key(one.value):
             return replace(one, value=headings)
         score = scorer.score([heading for heading in headings if not heading.level])
         return Reading(one.name, headings, max(one.score, score))
 
+    best = completed(choice.best)
+    least = choice.best.score - SHORTLIST_MARGIN if objection(best) is None else 0.0
     others = (one for one in choice.readings if one is not choice.best and one.score >= MIN_SCORE)
-    return choose(map(completed, (choice.best, *others)), lead=MIN_MARGIN, key=_key)
-
-
-def is_plausible(reading: Reading[Sequence[HeadingCandidate]]) -> bool:
-    """Whether an outline is better than none: it has some evidence, or its numbers count up whatever the titles are.
-
-    A few headings score little even if they are right, so they are not judged.
-    """
-    headings = reading.value
-    if len(headings) < MIN_JUDGED_HEADINGS or reading.score >= MIN_PLAUSIBLE_SCORE:
-        return True
-    return 2 * sum(continuity(a.number, b.number) > 0 for a, b in pairwise(headings)) >= len(headings)
+    finalists = (best, *(completed(one) if one.score >= least else one for one in others))
+    return choose(finalists, lead=MIN_MARGIN, key=_key, objection=objection)
 
 
 def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], *, is_usual_title: TitleTest) -> float:

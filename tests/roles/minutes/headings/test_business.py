@@ -170,3 +170,35 @@ def test_the_numbered_headings_of_a_long_motion_are_not_items():
     )
     motion = f"{MOVERS}\nThat the budget be adopted as follows:\n{parts}\nThe motion was put and carried."
     assert [one[:5] for one in outline(opening, "**87/31 BUDGET**", motion)] == ["84/31", "85/31", "86/31", "87/31"]
+
+
+def parsed_markdown(*paragraphs):
+    head = "# Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n"
+    return agendaparse.parse((head + "\n\n".join(paragraphs)).encode(), form="markdown")
+
+
+@pytest.mark.parametrize(
+    ("paragraphs", "reason"),
+    [
+        ([TEXT] * 5 + ["**1. Bus Times**", "**2. Grit Bins**", "**3. Tree Survey**"], "above its first heading"),
+        ([TEXT] * 5 + ["**NEXT MEETING**", "In June."], "above its first heading"),
+        ([line for owner in ("AA", "BE", "IY") for line in (f"**{owner}/TF**", TEXT)], "are not words"),
+    ],
+)
+def test_an_outline_that_scores_well_but_is_not_a_list_of_items(paragraphs, reason):
+    pack = parsed_markdown(*paragraphs)
+    assert pack.minutes[0].items == ()
+    assert [reason in one.message for one in pack.diagnostics if one.code == "items-unreadable"] == [True]
+
+
+def test_numbered_items_after_a_long_public_session_are_kept():
+    pack = parsed_markdown(*[TEXT] * 6, "**1. Mill Pond**", TEXT, "**2. Hall Roof**", TEXT, "**3. Lamps**", TEXT)
+    assert [item.number for item in pack.minutes[0].items] == list("123")
+
+
+def test_plain_items_replace_a_longer_list_of_letters():
+    body = items(
+        *(f"{n} {title}" for n, title in enumerate(["Pond", "Hall", "Lamps", "Post"], 1)), text=f"{TEXT}\n{TEXT}"
+    )
+    letters = "\n".join(f"**{n}. Letter from {n} Mill Lane**" for n in range(1, 13))
+    assert outline(body, letters) == ["1 Pond", "2 Hall", "3 Lamps", "4 Post"]

@@ -32,6 +32,7 @@ from agendaparse.roles.outlines.series import cover_numbers
 MAX_OUTCOME_CHARS = 60  # of a line such as "Motion passed (5 to 0)"
 MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
 MIN_CLOSED_SHARE = 0.75  # of the motions that end in an outcome line, where that is the paper's habit
+MIN_EARLIER_BLOCKS = 4  # of narrative above the first item; a preamble may say who chaired and when
 MIN_CONTENTS_ENTRIES = 3
 MIN_LEADER_CHARS = 7  # of a page number with the dots that lead to it
 TAIL_CHARS = 12  # at the end of a text, in which a page number is looked for
@@ -60,7 +61,7 @@ class Business:
         """Find the business in the flattened blocks of minutes."""
         outcomes = {index for index, block in enumerate(blocks) if is_outcome(block)}
         self._decided = [index for index, block in enumerate(blocks) if is_business(block)]
-        self._length = len(blocks)
+        self._blocks, self._length = blocks, len(blocks)
         self.end = max(outcomes or self._decided, default=len(blocks))
         self.in_motions = _within_motions(blocks, outcomes)
         first = self._decided[0] if self._decided else len(blocks)
@@ -86,6 +87,17 @@ class Business:
         """The position of the next motion or decision; the number of blocks if there is none."""
         at = bisect_right(self._decided, start)
         return self._decided[at] if at < len(self._decided) else self._length
+
+    def is_mostly_before(self, position: int) -> bool:
+        """Whether most of the motions, decisions and narrative come before a position."""
+        decided = set(self._decided)
+
+        def count(indices: range) -> int:
+            texts = (index for index in indices if self._blocks[index].table is None)
+            return sum(index in decided or is_narrative(self._blocks[index].text) for index in texts)
+
+        before = count(range(position))
+        return before >= MIN_EARLIER_BLOCKS and before > count(range(position, self._length))
 
     def is_between(self, start: int, end: int) -> bool:
         """Whether a motion or decision is recorded after one position and before another."""

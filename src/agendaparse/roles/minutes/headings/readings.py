@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import fields, replace
+from functools import partial
+from itertools import pairwise
 from operator import attrgetter
 
 from agendaparse.document import Block, Role, RoleName
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.roles.minutes.block_roles import starts_attendance
 from agendaparse.roles.minutes.blocks import is_standalone_cue
@@ -30,6 +34,7 @@ from agendaparse.roles.outlines import (
     propose_by_style,
 )
 from agendaparse.roles.outlines.examples import propose_by_example
+from agendaparse.roles.outlines.objections import counts_up, objection_to
 from agendaparse.roles.outlines.series import MIN_CERTAIN_LENGTH
 from agendaparse.roles.readings import Choice, Reading
 
@@ -63,6 +68,11 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     if not is_listed and (subjects := _proposal_of(blocks).headings):
         unmarked = [replace(block, role=None) if block.has_role(RoleName.ITEM) else _copy(block) for block in blocks]
         challengers = _around_forms(blocks, subjects, _proposal_of(label(unmarked)), challengers)
+    elif not is_listed and _objection(blocks, business, Reading(by_rules.source, by_rules.headings, math.inf)):
+        others = [_copy(block) for block in blocks]
+        assign_roles(others, excluded | {one.index for one in by_rules.headings})
+        if second := _proposal_of(others).headings:
+            challengers.append(Proposal("rules without their first choice", second))
 
     def complete(headings: Headings) -> Headings:
         if is_listed:
@@ -77,6 +87,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
         is_usual_title=STANDING_ITEMS.search,
         with_business=business.under,
         complete=complete,
+        objection=partial(_objection, blocks, business),
     )
     headings = choice.best.value
     if [(one.index, one.number) for one in headings] != [(one.index, one.number) for one in by_rules.headings]:
@@ -84,6 +95,16 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     for heading in headings:
         labelled[heading.index].level = heading.level
     return labelled, choice
+
+
+def _objection(blocks: Sequence[Block], business: Business, reading: Reading[Headings]) -> str | None:
+    """Why an outline is not the items of minutes; None if it may be."""
+    headings = reading.value
+    if headings and business.is_mostly_before(headings[0].index):
+        has_text = 2 * sum(b.index > a.index + 1 for a, b in pairwise(headings)) >= len(headings)
+        if not (counts_up(headings) and (has_text or any(is_standing_title(one.title) for one in headings))):
+            return "most of the business is above its first heading"
+    return objection_to(reading)
 
 
 def _with_headings(blocks: Sequence[Block], reading: Reading[Headings], by_rules: Sequence[Block]) -> list[Block]:
