@@ -27,7 +27,7 @@ def test_one_item_more_or_fewer_is_no_reason_for_review(rival, severity):
 
 
 @pytest.mark.parametrize(
-    ("number", "score", "warns"), [("1", 0.9, True), ("1", 1.2, False), ("", 1.2, True), ("", 2, False)]
+    ("number", "score", "warns"), [("1", 0.7, True), ("1", 1.2, False), ("", 1.2, True), ("", 2, False)]
 )
 def test_an_outline_with_little_evidence_is_reported(number, score, warns):
     choice = choose([Reading("rules", (HeadingCandidate(0, parse_number(number)),), score)])

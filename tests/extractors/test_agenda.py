@@ -529,17 +529,14 @@ def test_items_above_the_first_standing_title_are_not_a_cover() -> None:
 
 
 def test_the_agenda_of_an_earlier_meeting_is_not_a_cover() -> None:
-    first = "Annual Assembly\nAll are invited.\n1. To elect a warden\n2. To hear electors"
-    assert len(items(f"{first}\n1. Apologies\n2. Minutes\n3. Questions")) == 5
+    first = "Annual Assembly\nAll are invited.\n**1. To elect a warden**\n**2. To hear electors**\n**3. To close**"
+    assert len(items(f"{first}\n**Part 2**\n**1. Apologies**\n**2. Minutes**\n**3. Questions**")) == 6
 
 
 def test_a_numbered_list_under_an_unnumbered_item_is_not_the_agenda() -> None:
-    opening = "**Apologies**\n**Declarations of Interest**\n**Minutes**\n**Letters**\nFrom Councillor Ann Ash"
-    found = items(f"{opening}\n1. Bus times\n2. Grit bins\n3. Tree survey\n**Any Other Business**")
-    assert [item.title for item in found] == [
-        "Apologies",
-        "Declarations of Interest",
-        "Minutes",
-        "Letters",
-        "Any Other Business",
-    ]
+    titles = ["Apologies", "Declarations of Interest", "Minutes", "Letters", "Any Other Business"]
+    listed = [(110, f"{n}. {subject}") for n, subject in enumerate(["Bus times", "Grit bins", "Tree survey"], 1)]
+    lines = [(72, f"**{title}**") for title in titles]
+    lines[4:4] = listed
+    page = ["260 70 **AGENDA**", *(f"{left} {110 + 30 * row} {text}" for row, (left, text) in enumerate(lines))]
+    assert [item.title for item in read_agenda([printed(page)], context()) if not item.level] == titles

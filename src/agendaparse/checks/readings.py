@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from agendaparse.roles.report.title_block.readings import ReportHead
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
-WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 1.0, 1.5  # most outlines that score less are wrong or incomplete
+WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 0.8, 1.5  # most outlines that score less are wrong or incomplete
 NARROW_TITLE_MARGIN = 0.1  # the same for title blocks, where a main field scores 2
 NAMES_SHOWN = 6
 

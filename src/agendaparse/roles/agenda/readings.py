@@ -98,14 +98,14 @@ def choose_items(
 
 
 def _is_inner_list(entries: Sequence[Block], series: Sequence[HeadingCandidate], heading: int | None) -> bool:
-    """Whether a series has no typical item, and the standing titles above it cannot be items of the same list."""
-    if not series or _typical_of_items(entries, (one.index for one in series)):
+    """Whether a plain series has no typical item, and the standing titles above it are not items of the same list."""
+    if not series or all(one.emphasis for one in series) or _typical_of_items(entries, (one.index for one in series)):
         return False
     above = range(0 if heading is None else heading + 1, series[0].index)
     standing = [index for index in above if is_standing_title(entries[index].text)]
-    return len(standing) >= MIN_TYPICAL_ITEMS and not any(
-        map(EntryClassifier(entries, series, heading).is_leading_item, standing)
-    )
+    if len(standing) < MIN_TYPICAL_ITEMS:
+        return False
+    return not any(map(EntryClassifier(entries, series, heading).is_leading_item, standing))
 
 
 def _without_cover(entries: Sequence[Block], start: int, candidates: list[HeadingCandidate]) -> list[HeadingCandidate]:
