@@ -17,7 +17,7 @@ from agendaparse.grammar.debates.motions import MotionKind
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.voters import OFFICE, holder_of
 from agendaparse.grammar.names.parse import PersonText, parse_people
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE
 from agendaparse.grammar.text import contains_any
 
 MAX_LINE_CHARS = 200
@@ -107,8 +107,8 @@ _SECONDER_FIRST = regex.compile(r"(?:and\s+)?(?:(?:seconde[dr]|sec)\b|2nd:)", re
 _LOOSE_CAPTION = regex.compile(  # "Proposal 2", "Green Group Amendment"
     r"(?:the\s+)?(?:proposal|(?:\w+\s+){1,2}amendment)(?:\s+(?:no\.?\s*)?(?:\d\d?|[A-H]))?\s*:?", regex.IGNORECASE
 )
-_OFFICE_ONLY = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?{OFFICE}")
-_OFFICE_BEFORE_NAME = regex.compile(rf"(?:H(?:is|er)\s+Worship\s+)?(?:Acting\s+)?{OFFICE}\s+")
+_OFFICE_ONLY = regex.compile(rf"(?:{CIVIC_STYLE}\s+)?{OFFICE}")
+_OFFICE_BEFORE_NAME = regex.compile(rf"(?:{CIVIC_STYLE}\s+)?(?:Acting\s+)?{OFFICE}\s+")
 _NICKNAME = regex.compile(r"\(\p{L}+\)\s(?=\p{Lu})")  # "Benjamin (Ben) Elm"
 _MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  # also plural, or in capitals
 

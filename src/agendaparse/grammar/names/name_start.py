@@ -7,6 +7,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, name_after_title
 from agendaparse.grammar.names.person import ANY_NAME, TITLED_NAME, is_job_title, parse_role
+from agendaparse.grammar.names.titles import CIVIC_STYLE
 from agendaparse.grammar.names.words import JOB_WORDS
 
 LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent", "attendance", "and", "also", "by"})
@@ -14,6 +15,7 @@ LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent"
 
 _MAX_TITLE_WORDS = 8  # words of a job title before a name
 
+_STYLE = regex.compile(CIVIC_STYLE)
 _BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}{3,})")  # "ABC Cllrs Ash and Elm"
 
 
@@ -47,6 +49,8 @@ def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | 
         return titled, None, None
     before = part[: titled.start()].strip(" -–:(")
     last = before.split()[-1] if before.split() else ""
+    if titled["office"] and _STYLE.fullmatch(before):  # "His Worship Mayor Ash"
+        return titled, None, None
     role = parse_role(before)
     is_post = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
     if role is None and is_post and len(before.split()) < _MAX_TITLE_WORDS:

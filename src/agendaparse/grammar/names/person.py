@@ -90,8 +90,8 @@ OFFICE = rf"{_NO_INITIALS}(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_
 # "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
 _PARISH = r"(?!PC\b(?<=(?:\p{Lu}\p{Ll}+|\bthe)[ ]PC))"
 _COUNTY = r"(?!Sir\b(?<=\b(?:[Cc]yngor|[Yy])[ ]Sir))"  # "Cyngor Sir Ashby", "Neuadd y Sir": no knight
-_CIVIC = r"(?!(?i:lord[ -](?:mayor|provost|lieutenant)))"  # no peer
-HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)})(?:(?<!\.)\.(?=\s))?(?![\p{{L}}.'’\-])"
+_CIVIC = r"(?!(?i:(?:\s+(?:the\s+)?)?lord[ -](?:mayor|provost|lieutenant)))"  # "The Rt Hon Lord Mayor": no name yet
+HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)})(?:(?<!\.)\.(?=\s))?(?![\p{{L}}.'’\-]){_CIVIC}"
 _WORD = r"\p{Lu}[\p{L}\p{M}]*(?:['’\-‐][\p{L}\p{M}]+)*"
 _INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
 _PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"

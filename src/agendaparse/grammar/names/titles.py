@@ -37,3 +37,9 @@ ANY_TITLE = f"(?:{_PLURAL}|{_SINGULAR}|Mrs|Mr|Ms|Miss|Dr)"
 
 SHORT_TITLE = "(?:Cllrs|Cllr|Crs|Cr|Cyng|Gyng|Ald|Mrs|Mr|Ms|Dr)"
 """An abbreviated title. A full stop after it does not end a sentence."""
+
+CIVIC_STYLE = (
+    r"(?i:(?:the\s+)?(?:(?:his|her)\s+worship|(?:(?:right|rt\.?)\s+)?(?:worshipful|hon(?:ou?rable|\.)?)),?"
+    r"(?:\s+the)?)"
+)
+"""The style of address before a civic office: "His Worship the", "The Rt Hon"."""

@@ -154,7 +154,7 @@ NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     formal matter matters application applications consideration considerations
     welcome welfare well-being wellbeing were west western with work workers working works young youth
     cathaoirleach chathaoirleach leas leas-chathaoirleach leas-cathaoirleach príomh chomhairleoir comhairleoir
-    these those this that arrangements recording voting webcast webcasting
+    these those this that arrangements recording voting webcast webcasting worship worshipful
     abstained agreed carried declared moved noted nominated proposed proposer resolved seconded seconder voted
     monday tuesday wednesday thursday friday saturday sunday january february april june july august
     september october november december""".split()

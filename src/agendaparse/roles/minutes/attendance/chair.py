@@ -11,6 +11,7 @@ from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.person import OFFICE
+from agendaparse.grammar.names.titles import CIVIC_STYLE
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.roles.minutes.attendance.elections import Election
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
@@ -26,7 +27,7 @@ _OPENED_MEETING = regex.compile(
 )
 _MENTIONS_CHAIR = regex.compile(rf"{CHAIR}|to\s+order", regex.IGNORECASE)
 _MAYOR = regex.compile(
-    r"""(?ix) (?:the\s+)? (?:(?:(?:his|her)\s+worship|right\s+\p{L}+|worshipful),?\s+)? (?:the\s+)?
+    rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
 )
 _COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
