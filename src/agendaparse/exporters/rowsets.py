@@ -86,7 +86,7 @@ class PackRows:
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
-        return iter(self._tables[table].to_batches())
+        yield from self._tables[table].to_batches()
 
     def packs(self) -> Iterator[AgendaPack]:
         """The packs."""

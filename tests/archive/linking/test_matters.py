@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import datetime as dt
+import random
 
 import pytest
 
-from agendaparse.archive.linking.matters import find_matters
+from agendaparse.archive.linking.matters import affected_by, find_matters
 from agendaparse.matching.titles import references_in
 
 COUNCIL = "Elmbury District Council"
@@ -70,6 +71,24 @@ def test_a_title_that_recurs_is_a_standing_item_unless_it_is_deferred():
     deferred = find_matters([item("Council", day, "Footpaths", deferred=day < 60) for day in (0, 30, 60)])
     assert len(deferred) == 3
     assert len({matter for matter, _ in deferred.values()}) == 1
+
+
+def test_a_change_affects_only_the_matters_near_it():
+    choose = random.Random(1).choice
+    subjects = [f"{place} {thing}" for place in ("Pier", "Weir", "Mill", "Quay") for thing in ("Lease", "Lamps")]
+    titles = [*subjects, "Apologies", "30/00142 Pier Lease", "30/00177 Pier Lease", "Call-in: Mill Lamps"]
+    rows = [item(choose(["Cabinet", "Council", "Parks"]), 20 * n, choose(titles)) for n in range(80)]
+    complete = find_matters(rows)
+    for index, row in enumerate(rows[::4]):
+        others = [one for one in rows if one is not row]
+        before, after = (others, rows) if index % 2 else (rows, others)  # it is added, or removed
+        affected, old, new = (
+            affected_by([row], after),
+            *(complete if s is rows else find_matters(s) for s in (before, after)),
+        )
+        unaffected = {one["id"] for one in after} - {one["id"] for one in affected}
+        assert len(unaffected) > len(rows) / 2
+        assert {key: old[key] for key in unaffected & old.keys()} | find_matters(affected) == new
 
 
 def test_a_title_does_not_join_two_references():

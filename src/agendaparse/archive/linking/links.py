@@ -14,10 +14,10 @@ from agendaparse.archive.build.rows import to_arrow
 from agendaparse.archive.build.writer import commit_tables, rewrite_chunks, write_chunk
 from agendaparse.archive.linking.copies import find_copies
 from agendaparse.archive.linking.documents import find_links
-from agendaparse.archive.linking.files import Meeting, read_files, rows_in
+from agendaparse.archive.linking.files import Meeting, read_files
 from agendaparse.archive.linking.ids import Ids
 from agendaparse.archive.linking.items import LinkedItems
-from agendaparse.archive.linking.matters import find_matters
+from agendaparse.archive.linking.matters import affected_by, find_matters
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import Member, digest, place_files
@@ -26,7 +26,7 @@ from agendaparse.archive.people import Aliases, namesakes_key
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, new_chunk
-from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.archive.storage.migrations import read_parts
 
 Groups = Mapping[Meeting, list[Member]]
 
@@ -67,14 +67,15 @@ def update_links(store: Store, run: str | None = None, *, aliases: Aliases | Non
     unchanged = digests.keys() - {meeting.id for meeting in changed}
     stored_items = _stored(catalogue, "items")
     item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
-    packs = _packs_of(changed.values())
-    added = set(packs) if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
+    packs = {member.file.row["pack"] for members in changed.values() for member in members}
+    added = packs if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
     persons = _update_persons(catalogue, items.moves, added, aliases, run)
 
     ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
     rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
-    packs |= _packs_of(members for meeting, members in groups.items() if meeting.id in rejoined)
-    outdated = persons.chunks.union(_holding(catalogue, packs).chunks)
+    relinked = (members for meeting, members in groups.items() if meeting in changed or meeting.id in rejoined)
+    current = chunks - persons.chunks - {member.file.chunk for members in relinked for member in members}
+    outdated = set(catalogue.chunks_with("files")) - current
     rewrite_chunks(catalogue, outdated, lambda tables: ids.fill(items.moves.apply(tables)), run)
     _update_documents(load_catalogue(store), added, run)
     _update_table(catalogue, "items", stored_items, item_rows, run)
@@ -82,10 +83,6 @@ def update_links(store: Store, run: str | None = None, *, aliases: Aliases | Non
     catalogue = load_catalogue(store)
     LinkState(chunks=catalogue.chunks_with("files"), meetings=digests, aliases=aliases).save(store)
     return catalogue.rows("links")
-
-
-def _packs_of(groups: Iterable[list[Member]]) -> set[str]:
-    return {member.file.row["pack"] for members in groups for member in members}
 
 
 def _moves_linked_files(groups: Groups, moved: Moves, new_chunks: Collection[str]) -> bool:
@@ -105,19 +102,21 @@ def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: 
 
 
 def _with_matters(new: list[Row], kept: list[Row], stored: list[Row]) -> list[Row]:
-    """All rows of `items`, with the matters found again in the councils that have gained or lost an item."""
+    """All rows of `items`, with the matters found again around those that are new, changed or gone."""
     kept_ids = {row["id"] for row in kept}
-    councils = {row["council"] for row in (*new, *stored) if row["id"] not in kept_ids}
-    by_council: dict[str, list[Row]] = defaultdict(list)
-    for row in (*new, *(row for row in kept if row["council"] in councils)):
-        by_council[row["council"] or _meeting_of(row)].append(row)
-    result = [row for row in kept if row["council"] not in councils]
-    for rows in by_council.values():
-        found = find_matters(rows)
-        for row in rows:
+    rows, changed = defaultdict[str, list[Row]](list), defaultdict[str, list[Row]](list)
+    for row in (*new, *kept):
+        rows[row["council"] or _meeting_of(row)].append(row)
+    for row in (row for row in (*new, *stored) if row["id"] not in kept_ids):
+        changed[row["council"] or _meeting_of(row)].append(row)
+    result = {row["id"]: row for row in kept}
+    for council, some in changed.items():
+        affected = affected_by(some, rows[council])
+        found = find_matters(affected)
+        for row in affected:
             matter, evidence = found.get(row["id"], (None, None))
-            result.append(row | {"matter_id": matter, "matter_evidence": evidence})
-    return result
+            result[row["id"]] = row | {"matter_id": matter, "matter_evidence": evidence}
+    return list(result.values())
 
 
 def _meeting_of(item: Row) -> str:
@@ -138,25 +137,21 @@ def _update_persons(
 
 def _update_documents(catalogue: Catalogue, packs: set[str] | None, run: str | None) -> None:
     """Update `links` and `copies` for the meetings of some packs, or for all."""
-    documents = list(rows_in(catalogue, "meetings", "pack", "meeting_key"))
-    keys = {row["meeting_key"] for row in documents if packs is None or row["pack"] in packs}
-    narrowed = _holding(catalogue, {row["pack"] for row in documents if row["meeting_key"] in keys})
+    parts = read_parts(catalogue, "meetings", ("pack", "meeting_key"))
+    documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
+    added = pc.scalar(True) if packs is None else _is_in("pack", packs)
+    keys = {key for part in documents.values() for key in part.filter(added)["meeting_key"].to_pylist()}
+    in_meetings = _is_in("meeting_key", keys)
+    holding = {chunk: catalogue.chunks[chunk] for chunk, part in documents.items() if len(part.filter(in_meetings))}
     for table, find in (("links", find_links), ("copies", find_copies)):
         stored = _stored(catalogue, table)
         kept = [row for row in stored if packs is not None and row["meeting_key"] not in keys]
-        found = [row for row in find(narrowed) if row["meeting_key"] in keys]
+        found = [row for row in find(replace(catalogue, chunks=holding)) if row["meeting_key"] in keys]
         _update_table(catalogue, table, stored, [*kept, *found], run)
 
 
-def _holding(catalogue: Catalogue, packs: Collection[str]) -> Catalogue:
-    """The part of a catalogue that has the files of some packs."""
-    wanted = pa.array(sorted(packs), pa.string())
-    chunks = {
-        chunk: catalogue.chunks[chunk]
-        for chunk in catalogue.chunks_with("files")
-        if pc.any(pc.is_in(read_part(catalogue.store, "files", chunk, ["pack"])["pack"], value_set=wanted)).as_py()
-    }
-    return replace(catalogue, chunks=chunks)
+def _is_in(column: str, values: Iterable[str | None]) -> pc.Expression:
+    return pc.field(column).isin(pa.array(list(values), pa.string()))
 
 
 def _stored(catalogue: Catalogue, table: str) -> list[Row]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import datetime as dt
 import hashlib
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -28,6 +28,7 @@ MIN_DICE = 0.75  # of the words of two titles, one of which has all the words of
 MIN_DICE_OF_LONG_TITLES = 0.85  # each of which has a word that the other lacks
 DISTINCTIVE_WORDS = 3  # of a title that two unrelated items are unlikely to share
 RARE_WORDS = 2  # of a title, through which similar titles are looked up
+MIN_ITEMS_PER_CHANGE = 20  # with fewer, it is quicker to find all matters again
 
 _STAGE_WORDS = terms_of(
     "adopt adoption approval approve cabinet call called committee consider consideration council decision deferred "
@@ -75,6 +76,21 @@ class _Item:
         printed = (self.row["title"], *(self.row["other_titles"] or ()))
         return list(dict.fromkeys(_Title.of(text, self.row["council"]) for text in printed))
 
+    @cached_property
+    def words(self) -> Terms:
+        return frozenset().union(*(title.words for title in self.titles))
+
+    @cached_property
+    def is_routine(self) -> bool:
+        """Whether its title alone makes it a standing item."""
+        if self.row["reference"]:
+            return False
+        if is_procedural(self.row["title"]):
+            return True
+        title = self.titles[0]
+        is_general = title.words <= _ROUTINE_WORDS and not (title.period and title.words)
+        return is_general or any(one <= title.words for one in _STANDING_SUBJECTS)
+
     def refers_to(self, other: _Item) -> bool:
         return any(same_body(body, other.row["committee"]) for body in self.row["other_bodies"] or ())
 
@@ -104,21 +120,57 @@ def find_matters(rows: Sequence[Row]) -> dict[str, tuple[str, str | None]]:
     return {item.row["id"]: (_matter_id(root(item)), evidence.get(item)) for item in items}
 
 
+def affected_by(changed: Sequence[Row], rows: Sequence[Row]) -> list[Row]:
+    """Return the items of a council whose matters may depend on some that were added, changed or removed.
+
+    These are the changed items that it still has, and all that a chain of possible joins leads to.
+    """
+    ids = {row["id"] for row in changed}
+    if len(ids) * MIN_ITEMS_PER_CHANGE > len(rows):
+        return list(rows)
+    items = sorted(map(_Item, rows), key=lambda item: item.date)
+    sharing: dict[tuple[str, str | None], list[_Item]] = defaultdict(list)
+    for item in items:
+        sharing[_group_of(item)].append(item)
+    reached = {item for item in items if item.row["id"] in ids}
+    pending = [item for item in map(_Item, changed) if not item.is_routine]
+    while pending:
+        item = pending.pop()
+        same = (one for one in sharing[_group_of(item)] if item.row["reference"] or one.titles[0] == item.titles[0])
+        similar = (one for one in _around(item, items) if not item.words.isdisjoint(one.words) and _may_join(item, one))
+        found = {one for one in (*same, *similar) if not one.is_routine} - reached
+        reached |= found
+        pending += found
+    return [item.row for item in reached]
+
+
+def _group_of(item: _Item) -> tuple[str, str | None]:
+    """Items are related at any distance in time by a reference, or else by a title that recurs at their committee."""
+    return ("reference", item.row["reference"]) if item.row["reference"] else ("committee", item.row["committee"])
+
+
+def _may_join(one: _Item, other: _Item) -> bool:
+    return bool(_title_evidence(one, other) or _title_evidence(other, one))
+
+
+def _around(item: _Item, items: Sequence[_Item]) -> Sequence[_Item]:
+    """Those of some items, in order of date, that are near enough to an item for a title to join them."""
+    if not item.row["meeting_date"]:
+        return ()
+    start = bisect_left(items, item.date - MAX_GAP, key=lambda one: one.date)
+    return items[start : bisect_right(items, item.date + MAX_GAP, key=lambda one: one.date)]
+
+
 def _matter_id(first: _Item) -> str:
     return hashlib.sha256(f"matter {first.row['id']}".encode()).hexdigest()[:ID_HASH_CHARS]
 
 
 def _standing(items: Sequence[_Item]) -> set[_Item]:
     """The items that are on most agendas: by their title, or because their committee has them again and again."""
-    standing = set()
+    standing = {item for item in items if item.is_routine}
     series: dict[tuple[str | None, _Title], list[_Item]] = defaultdict(list)
-    for item in (one for one in items if not one.row["reference"]):
-        title = item.titles[0]
-        is_routine = title.words <= _ROUTINE_WORDS and not (title.period and title.words)
-        if is_routine or is_procedural(item.row["title"]) or any(one <= title.words for one in _STANDING_SUBJECTS):
-            standing.add(item)
-        else:
-            series[item.row["committee"], title].append(item)
+    for item in (one for one in items if not one.row["reference"] and not one.is_routine):
+        series[item.row["committee"], item.titles[0]].append(item)
     for same in series.values():
         dates = sorted({item.date for item in same if not item.row["deferred"]})
         if any(last - first < YEAR for first, last in zip(dates, dates[STANDING_MEETINGS - 1 :], strict=False)):
@@ -137,15 +189,14 @@ def _by_title(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
     """Compare each item with those of the months around it that have one of its rarest words."""
     with_word: dict[str, list[_Item]] = defaultdict(list)
     for item in (one for one in items if one.row["meeting_date"]):
-        for word in {word for title in item.titles for word in title.words}:
+        for word in item.words:
             with_word[word].append(item)
     counts = Counter({word: len(found) for word, found in with_word.items()})
     pairs: dict[tuple[_Item, _Item], None] = {}
     for item in (one for one in items if one.row["meeting_date"]):
         rare = (sorted(title.words, key=lambda word: (counts[word], word))[:RARE_WORDS] for title in item.titles)
         for found in (with_word[word] for words in rare for word in words):
-            start, end = (bisect_left(found, item.date + gap, key=lambda one: one.date) for gap in (-MAX_GAP, MAX_GAP))
-            for other in found[start:end]:
+            for other in _around(item, found):
                 pairs[
                     (other, item) if (other.date, other.row["id"]) < (item.date, item.row["id"]) else (item, other)
                 ] = None
