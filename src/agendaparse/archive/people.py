@@ -344,8 +344,8 @@ def _agree(a: str, b: str) -> str | None:
     return "initials" if same_person(shorter, _LATER_INITIALS.sub("", longer)) else None
 
 
-def _order(mention: Mention) -> tuple[dt.date, str, str, str]:
-    return mention.date or dt.date.min, mention.record, mention.name, mention.part
+def _order(mention: Mention) -> tuple[dt.date, str, str, str, str]:
+    return mention.date or dt.date.min, mention.record, mention.name, mention.part, mention.citation.pack
 
 
 def _scope(council: str | None, pack: str) -> str:
