@@ -6,8 +6,10 @@ import pytest
 
 from agendaparse.checks.readings import check_title_block
 from agendaparse.roles.readings import Reading, choose
+from agendaparse.roles.report import label_report
 from agendaparse.roles.report.title_block.readings import ReportHead
 from tests.extractors.front_sheets import context, paper_of
+from tests.extractors.reports.build import items, report
 
 
 @pytest.mark.parametrize(("score", "codes"), [(4.0, []), (4.1, ["title-block-uncertain"]), (5.0, [])])
@@ -18,3 +20,28 @@ def test_a_reading_that_scores_higher_but_is_not_used_is_a_warning(score: float,
     ]
     found = check_title_block(choose(readings, lead=0.2), paper_of("Pier", "report"), context())
     assert [one.code for one in found] == codes
+
+
+@pytest.mark.parametrize(
+    ("title", "committee", "left_out"),
+    [
+        ("Pier repairs", "Cabinet", None),
+        ("Pier repairs report by: the clerk", "Cabinet", "title"),
+        ("2031/32", "Cabinet", "title"),
+        ("Pier repairs", "Cabinet via clerk@example.org", "committee"),
+    ],
+)
+def test_an_implausible_field_is_left_out_with_a_warning(title: str, committee: str, left_out: str | None) -> None:
+    text = f"| Subject | {title} |\n| Report to | {committee} |\n| Date | 4 May 2031 |\n# Summary\nThe pier leaks."
+    found, structure = report(text), label_report(items(text))
+    assert (found.title is None, found.committee is None) == (left_out == "title", left_out == "committee")
+    warnings = check_title_block(structure.title_choice, paper_of("Pier", "report"), context())
+    assert [f"so the {left_out}" in one.message for one in warnings] == [True] * bool(left_out)
+
+
+@pytest.mark.parametrize("line", ["DRAFT VERSION", "Case ref: AB0102-33"])
+def test_a_marking_is_not_a_title(line: str) -> None:
+    assert (
+        report(f"# {line}\nThe rents of the beach huts are listed in this paper, with those of last year.").title
+        is None
+    )

@@ -34,3 +34,14 @@ def test_a_log_of_actions_is_not_minutes() -> None:
     paper = paper_of("# Matters arising\n| Action | By whom |\n| Paint the pier | Ann Ash |", "minutes")
     paper.pages[0].number = 5
     assert resolve_kinds([paper_of("# Agenda"), paper], context())[1].kind == "other"
+
+
+@pytest.mark.parametrize("kind", ["report", "minutes"])
+def test_a_paper_with_none_of_the_parts_of_its_kind_gives_no_record(kind: str) -> None:
+    paper, ctx = (
+        paper_of("The tide came in and went out again, as it does on most days of the year here.", kind),
+        context(),
+    )
+    paper.title = None
+    assert resolve_kinds([paper], ctx)[0].kind == "other"
+    assert [one.code for one in ctx.diagnostics] == ["section-uncertain"]

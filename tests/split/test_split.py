@@ -493,3 +493,9 @@ def test_only_a_higher_paragraph_number_continues_a_report(number: str, expected
 def test_an_items_title_under_running_text_starts_nothing() -> None:
     pages = [page(1, *AGENDA), page(2, *REPORT), page(3, PROSE, "Harbour charges", *TEXT)]
     assert first_pages(*pages, titles={"5": "Flood Relief", "6": "Harbour charges"}) == [1, 2]
+
+
+def test_a_reports_own_bookmark_starts_no_paper() -> None:
+    pages = [page(1, *AGENDA), page(2, *REPORT, item="5"), page(3, *TEXT)]
+    outline = [("Agenda", 0, 1), ("5 Flood Relief", 0, 2), ("9. Background Papers", 1, 3)]
+    assert [paper.first_page for paper in split(document(*pages, outline=outline), {}).papers] == [1, 2]

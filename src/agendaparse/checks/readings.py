@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from agendaparse.checks.completeness.findings import quoted
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
 from agendaparse.roles.outlines import HeadingCandidate
@@ -51,16 +52,19 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
 
 
 def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `title-block-uncertain` if a reading with another title, committee or date scored higher.
+    """Report `title-block-uncertain` if a field was implausible, or a reading with other values scored higher.
 
     A tie is no warning, because the borders and tags behind the reading that was used then decide.
     """
+    where = (ctx.cite_box(paper.first_page),)
+    if rejected := [f"{field} {quoted(text)}" for field, text in choice.best.value.rejected]:
+        message = f"No reading of the report's title block is plausible, so the {' and '.join(rejected)} is left out."
+        return [Diagnostic(code="title-block-uncertain", message=message, where=where)]
     if choice.runner_up is None or choice.margin is None or choice.margin >= 0:
         return []
     values = zip(("title", "committee", "date"), choice.best.value.values, choice.runner_up.value.values, strict=True)
     rivals = [f"{field} “{other}”" for field, used, other in values if other and other != used]
     message = f"Another reading of the report's title block is about as likely, with the {' and '.join(rivals)}."
-    where = (ctx.cite_box(paper.first_page),)
     return [Diagnostic(code="title-block-uncertain", message=message, where=where)] if rivals else []
 
 

@@ -24,13 +24,15 @@ ENTRIES = (
     CatalogueEntry(
         "section-uncertain",
         "warning",
-        "The kind of a paper, or where it starts or ends, was decided on weak evidence.",
+        "The kind of a paper, or where it starts or ends, was decided on weak evidence. A paper with none of the "
+        "structure of its likeliest kind is `other` and gives no record.",
         "Check the section's `kind` and first page against the document.",
     ),
     CatalogueEntry(
         "title-block-uncertain",
         "warning",
-        "A report's title block can be read in two ways that give a different title, committee or date.",
+        "A report's title block has two readings that differ in title, committee or date, or no plausible title or "
+        "committee. An implausible value is left out.",
         "Check these three fields against the top of the report.",
     ),
     CatalogueEntry(

@@ -79,6 +79,16 @@ class KindEvidence:
         elif paper.kind == "minutes" and _may_be_log(paper):
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
 
+    def is_plausible(self, kind: SectionKind) -> bool:
+        """Whether the paper can give a record of a kind. Only one that has no title to say so is labelled to see."""
+        paper = self.paper
+        if kind == "report" and paper.title is None and self._report is not None:
+            block = self._report.title_block
+            return bool(self._report.evidence or block.title or block.site or block.committee or block.date)
+        if kind == "minutes" and not claims_to_be_minutes(paper.pages, paper.title):
+            return self._minutes_support >= BASE_SUPPORT
+        return True
+
     @cached_property
     def has_plan(self) -> bool:
         """Whether the paper lists future business."""
@@ -146,7 +156,7 @@ class KindEvidence:
 def resolve_kinds(
     papers: Sequence[Paper], ctx: Context, *, has_agenda: bool = True, front: KindEvidence | None = None
 ) -> list[Paper]:
-    """Return the papers with their final kinds, and report `section-uncertain` for each that could be of two.
+    """Return the papers with their final kinds, and report `section-uncertain` for each that could be of two, or none.
 
     Args:
         papers: The papers after the split.
@@ -159,8 +169,12 @@ def resolve_kinds(
     def resolve(paper: Paper) -> Paper:
         evidence = front if front is not None and _is_same_paper(front.paper, paper) else KindEvidence(paper, ctx)
         kind = evidence.likeliest_kind
-        if (other := evidence.close_runner_up) is not None:
+        message = None
+        if not evidence.is_plausible(kind):
+            kind, message = "other", f"No {kind} could be read from this paper, so it gives no record."
+        elif (other := evidence.close_runner_up) is not None:
             message = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " ")
+        if message is not None:
             ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1])
         kind = _standalone_kind(kind, evidence, has_agenda=has_agenda) if standalone else kind
         choice = evidence.choice if _is_uncertain(paper) else None

@@ -21,6 +21,7 @@ from agendaparse.roles.papers.first_pages import (
     is_distribution_list,
     is_slide_deck,
     is_standing_notice,
+    names_report,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.titles import main_heading
@@ -190,18 +191,18 @@ def _kind_in_context(
         return "other"
     if kind == "work_plan" and _is_cover_report(pages):
         kind = "report"
-    if (
-        kind == "other"
-        and not follows_first_paper
-        and has_report_title_block(pages[0])
-        and page_kind(pages[0]) == "report"
-    ):
+    if kind == "other" and not follows_first_paper and _starts_as_report(pages[0]):
         kind = "report"  # its long body and enclosures outweighed its title block
     if first and kind in (*_FRONT_KINDS, "report"):
         return kind  # an appendix in the form of a report is a report when it is published alone
     if (follows_first_paper or kind in ("report", "other")) and is_appendix(pages, title):
         return "appendix"
     return kind
+
+
+def _starts_as_report(page: PageLayout) -> bool:
+    """Whether a page has a report's title block, and reads like a report or says whose it is or whom it is for."""
+    return has_report_title_block(page) and (names_report(page) or page_kind(page) == "report")
 
 
 def _is_cover_report(pages: Sequence[PageLayout]) -> bool:

@@ -8,6 +8,7 @@ from typing import Literal
 
 from agendaparse.document import Block, DocumentLayout, OutlineEntry, PageLayout
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
 from agendaparse.split.paging import Paging
@@ -69,8 +70,10 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
             continue
         title = " ".join(entry.title.split())
         child = entry.level == 1
+        match = _ITEM_TITLE.match(title)
+        if child and match and heading_kind(match["title"]) not in (None, "topic"):
+            continue  # "9. Background Documents" is a report's own bookmark
         if not child:
-            match = _ITEM_TITLE.match(title)
             number, title = (match["number"], match["title"]) if match else (known.get(fold(title)), title)
             child = number is not None and _belongs_to(number, item, keys)
             if not child:

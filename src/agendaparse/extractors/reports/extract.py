@@ -15,7 +15,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_features import REPORT_OF
 from agendaparse.grammar.reports.labels import is_generic_title
 from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
-from agendaparse.grammar.reports.title_lines import without_presenter
+from agendaparse.grammar.reports.title_lines import is_plausible_title, without_presenter
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Clause, Signatory
 from agendaparse.models.report import (
@@ -99,7 +99,7 @@ def report_title(block: TitleBlock, paper: Paper) -> str | None:
     title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
     names_form = is_generic_title(title) and not (paper.bookmarked and REPORT_OF.match(title))
     names_committee = not paper.bookmarked and fold(title) == fold(block.committee or "")
-    return None if names_form or names_committee or heading_kind(title) else title or None
+    return None if names_form or names_committee or heading_kind(title) or not is_plausible_title(title) else title
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:

@@ -148,8 +148,8 @@ _OFFICER = regex.compile(
 )
 _NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(
     """full shadow arts british privy national schools school pension pack summons supplementary health clinical
-    consumer patients staff student regular open""".split()
-)
+    consumer patients staff student regular open modern""".split()
+)  # "Modern Council" is the default name of a site in a common publishing system
 
 
 @dataclass(frozen=True, slots=True)

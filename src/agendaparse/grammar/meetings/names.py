@@ -35,7 +35,7 @@ _MEETING_OF = regex.compile(
     r"""(?x) \b
     (?i: (?: minutes? | notes ) \s+ of \s+ (?: an?\s+ | the\s+ )? meeting (?! \s+ of \b )
        | (?: meeting | minutes? | notes | sitting | hearing | session | section | assembly | attend | agenda | summons
-           | decisions ) \s+ (?: \( [^()]{3,60} \) \s+ )?                                  # "meeting (via Zoom) of"
+           | decisions | proceedings ) \s+ (?: \( [^()]{3,60} \) \s+ )?                    # "meeting (via Zoom) of"
          (?: of | for | ex\p{L}+ \s+ (?: of | from ) )                  # "Minutes extract from"
        | decisions \s+ (?: taken | made ) \s+ by
     ) \s+

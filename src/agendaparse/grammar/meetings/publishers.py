@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_committee, is_council_name
+from agendaparse.grammar.meetings.names import body_in_heading
 
 MAX_HEADING_CHARS = 400
 
@@ -31,7 +32,7 @@ _OF_CORPORATION = regex.compile(  # "Council of the Town of Ambry"
 )
 _ORGANISATION = r"""
     (?P<name> (?:\p{Lu}[\p{L}’'.-]*,?\s+ (?:(?:and|of|the|&)\s+){0,2}){1,8}?
-      (?i: trust | health\s+board | care\s+board | commissioning\s+group | school\s+district | college
+      (?i: trust | (?:health|care|police(?:\s+services?)?)\s+board | commissioning\s+group | school\s+district | college
          | university(?!\s+(?:health|hospitals?|college)\b)
          | county | township | corporation | agency | association | society | limited | ltd | inc | plc | cic | ips )
     ) \b (?!\s+(?i:trust|limited|ltd|inc)\b) \.?
@@ -75,7 +76,7 @@ def organisation_in_heading(text: str) -> str | None:
     rest = text[match.end() :].strip()
     if rest.lower().startswith(("council", "borough")) and not is_committee(rest):
         return None
-    return match["name"] if _REST.match(rest) or is_committee(rest) else None
+    return match["name"] if _REST.match(rest) or body_in_heading(rest) else None
 
 
 def council_in_letterhead(text: str) -> str | None:

@@ -65,6 +65,11 @@ _REWRITES = (
     _rewrite(",", r",\s*,", ","),
     _Rewrite((" | ",), regex.compile(r" \| "), "\t"),  # between the cells of a row
     _rewrite("*|†|‡", r"[*†‡]+", ""),  # refers to a footnote
+    _rewrite(  # "Her Worship Mayor Ash", "The Rt Hon Lord Mayor, Dr Ash"
+        "Worship|Hon",
+        r"\b(?:H(?:is|er)[ ]Worship|(?:Rt\.?|Right)[ ]Hon(?:\.|ourable)?)[ ](?=(?:Lord[ ])?(?:Mayor|Provost)\b)",
+        "",
+    ),
     _rewrite("(s)|(S)", rf"(?i)\b({CLLR})\(s\)", lambda match: MEMBER_TITLES.get(match[1], f"{match[1]}s")),
     _rewrite(  # "Councillors A Ash B Elm C Fir"
         " ",

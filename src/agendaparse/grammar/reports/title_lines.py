@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
@@ -56,7 +56,7 @@ _STATUS = regex.compile(
     r"""
     (?:(?:matters?|items?|reports?)\s+)?for\s+(?:decision|information|monitoring|noting|discussion|approval|consideration)
     (?:\s+only)?                                                # Matter for Decision
-    | (?:action|decision)\s+required | information\s+only
+    | (?:action|decision)\s+required | information\s+only | (?:final\s+)?draft(?:\s+(?:version|report))?
     | (?:non[-\s]*)?(?:key|executive|urgent|ordinary)\s+decision    # Non-Key Decision
     | matters?\s+for\s+(?:recommendation\s+to|decision\s+by|information\s+[-–]).{3,80}   # ... to Cabinet - Key Decision
     """,
@@ -163,6 +163,10 @@ _DECIDING_MEMBER = regex.compile(
     | (?:\p{L}+\s+){1,4}executive\s+members?                                         # Environment Executive Members
     """,
     _FLAGS,
+)
+_INNER_LABEL = regex.compile(
+    r"\s(?:date|wards?(?:\ affected)?|author|report\ (?:of|by)|contact(?:\ officer)?|portfolio\ holder)(?:\(s\))?:",
+    regex.IGNORECASE,
 )
 _ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?:(?i:page)\W*\d*)?(?P<release>.*)")
 _ITEM_PREFIX = regex.compile(
@@ -297,6 +301,21 @@ def meeting_in_title(title: str) -> tuple[str | None, dt.date] | None:
     if len(dates) == 1 and dates[0].end >= len(title.rstrip(". ")) and (match or "meeting" in title.casefold()):
         return match["body"] if match else None, dates[0].date
     return None
+
+
+def has_inner_label(text: str) -> bool:
+    """Whether a value has run on into another field of the title block: "Skate park Wards affected: All"."""
+    return _INNER_LABEL.search(text) is not None
+
+
+def is_plausible_title(text: str) -> bool:
+    """Whether a text can be a report's subject: it has a word, and is not a label or several fields."""
+    return any(map(str.isalpha, text)) and not (has_inner_label(text) or (text.endswith(":") and label_field(text)))
+
+
+def is_plausible_committee(text: str) -> bool:
+    """Whether a text can name who a report goes to: it has no other field, date, time or address in it."""
+    return not (has_inner_label(text) or find_dates(text) or find_times(text) or "@" in text)
 
 
 def names_portfolio_holder(text: str) -> bool:

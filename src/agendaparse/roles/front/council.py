@@ -10,7 +10,7 @@ from agendaparse.document import Block, Box
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
-from agendaparse.grammar.meetings.names import bodies_that_meet
+from agendaparse.grammar.meetings.names import bodies_that_meet, is_local_council
 from agendaparse.grammar.meetings.publishers import (
     corporation_in_heading,
     names_governing_board,
@@ -42,6 +42,7 @@ _PICTURE_WORDS = regex.compile(
 )
 _DASH = regex.compile(r"\s+[-–—]\s+")
 _MINUTES_DASH = regex.compile(r"^(?:minutes|agenda)\s+[-–—]\s+", regex.IGNORECASE)
+_COUNCIL_OF = regex.compile(r"council\s+of\s+the\s", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 _CALLED_IN_WELSH = regex.compile(
     r"\b(?:n?gh?yfarfod|cyfarfod|[cg]yn?h[ae]l\p{L}+|pwyllgor|dyddiad|rhaglen|cofnodion)\b", regex.IGNORECASE
@@ -94,7 +95,7 @@ def council_of(
         (None if printed is not None and _is_only_in_venue(printed.name, venue, front) else printed)
         or _pictured_council(front)
         or _council_of_properties(properties)
-        or _council_of_text(front, texts)
+        or _council_of_text(front, texts, venue)
     )
 
 
@@ -108,7 +109,7 @@ def _printed_council(front: FrontMatter) -> NamedBody | None:
     if named:  # of two languages take that of the summons; English if it is in both
         in_welsh = any(_CALLED_IN_WELSH.search(line.text) for line in front.before_items)
         in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.before_items)
-        return _respaced(named[0] if in_welsh and not in_english else [*english, *named][0], front)
+        return _as_in_sentence(named[0] if in_welsh and not in_english else [*english, *named][0], front)
     return next(_names_in_titles(front), None)
 
 
@@ -139,12 +140,17 @@ def _is_only_in_venue(name: str, venue: str | None, front: FrontMatter) -> bool:
     return fold(name) in fold(address) and fold(heading).count(fold(name)) == 1
 
 
-def _respaced(body: NamedBody, front: FrontMatter) -> NamedBody:
-    """The name as a sentence prints it, if letter-spacing has split a word of the heading."""
+def _as_in_sentence(body: NamedBody, front: FrontMatter) -> NamedBody:
+    """The name as a sentence prints it, if letter-spacing has split a word or the line is only the end of the name."""
     words = fold(body.name).split()
     for statement in statements_of(front):
         other = find_council_name(statement.text) if len(statement.text) < MAX_TITLE_CHARS else None
-        if other and len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words):
+        if other is None:
+            continue
+        is_respaced = len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words)
+        is_longer = fold(other).endswith(f" {fold(body.name)}") and any(one is body.lines[0] for one in statement.lines)
+        is_wrapped = is_longer and any(name.startswith(other) for name in bodies_that_meet(statement.text))
+        if is_respaced or is_wrapped:
             return NamedBody(other, "printed", statement.lines)
     return body
 
@@ -188,6 +194,8 @@ def _council_in_title(text: str) -> str | None:
     """The council named in a heading or in the sentence that calls the meeting."""
     bodies = list(bodies_that_meet(text))
     named = next((name for body in bodies if (name := find_council_name(body)) is not None), None)
+    if named is not None and _COUNCIL_OF.match(named):  # in "Council of the City of Ambry" the city is the publisher
+        return corporation_in_heading(named) or named
     if named is not None or bodies:
         return named
     text = _BRACKETS.sub("", text)
@@ -215,7 +223,7 @@ def _council_of_properties(properties: Mapping[str, str]) -> NamedBody | None:
     return None
 
 
-def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> NamedBody | None:
+def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None, venue: str | None) -> NamedBody | None:
     """The name the document uses most; between equals, the one its e-mail addresses fit."""
     if any(names_governing_board(line.text) for line in front.before_items[:LETTERHEAD_LINES]):
         return None
@@ -236,7 +244,7 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> Named
     if not names:
         return None
     title = fold(" ".join(line.text for line in front.before_items))
-    confirmed = {key for key in names if _fits(key, domains) or _is_place_in_title(key, title, names[key])}
+    confirmed = {key for key in names if _fits(key, domains) or _is_place_in_title(key, title, names[key], venue)}
     best = max(names, key=lambda key: names[key] + (CERTAIN if key in confirmed else 0))
     contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)
     if (texts is None or contradicted) and best not in confirmed and names[best] < CERTAIN:
@@ -245,9 +253,11 @@ def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> Named
     return NamedBody(name, "text", block=block)
 
 
-def _is_place_in_title(name: str, title: str, mentions: int) -> bool:
+def _is_place_in_title(name: str, title: str, mentions: int, venue: str | None) -> bool:
     """Whether the heading has a council's place: "Ashby Annual Parish Meeting". One mention cannot confirm itself."""
     words = set((title if mentions > 1 else title.replace(name, "")).split())
+    if not is_local_council(name):  # many bodies meet in a city, so its name in the venue confirms nothing
+        words -= set(fold(venue or "").split())
     return _place_of(name) in words - NOT_A_PLACE - set(MONTHS)
 
 

@@ -90,7 +90,7 @@ def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[B
         return True
     if _OPEN_NAME.search(last.text) is not None and _REST_OF_NAME.match(text) is not None:
         return True  # "Decisions taken at Transport" / "Policy Committee meeting on 3 May"
-    if _OF_COUNCIL.search(last.text) is not None and _is_committee_meeting(text):
+    if _OF_COUNCIL.search(before.text) is not None and _is_committee_meeting(text):
         return True  # "Minutes of Ashby Council" / "Harbour Committee Meeting"
     if is_date_split(last.text, text):
         return True

@@ -14,6 +14,7 @@ from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import DRAFT
 from agendaparse.grammar.meetings.names import bodies_that_meet
@@ -64,7 +65,9 @@ _ENDED = regex.compile(
     r"\b(?:conclud|finish|clos|end)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*[:\-–]?\s*$",
     regex.IGNORECASE,
 )
-_NOT_A_NAME = regex.compile(r"[\d:@]|\b(?:agenda|draft|item|page|pack|appendix|part)\b", regex.IGNORECASE)
+_NOT_A_NAME = regex.compile(
+    r"[\d:@]|\b(?:agenda|draft|item|page|pack|appendix|part|general meeting)\b", regex.IGNORECASE
+)
 
 
 @dataclass(slots=True)
@@ -193,7 +196,7 @@ def _name_without_noun(lines: Sequence[Block]) -> NamedBody | None:
         return None
     if _TITLE.search(text) or attendance_label(text) or starts_with_person(text) or find_council_name(text):
         return None
-    return NamedBody(text, "printed", [lines[0]])
+    return None if ends_mid_phrase(text) else NamedBody(text, "printed", [lines[0]])
 
 
 def _set_times(heading: MinutesHeading, front: FrontMatter, dates: Sequence[MeetingDate]) -> None:

@@ -148,6 +148,8 @@ def test_a_visitor_recorded_as_attending_this_meeting_is_also_present():
         ("Present: Councillor Ann Ash (Chairman); Councillor Bo Elm (Vice-chair).\nCouncillors: R.Glyn Fir, Linda A.W.Oak and Elfed P.Yew.", "present: Ann Ash* / Bo Elm+ / R. Glyn Fir / Linda A.W. Oak / Elfed P. Yew"),
         ("Present:\nMr A Ash, Mrs B Elm, , Mr C Fir (via VC), Ms D Oak\nIn Attendance:\nChief Executive\nDirector of Finance\nMr A Ash in the Chair", "present: Mr A Ash* / Mrs B Elm / Mr C Fir / Ms D Oak"),
         ("PRESENT\nCouncillor Ann Ash, Leader (+ Housing, Parks and IT)\nCouncillor Bo Elm, Deputy Leader (+ Residents Services)\nCouncillor Cy Fir, Cabinet Member for Children's Services", "present: Ann Ash / Bo Elm / Cy Fir"),
+        ("Present: Her Worship Mayor Ash, Councillor Elm", "present: Ash* / Elm"),
+        ("Present: The Rt Hon Lord Mayor, Dr P Ash\nCouncillor Bo Elm", "present: Dr P Ash* / Bo Elm"),
         ("Present: Councillors Ash (Chair), Elm (Absent) and Fir (Apologies)", "present: Ash* | absent: Elm | apologies: Fir"),
         ("Present:\nCouncillors *Ash (Chair), Elm, *Fir and *Oak\n*Present", "present: Ash* / Fir / Oak | absent: Elm"),
         ("Present:\nCounty Councillor Ann Ash (Chair)\n**County Councillors**\nB Elm\nC Fir", "present: Ann Ash* / B Elm / C Fir"),

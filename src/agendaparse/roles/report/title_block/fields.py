@@ -33,6 +33,8 @@ from agendaparse.grammar.reports.meeting_lines import (
 from agendaparse.grammar.reports.member_reports import read_member_heading
 from agendaparse.grammar.reports.title_lines import (
     body_in_form_name,
+    is_plausible_committee,
+    is_plausible_title,
     line_kind,
     meeting_in_title,
     names_portfolio_holder,
@@ -76,6 +78,7 @@ class Identity:
     date: dt.date | None
     title_blocks: Sequence[Block] = ()
     lines: Sequence[Block] = ()
+    rejected: tuple[tuple[str, str], ...] = ()  # each implausible field, with its text
 
 
 def read_identity(segments: Segmentation, listed_title: str | None) -> Identity:
@@ -95,7 +98,16 @@ def read_identity(segments: Segmentation, listed_title: str | None) -> Identity:
         committee, date = committee or body_in_form_name(choice.meeting.text) or choice.meeting.text, date or line_date
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
     identity = Identity(title, committee, date or _unlabelled_date(loose, committee), title_blocks, used)
-    return _completed_from_other_labels(identity, labels)
+    return _without_implausible(_completed_from_other_labels(identity, labels))
+
+
+def _without_implausible(identity: Identity) -> Identity:
+    """Leave out a title or committee that cannot be one. A reading without it scores less."""
+    if identity.title and not is_plausible_title(identity.title):
+        identity = replace(identity, title=None, title_blocks=(), rejected=(("title", identity.title),))
+    if identity.committee and not is_plausible_committee(identity.committee):
+        identity = replace(identity, committee=None, rejected=(*identity.rejected, ("committee", identity.committee)))
+    return identity
 
 
 def _completed_from_other_labels(identity: Identity, labels: Sequence[LabelledValue]) -> Identity:
@@ -115,7 +127,8 @@ def _may_be_title(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool
         return False
     if entry.kind == "author":
         return sum(other.kind == "author" for other in labels) > 1 and not has_job_word(entry.value)
-    return entry.kind in ("other", "portfolio_holder") and not find_people(entry.value)
+    is_serial = " " not in entry.value and any(map(str.isdecimal, entry.value))  # "Case ref: AB1234"
+    return entry.kind in ("other", "portfolio_holder") and not (is_serial or find_people(entry.value))
 
 
 def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:

@@ -38,11 +38,19 @@ _CONTEXT_ITEMS = 2  # of the body, which show whether the last heading is a titl
 
 @dataclass(frozen=True)
 class ReportHead:
-    """The head of a report as one reading has it; `values` identifies readings that agree."""
+    """The head of a report as one reading has it.
+
+    Attributes:
+        flow: Its blocks, with their labels and values marked.
+        flawless: Whether it has the main fields and explains every line, so that no other reading is needed.
+        values: Its title, committee and date, which identify readings that agree.
+        rejected: The fields that were left out as implausible, each with its text.
+    """
 
     flow: Flow
     flawless: bool
     values: tuple[object, ...]
+    rejected: tuple[tuple[str, str], ...] = ()
 
 
 def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Choice[ReportHead]]:
@@ -85,7 +93,9 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> Re
         + _MISFIT * (ends_mid_phrase(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
-    return Reading(name, ReportHead(head, flawless=all(main) and not penalty, values=main), score)
+    return Reading(
+        name, ReportHead(head, flawless=all(main) and not penalty, values=main, rejected=identity.rejected), score
+    )
 
 
 def _count_unexplained(head: Flow, entries: Sequence[LabelledValue], used_lines: Iterable[Block | None]) -> int:
