@@ -24,6 +24,7 @@ _STARTS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", 
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
 _SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
+_OWN_TITLE = regex.compile(rf"{CLLR}\.?\s")
 _TELEPHONE = regex.compile(r"\d{5}")
 _INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
@@ -114,6 +115,11 @@ def is_certain_member(text: str) -> bool:
     chair = _STARTS_WITH_CHAIR.match(text)
     titled = starts_with_person(text[chair.end() if chair else 0 :]) and COUNCILLOR.search(text) is not None
     return (titled or _CHAIR_MARK.search(text) is not None) and bool(members_in(text, trusted=True))
+
+
+def has_own_title(text: str) -> bool:
+    """Whether a line starts with the title of one member: "Cllr Ash", but not "Cllrs Ash and Elm"."""
+    return _OWN_TITLE.match(text) is not None
 
 
 def is_chair_by_surname(text: str) -> bool:

@@ -18,6 +18,7 @@ from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.members import (
     ends_list,
     has_initials,
+    has_own_title,
     is_certain_member,
     is_chair_by_surname,
     is_column_title,
@@ -287,14 +288,23 @@ def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
 def _members(found: _MembershipList) -> list[ListedMember]:
     members: dict[tuple[str, str], ListedMember] = {}
     for section in sorted(found.sections, key=lambda one: one.order):
-        for cell in _name_cells(section) if section.role != "advising" else ():
-            for person in section.people(cell):
-                role = role_of(person, section.role)
-                if role is not None:
-                    member = ListedMember(person, role, person.party or section.party, cell.block)
-                    members.setdefault((fold(person.name), role), member)
+        for cell, person in _people_in(section) if section.role != "advising" else ():
+            role = role_of(person, section.role)
+            if role is not None:
+                member = ListedMember(person, role, person.party or section.party, cell.block)
+                members.setdefault((fold(person.name), role), member)
     chairs = {name for name, role in members if role in CHAIR_ROLES}
     return [member for (name, role), member in members.items() if role != "member" or name not in chairs]
+
+
+def _people_in(section: _MembershipSection) -> Iterator[tuple[TextCell, PersonText]]:
+    """The people of a section. If every line starts with its own title, words after a comma are a ward or portfolio."""
+    cells = list(_name_cells(section))
+    one_to_a_line = len(cells) >= MIN_WITHOUT_HEADING and all(has_own_title(cell.text) for cell in cells)
+    for cell in cells:
+        for at, person in enumerate(section.people(cell)):
+            if not (at and one_to_a_line) or person.role or starts_with_person(person.raw) or has_initials(person.name):
+                yield cell, person
 
 
 def _name_cells(section: _MembershipSection) -> Iterator[TextCell]:
