@@ -24,7 +24,7 @@ from agendaparse.roles.minutes.headings.completion import (
 from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
-from agendaparse.roles.minutes.headings.unnumbered import needs_number, with_unnumbered_items
+from agendaparse.roles.minutes.headings.unnumbered import needs_number, with_unnumbered_items, with_usual_ends
 from agendaparse.roles.outlines import (
     HeadingCandidate,
     Headings,
@@ -77,12 +77,12 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     def complete(headings: Headings) -> Headings:
         if is_listed:
             return with_levels(headings)
-        numbered = with_numbered_items(blocks, headings, titles, business)
+        numbered = with_numbered_items(blocks, with_usual_ends(blocks, labelled, headings, business), titles, business)
         return with_levels(with_unnumbered_items(blocks, labelled, numbered, business))
 
     choice = choose_outline(
         blocks,
-        by_rules,
+        replace(by_rules, headings=tuple(with_usual_ends(blocks, labelled, by_rules.headings, business))),
         challengers,
         is_usual_title=STANDING_ITEMS.search,
         with_business=business.under,

@@ -9,14 +9,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 from dataclasses import replace
-from itertools import takewhile
 from operator import itemgetter
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, REGULATORY_BODY
 from agendaparse.grammar.debates.decisions import opening_cue
-from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
+from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.headings.subheadings import labels_decision, states_decision
@@ -52,9 +51,6 @@ IS_DECISION = -1.0
 NOTHING_UNDER, DECISION_UNDER = -1.5, 1.0
 _PART = regex.compile(r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE)  # "PART II - MINUTES"
 _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a) Minutes"
-_CLOSING_BUSINESS = regex.compile(
-    r"other\s+business|urgent|exclusion|re-?admi|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
-)
 _REPORT_NUMBER = regex.compile(r"\((?:(?i:report)[^()/]{0,12})?\p{Lu}{1,5}(?:/\d{1,3}){1,3}\)$")  # "(CAB/24/45)"
 _ENDS_IN_AMOUNT = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
@@ -80,7 +76,7 @@ def mark_headings(blocks: Sequence[Block], first: int, known: Set[int], excluded
     elif chain:
         chain = with_misprinted(with_gaps_filled(chain, numeric), numeric)
         others = unnumbered if any(block.has_role(RoleName.ATTENDANCE_LABEL) for block in blocks) else []
-        chain = [*_leading_items(chain[0], others, blocks), *chain, *_trailing_items(chain, numeric, others, blocks)]
+        chain = [*_series_above(chain[0], others, blocks), *chain, *_misprinted_after(chain[-1], numeric)]
     for before, title in zip([None, *chain], chain, strict=False):
         block = blocks[title.index]
         block.set_role(Role(RoleName.ITEM, _explanation(title, before), RoleName.PARAGRAPH))
@@ -216,84 +212,25 @@ def _decides_applications(blocks: Sequence[Block]) -> bool:
     return REGULATORY_BODY.search(opening) is not None and CONSULTEE.search(opening) is None
 
 
-def _has_usual_title(one: HeadingCandidate) -> bool:
-    return bool(one.emphasis) and one.weight > USUAL_TITLE
-
-
-def _leading_items(
+def _series_above(
     first: HeadingCandidate, unnumbered: Sequence[HeadingCandidate], blocks: Sequence[Block]
 ) -> list[HeadingCandidate]:
-    """The unnumbered items between the attendance and the first numbered item."""
-    if first.ordinal > MAX_FIRST_NUMBER:  # the first numbers may be lost, or only later items have numbers
-        above, _ = find_series([one for one in unnumbered if one.index < first.index and one.emphasis])
-        under = blocks[above[0].index : first.index] if above else ()
-        has_text = any(SENTENCE_WORD.search(block.text) for block in under)  # wards above names have none
-        if len(above) >= MIN_CERTAIN_LENGTH and has_text:
-            return above
-    start = max(
-        (index for index in range(first.index) if blocks[index].has_role(RoleName.ATTENDANCE_LABEL)), default=-1
-    )
-    has_own_text = first.index > 0 and bool(blocks[first.index - 1].lead)
-    end = first.index if has_own_text else first.index - 1  # "MINUTES" directly above item 1 is not an item
+    """The unnumbered headings above numbers that start late: the first ones are lost, or only later items have any."""
+    if first.ordinal <= MAX_FIRST_NUMBER:
+        return []
+    above, _ = find_series([one for one in unnumbered if one.index < first.index and one.emphasis])
+    under = blocks[above[0].index : first.index] if len(above) >= MIN_CERTAIN_LENGTH else ()
+    return above if any(SENTENCE_WORD.search(block.text) for block in under) else []  # wards above names have no text
+
+
+def _misprinted_after(last: HeadingCandidate, numbered: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+    """The headings after the last of a series whose numbers do not continue it."""
     return [
-        one
-        for one in filter(_has_usual_title, unnumbered)
-        if start < one.index < end and one.emphasis >= first.emphasis
-        if blocks[one.index].text.lower().rstrip(":") != "apologies"  # part of the attendance
-    ]
-
-
-def _trailing_items(
-    chain: Sequence[HeadingCandidate],
-    numbered: Sequence[HeadingCandidate],
-    unnumbered: Sequence[HeadingCandidate],
-    blocks: Sequence[Block],
-) -> list[HeadingCandidate]:
-    """The items after the last of a series: those with a misprinted number, or else those without one.
-
-    The date of the next meeting, the caption of a table and a subheading of the last item are not items.
-    """
-    last = chain[-1]
-    misprinted = [
         one
         for one in numbered
         if one.index > last.index and one.emphasis & last.emphasis and one.weight > EMPHASISED
         if one.shape in ("#", last.shape)  # "SR/080/15" is the reference of a site
     ]
-    if misprinted:
-        return misprinted
-    later = [one for one in unnumbered if one.index > last.index]
-    later = list(takewhile(lambda one: not NEXT_MEETING.search(blocks[one.index].text), later))
-    subheading = _first_subheading_like(last, chain[0].index, blocks)
-    return [
-        one
-        for one in filter(_has_usual_title, later)
-        if one.index > last.index + 1 and _is_as_prominent(one, last) and not _is_above_table(one.index, blocks)
-        if one.index <= subheading or _CLOSING_BUSINESS.search(blocks[one.index].text)
-    ]
-
-
-def _is_as_prominent(one: HeadingCandidate, item: HeadingCandidate) -> bool:
-    return (
-        one.emphasis >= item.emphasis
-        and one.left <= item.left + EDGE_TOLERANCE
-        and one.style.size >= item.style.size - 1
-    )
-
-
-def _is_above_table(index: int, blocks: Sequence[Block]) -> bool:
-    return index + 1 < len(blocks) and blocks[index + 1].table is not None
-
-
-def _first_subheading_like(item: HeadingCandidate, start: int, blocks: Sequence[Block]) -> int:
-    """The index of the first unnumbered block within the items that is styled like a title; the end if none is."""
-    alike = (
-        index
-        for index, block in enumerate(blocks[start:], start)
-        if block.emphasised and block.label is None and block.role is None and emphasis_of(block) == item.emphasis
-        if index < item.index or not STANDING_ITEMS.search(block.text)
-    )
-    return next(alike, len(blocks))
 
 
 def _with_leading_numbers(

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import takewhile
 
 from agendaparse.document import Block, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.narrative import is_afterword, is_narrative
-from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
@@ -25,6 +26,13 @@ from agendaparse.roles.outlines.proposals import MAX_UNNUMBERED_CHARS
 MIN_DECIDED_SHARE = 0.3  # of the items that have a motion or decision, in minutes that record every item
 MIN_OPENING_ITEMS = 3  # plain lines with the titles of opening business, which show each other to be headings
 
+_NOT_TITLES = (
+    RoleName.ITEM, RoleName.TITLE, RoleName.ATTENDANCE_LABEL, RoleName.ATTENDANCE, RoleName.VALUE, RoleName.ACTION,
+    RoleName.CLOSING, RoleName.TABLE,
+)  # fmt: skip
+_CLOSING_BUSINESS = regex.compile(
+    r"other\s+business|urgent|exclusion|re-?admi|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
+)
 _DOTTED_LINE = regex.compile(r"[_.…]{8}")
 _OPENING_TITLE = regex.compile(
     r"""
@@ -113,6 +121,57 @@ def _standing_items(blocks: Sequence[Block], start: int, end: int) -> list[int]:
     ]
     found = [index for index in found if index + 1 not in found]
     return found if len({blocks[index].text[:5] for index in found}) >= MIN_OPENING_ITEMS else []
+
+
+def with_usual_ends(
+    blocks: Sequence[Block], labelled: Sequence[Block], headings: Sequence[HeadingCandidate], business: Business
+) -> list[HeadingCandidate]:
+    """Add the usual titles before the first number and after the last that are emphasised like the items.
+
+    Where subheadings are styled like titles too, only closing business follows the last item.
+    """
+    labels = [index for index, block in enumerate(labelled) if block.has_role(RoleName.ATTENDANCE_LABEL)]
+    if not labels or not headings or headings[-1].number is None:
+        return list(headings)
+    first, last = headings[0].index, headings[-1].index
+    start = max((index + 1 for index in labels if index < first), default=0) if headings[0].number else first
+
+    def usual(indices: Iterable[int], item: Block) -> list[int]:
+        free = (at for at in indices if at not in business.not_headings and not labelled[at].has_role(*_NOT_TITLES))
+        return [at for at in free if _is_usual_title(blocks, at) and emphasis_of(blocks[at]) >= emphasis_of(item)]
+
+    end = first if first and blocks[first - 1].lead else first - 1  # "MINUTES" directly above item 1 is not an item
+    later = takewhile(lambda at: not _heads_next_meeting(blocks[at]), range(last + 2, len(blocks)))
+    after = [at for at in usual(later, blocks[last]) if _is_as_prominent(blocks[at], blocks[last])]
+    subheadings = (at for at in range(first, len(blocks)) if _is_subheading(blocks[at], labelled[at], blocks[last]))
+    subheading = next((at for at in subheadings if at < last or at not in after), len(blocks)) if after else 0
+    before = [at for at in usual(range(start, end), blocks[first]) if attendance_label(blocks[at].text) is None]
+    after = [at for at in after if at <= subheading or _CLOSING_BUSINESS.search(blocks[at].text)]
+    added = (describe_heading(blocks, index, numbered=False) for index in (*before, *after))
+    return sorted([*headings, *added], key=lambda one: one.index)
+
+
+def _is_usual_title(blocks: Sequence[Block], index: int) -> bool:
+    """Whether an unnumbered block starts with an emphasised usual title, and is neither in a list nor a caption."""
+    block, emphasis = blocks[index], emphasis_of(blocks[index])
+    title = block.text[: title_end(block)].strip() if emphasis and block.label is None and block.role is None else ""
+    if not STANDING_ITEMS.search(title) or len(title) > MAX_UNNUMBERED_CHARS or needs_number(title):
+        return False
+    below = blocks[index + 1 : index + 2] if len(title) >= len(block.text.rstrip(" :")) else ()
+    return not any(one.table is not None or emphasis_of(one) == emphasis for one in below)
+
+
+def _heads_next_meeting(block: Block) -> bool:
+    return bool(emphasis_of(block)) and NEXT_MEETING.search(block.text) is not None
+
+
+def _is_as_prominent(block: Block, item: Block) -> bool:
+    return block.indent <= item.indent + EDGE_TOLERANCE and block.size >= item.size - 1
+
+
+def _is_subheading(block: Block, labelled: Block, item: Block) -> bool:
+    is_plain_heading = block.emphasised and block.label is None and not labelled.has_role(*_NOT_TITLES)
+    return is_plain_heading and emphasis_of(block) == emphasis_of(item)
 
 
 def _over_business(
