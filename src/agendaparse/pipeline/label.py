@@ -74,7 +74,6 @@ class LabelledPack:
             yield paper, "attendance", outline.attendance.choice
         for report in self.reports:
             yield report.part, "title block", report.structure.title_choice
-            yield report.part, "outline", report.structure.outline_choice
 
     def text_blocks(self) -> Iterator[Block]:
         """The labelled copies that the full text follows. A mover and a seconder keep their separate lines."""

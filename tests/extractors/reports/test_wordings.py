@@ -6,7 +6,7 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.roles.report import label_report
+from agendaparse.roles.report.outline import compare_outlines
 from tests.extractors.reports.build import items, report
 
 BODY = "\n# 1. Purpose\n1.1 To agree the routes."
@@ -237,9 +237,7 @@ def test_a_councillors_written_report(lines, author, committee):
 
 
 def test_the_outline_is_compared_with_those_of_the_styles():
-    text = (
-        f"{HEAD}# 1. Summary\nText.\n# Bins\nText.\n# Salt\nText.\n# 2. Recommendations\nText.\n# 3. Background\nText."
-    )
-    choice = label_report(items(text)).outline_choice
+    text = "# 1. Summary\nText.\n# Bins\nText.\n# Salt\nText.\n# 2. Recommendations\nText.\n# 3. Background\nText."
+    choice = compare_outlines(items(text))
     assert choice.best.name == "rules"
     assert choice.margin > 0

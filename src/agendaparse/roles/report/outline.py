@@ -23,26 +23,27 @@ from agendaparse.roles.report.title_block.extent import find_extent
 _MAX_TITLE_WORDS = 20
 
 
-def choose_main_headings(flow: Flow) -> tuple[set[int], Choice[Headings]]:
-    """Compare the headings that the rules find with the outlines that the report's own styles propose.
+def choose_main_headings(flow: Flow) -> set[int]:
+    """Make headings of the blocks of the best outline, and return the identities of those that are numbered.
 
-    Blocks of the best outline that the rules missed become headings.
-
-    Returns:
-        The identities of the numbered main headings, and the outcome of the comparison.
+    The margin is not kept, because a narrow win here does not predict a wrong fact.
     """
     start, _ = find_extent(flow)
     blocks = [
         item for item in flow[start:] if isinstance(item, Block) and item.text and not item.position.follows_in_row
     ]
-    by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in _top_level(blocks)))
-    challengers = propose_by_style(blocks, lambda candidate: _is_not_heading(candidate, blocks[candidate.index]))
-    choice = choose_outline(blocks, by_rules, challengers, is_usual_title=_is_usual_title)
-    main = [blocks[candidate.index] for candidate in choice.best.value]
+    main = [blocks[candidate.index] for candidate in compare_outlines(blocks).best.value]
     for block in main:
         if not is_heading(block):
             block.kind = "heading"
-    return {id(block) for block in main if is_numbered(block)}, choice
+    return {id(block) for block in main if is_numbered(block)}
+
+
+def compare_outlines(blocks: Sequence[Block]) -> Choice[Headings]:
+    """Compare the headings that the rules find with the outlines that the report's own styles propose."""
+    by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in _top_level(blocks)))
+    challengers = propose_by_style(blocks, lambda candidate: _is_not_heading(candidate, blocks[candidate.index]))
+    return choose_outline(blocks, by_rules, challengers, is_usual_title=_is_usual_title)
 
 
 def _top_level(blocks: Sequence[Block]) -> list[int]:

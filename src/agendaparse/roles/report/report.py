@@ -44,7 +44,7 @@ def label_report(
     signatures = take_signatures(flow)
     explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
     text = [item for item in flow if id(item) not in explicit]
-    main_headings, outline_choice = choose_main_headings(text)
+    main_headings = choose_main_headings(text)
     segments = segment(text, main_headings)
     sections = segments.sections
     title_block = read_fields(segments, running_heads, listed_title)
@@ -58,7 +58,6 @@ def label_report(
         title_block=title_block,
         blocks=blocks,
         title_choice=title_choice,
-        outline_choice=outline_choice,
         summary=_first_text(sections, "summary"),
         supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
         purpose=_first_text(sections, "purpose") or title_block.purpose,

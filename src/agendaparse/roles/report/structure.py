@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.roles.applications import ApplicationText
-from agendaparse.roles.outlines import Headings
 from agendaparse.roles.readings import Choice
 
 if TYPE_CHECKING:
@@ -138,7 +137,6 @@ class ReportStructure:
     Attributes:
         blocks: Every block with its role, in reading order.
         title_choice: Which reading of the title block was chosen.
-        outline_choice: Which outline of the main headings was chosen.
         contacts: Groups of lines that name contact officers; each group is read on its own.
         closing_lines: The last paragraphs, which may say in a sentence whom to ask.
         tables: The data tables that no other field holds.
@@ -147,7 +145,6 @@ class ReportStructure:
     title_block: TitleBlock
     blocks: Sequence[Block]
     title_choice: Choice[ReportHead]
-    outline_choice: Choice[Headings]
     summary: str | None
     supports: str | None
     purpose: str | None
