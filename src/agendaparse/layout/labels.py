@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import re
 
-from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.values import parse_int
-from agendaparse.grammar.vocabulary import cached
+from agendaparse.grammar.vocabulary import active, cached
 
 MAX_NUMBER_CHARS = 12
 MAX_LABEL_CHARS = 14
 LABEL_SEARCH_CHARS = 40  # at the start of a text: its label, and enough words to confirm it
 SHORT_TEXT_CHARS = 8  # a text this short may be only a label: "xviii."
 
+_ORDINARY_WORD = re.compile(  # a label of letters has a stop, bracket or slash, unless it is "Item 5"
+    r"(?!(?i:agenda|item) )(?:[^\W\d_]{5}|[^\W\d_]{2,4} )"
+)
 _LAST_NUMBER = re.compile(r"(?<!\d)\d{1,4}$")
 _FIRST_NUMBER = re.compile(r"\d{1,4}\b")
 
@@ -23,28 +25,18 @@ def split_label(text: str) -> tuple[str | None, str]:
 
     "Item 5" without a title is an agenda reference, not a label.
     """
+    if len(text) > SHORT_TEXT_CHARS and _ORDINARY_WORD.match(text) and not active().item_examples:
+        return None, text  # most paragraphs, which would only crowd the cache
     label, rest = _split(text)
     return (None, text) if label is not None and not rest and "tem" in label.lower() else (label, rest)
 
 
 @cached(maxsize=4096)
 def _split(text: str) -> tuple[str | None, str]:
-    if (example := match_unusual_number(text)) is not None:
-        return example.group().strip(), text[example.end() :]
-    if not text or _starts_with_ordinary_word(text):
-        return None, text
     label = parse_label(text[:LABEL_SEARCH_CHARS])
     if label is None:
         return None, text
     return label.raw.strip(), text[label.end :].lstrip()
-
-
-def _starts_with_ordinary_word(text: str) -> bool:
-    """A cheap test for most paragraphs: a label of letters has a stop, bracket or slash, unless it is "Item 5"."""
-    word = text[:MAX_NUMBER_CHARS].partition(" ")[0].lower()
-    if len(text) <= SHORT_TEXT_CHARS or word in ("agenda", "item"):
-        return False
-    return len(word) > 1 and word[:5].isalpha()
 
 
 def is_label(text: str) -> bool:

@@ -69,18 +69,21 @@ def step_between(before: Label, after: Label) -> int | None:
         1 for the next number ("6" to "7", "6" to "6.1", "6.2" to "7", "12/24" to "13/24", "A3" to "B1"), more if
         numbers are skipped, 0 for the same number, less if it goes back, and None if they are not of one series.
     """
-    if before.shape != after.shape:
+    shape = before.shape
+    if shape != after.shape:
         return None
     if before.count is not None and after.count is not None:
         return after.count - before.count
     old, new = before.parts, after.parts
-    if after.is_under(before):
+    if new[: len(old)] == old != new:  # a subdivision
         return max(1, new[len(old)])
+    if len(old) == len(new) == 1 and old != new:  # most numbers
+        return new[0] - old[0] - (before.span - 1)
     position = next((at for at, (a, b) in enumerate(zip(old, new, strict=False)) if a != b), None)
     if position is None:
         return 0
     step, rest = new[position] - old[position] - (before.span - 1), new[position + 1 :]
     unchanged = rest == old[position + 1 :]
-    restarted = all(part <= 1 for part in rest) or position >= before.shape.count("#") - 1  # "6.2" to "7.3"
+    restarted = all(part <= 1 for part in rest) or position >= shape.count("#") - 1  # "6.2" to "7.3"
     carried_on = step == 1 and rest[-1:] == (old[-1] + 1,)  # "24/118" to "25/119"
     return step if unchanged or restarted or carried_on else None

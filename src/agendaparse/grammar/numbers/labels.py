@@ -7,7 +7,7 @@ text.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from string import ascii_letters
 
@@ -71,6 +71,9 @@ class Label:
         style: What encloses it: "(", ")", "." or "".
         count: The integer in it that counts up, if only its series shows which.
         span: How many items it numbers: 3 for "22-24".
+        shape: What the numbers of one series share: "PAR#" for "PAR 14"; "#" for "7", "7a" and "7.1"; "(#" for "(7)".
+        parts: The integers in it; a final letter counts as one: (6, 3) for "6(c)".
+        ordinal: Its place in a series, with a subdivision as a fraction: 6.03 for "6(c)" and 56 for "24/056".
     """
 
     kind: str
@@ -81,22 +84,16 @@ class Label:
     style: str = ""
     count: int | None = None
     span: int = 1
+    shape: str = field(init=False, compare=False, repr=False)
+    parts: tuple[int, ...] = field(init=False, compare=False, repr=False)
+    ordinal: float = field(init=False, compare=False, repr=False)
 
-    @property
-    def shape(self) -> str:
-        """What the numbers of one series share: "PAR#" for "PAR 14"; "#" for "7", "7a" and "7.1"; "(#" for "(7)"."""
-        shape = _analyse(self.kind, self.value, self.span)[0]
-        return f"({shape}" if self.style == "(" else shape
-
-    @property
-    def parts(self) -> tuple[int, ...]:
-        """The integers in it; a final letter counts as one: (6, 3) for "6(c)"."""
-        return _analyse(self.kind, self.value, self.span)[1]
-
-    @property
-    def ordinal(self) -> float:
-        """Its place in a series, with a subdivision as a fraction: 6.03 for "6(c)" and 56 for "24/056"."""
-        return _analyse(self.kind, self.value, self.span)[2] if self.count is None else float(self.count)
+    def __post_init__(self) -> None:
+        """Analyse the value once, because the search for a series compares each number with many others."""
+        shape, parts, ordinal = _analyse(self.kind, self.value, self.span)
+        object.__setattr__(self, "shape", f"({shape}" if self.style == "(" else shape)
+        object.__setattr__(self, "parts", parts)
+        object.__setattr__(self, "ordinal", ordinal if self.count is None else float(self.count))
 
     def is_under(self, parent: Label) -> bool:
         """Whether it numbers a subdivision of `parent`, as "6.1" and "6a" do of "6"."""
@@ -192,8 +189,9 @@ def resolve_ambiguous(label: Label, previous: Label | None) -> Label:
     """Decide whether "i", "v" or "x" is a letter or a Roman numeral, from the label before it."""
     if previous is None or label.kind not in _LETTERED or not roman_value(label.value):
         return label
-    resolved = replace(label, kind=previous.kind, depth=previous.depth)
-    return resolved if previous.kind in _LETTERED and _is_next_rank(rank_of(previous), rank_of(resolved)) else label
+    ranks = (_rank(previous.kind, one.value) for one in (previous, label))
+    is_next = previous.kind in _LETTERED and _is_next_rank(*ranks)
+    return replace(label, kind=previous.kind, depth=previous.depth) if is_next else label
 
 
 def follows(before: Label, after: Label) -> bool:
@@ -201,7 +199,7 @@ def follows(before: Label, after: Label) -> bool:
     if before.kind == "bullet" or after.kind == "bullet":
         return before.kind == after.kind and before.value == after.value
     if before.kind in _LETTERED and after.kind in _LETTERED:  # "i" may be either
-        readings = ([rank_of(replace(label, kind=kind)) for label in (before, after)] for kind in _LETTERED)
+        readings = ([_rank(kind, label.value) for label in (before, after)] for kind in _LETTERED)
         alike = before.style == after.style and before.value.isupper() == after.value.isupper()
         return alike and any(_is_next_rank(a, b) for a, b in readings)
     if before.kind in _NUMERIC and after.kind in _NUMERIC:
@@ -223,13 +221,12 @@ def is_next_label(before: str | None, after: str | None) -> bool:
     return first is not None and second is not None and first.style == second.style and follows(first, second)
 
 
-def rank_of(label: Label) -> tuple[int, int]:
+def _rank(kind: str, value: str) -> tuple[int, int]:
     """The rank of a letter or Roman numeral in its list, and that of an inserted item: "IIA" is (2, 1)."""
-    if label.kind == "letter":  # a 1, z 26, aa 27, bb 28
-        value = label.value.lower()
+    if kind == "letter":  # a 1, z 26, aa 27, bb 28
         return (0, 26 * (len(value) - 1) + letter_rank(value[0]) if len(set(value)) == 1 else NO_RANK)
-    match = _INSERTED_ROMAN.fullmatch(label.value)
-    numeral = roman_value(match[1] if match else label.value)
+    match = _INSERTED_ROMAN.fullmatch(value)
+    numeral = roman_value(match[1] if match else value)
     return (numeral, letter_rank(match[2]) if match else 0) if numeral else (NO_RANK, NO_RANK)
 
 
@@ -255,7 +252,7 @@ def integers_in(value: str) -> list[int]:
 def _analyse(kind: str, value: str, span: int) -> tuple[str, tuple[int, ...], float]:
     """The shape, the parts and the ordinal of a number."""
     if kind in _LETTERED:
-        rank, inserted = rank_of(Label(kind, value, value, 0, 0))
+        rank, inserted = _rank(kind, value)
         parts = (inserted,) if kind == "letter" else (rank, inserted) if inserted else (rank,)
         return "A" if kind == "letter" else "I", parts, parts[0] + sum(parts[1:]) / 100
     value = _RANGE_SEPARATOR.split(value)[0].rstrip(".") if span > 1 else value

@@ -245,10 +245,9 @@ def _weight_out_of_order(a: HeadingCandidate, b: HeadingCandidate) -> float:
 def _style_weight(a: HeadingCandidate, b: HeadingCandidate) -> float:
     """The penalty for differences in emphasis, indent and size. Subdivisions may be indented."""
     weight = 0.0
-    if bool(a.emphasis) != bool(b.emphasis):
-        weight += ONE_UNEMPHASISED
-    elif a.emphasis and not a.emphasis & b.emphasis:
-        weight += OTHER_STYLE
+    if a.style != b.style:
+        first, second = a.emphasis, b.emphasis
+        weight += ONE_UNEMPHASISED if bool(first) != bool(second) else OTHER_STYLE * bool(first and not first & second)
     if abs(a.left - b.left) > EDGE_TOLERANCE and a.ordinal.is_integer() and b.ordinal.is_integer():
         weight += OTHER_STYLE
     return weight + (OTHER_STYLE if abs(a.style.size - b.style.size) > SIZE_TOLERANCE else 0.0)

@@ -63,17 +63,12 @@ def style_of(block: Block) -> BlockStyle:
     """The style of a block's title: its emphasised opening if it has one, otherwise the whole block."""
     title = title_of(block)
     run_in = len(title) < len(block.text)
-    style = block.style
-    found = BlockStyle(
-        size=block.size,
-        bold=block.bold or (run_in and bool(block.bold_spans or not block.lines)),
-        italic=block.italic,
-        underlined=(block.underlined and not block.links) or (run_in and bool(block.lines) and not block.bold_spans),
-        capitals=len(title) >= MIN_CAPITALS_CHARS and (title.isupper() if run_in else block.capitals),
-        colour=style.colour if style is not None and not block.links else 0,
-    )
-    plain = not (found.bold or found.underlined or found.capitals)
-    return found._replace(marked=True) if plain and block.kind == "heading" else found
+    bold = block.bold or (run_in and bool(block.bold_spans or not block.lines))
+    underlined = (block.underlined and not block.links) or (run_in and bool(block.lines) and not block.bold_spans)
+    capitals = len(title) >= MIN_CAPITALS_CHARS and (title.isupper() if run_in else block.capitals)
+    colour = block.style.colour if block.style is not None and not block.links else 0
+    marked = block.kind == "heading" and not (bold or underlined or capitals)
+    return BlockStyle(block.size, bold, block.italic, underlined, capitals, colour, marked)
 
 
 def title_of(block: Block) -> str:
