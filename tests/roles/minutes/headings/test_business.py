@@ -202,3 +202,26 @@ def test_plain_items_replace_a_longer_list_of_letters():
     )
     letters = "\n".join(f"**{n}. Letter from {n} Mill Lane**" for n in range(1, 13))
     assert outline(body, letters) == ["1 Pond", "2 Hall", "3 Lamps", "4 Post"]
+
+
+ESTIMATES = "\n".join(f"**{n}. Fund {letter}**\nThe sum of £9;" for n, letter in enumerate("ABCDEFG", 1))
+
+
+@pytest.mark.parametrize("heading", ["**{n}. {title}**", "{n}. {title}", "**{title}**"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{MOVERS}\nThat the estimates be as follows:\n{ESTIMATES}\nThe motion was put and carried.",
+        f"RESOLVED that the estimates be as follows:-\n{ESTIMATES}",
+        f"{TEXT}\nThe meeting closed at 8.15 pm.\n**Appendix A**\n{ESTIMATES}",
+    ],
+)
+def test_the_parts_of_a_decision_or_an_attachment_are_not_items(heading, text):
+    body = items(*(heading.format(n=n, title=title) for n, title in enumerate(TITLES[:3], 1)), text=TEXT)
+    assert [item.title for item in minutes_of(PRESENT, body, text).items] == TITLES[:3]
+
+
+def test_the_item_after_the_last_clause_may_continue_its_numbers():
+    decision = "RESOLVED that:\n1. The pond be dredged;\n2. The bill be paid."
+    found = outline(items("1. Welcome", "2. Mill Pond", text=TEXT), decision, items("3. Lamps", "4. Trees", text=TEXT))
+    assert found == ["1 Welcome", "2 Mill Pond", "3 Lamps", "4 Trees"]

@@ -5,46 +5,38 @@ Neither depends on the outline, so both are found once and every reading of the 
 
 from __future__ import annotations
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label, integers_in
 from agendaparse.grammar.sentences import is_finished
-from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.blocks import cues_in
+from agendaparse.roles.minutes.headings.outside import outside_meeting
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
-from agendaparse.roles.outlines import describe_heading
-from agendaparse.roles.outlines.series import cover_numbers
 
 MAX_OUTCOME_CHARS = 60  # of a line such as "Motion passed (5 to 0)"
 MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
 MIN_CLOSED_SHARE = 0.75  # of the motions that end in an outcome line, where that is the paper's habit
 MIN_EARLIER_BLOCKS = 4  # of narrative above the first item; a preamble may say who chaired and when
-MIN_CONTENTS_ENTRIES = 3
-MIN_LEADER_CHARS = 7  # of a page number with the dots that lead to it
-TAIL_CHARS = 12  # at the end of a text, in which a page number is looked for
 MIN_LABEL_REPEATS = 3  # of a title, which make it a label in the template of every item: "Purpose of report"
-COMPARED_CHARS = 24  # at the start of a title, by which its entry in a table of contents is recognised
 
 _MOVERS_FIRST = regex.compile(
     r"(?:it\s+was\s+)?(?:moved|mover|proposer|proposed(?!\s+(?-i:\p{Lu})))\b", regex.IGNORECASE
 )
 _WORDING = regex.compile(r"that\b", regex.IGNORECASE)
+_LEAD_IN = regex.compile(r":\s?-?$")
 _LEAD_LABEL = regex.compile(r"(?:(?P<words>action)\s\d{1,3}|(?P<words>\p{L}[\p{L} ]{1,30})):\s*\S", regex.IGNORECASE)
-_PAGE_NUMBER = regex.compile(r"[\s.…]+\d{1,3}$")
 
 
 class Business:
@@ -64,11 +56,10 @@ class Business:
         self._blocks, self._length = blocks, len(blocks)
         self.end = max(outcomes or self._decided, default=len(blocks))
         self.in_motions = _within_motions(blocks, outcomes)
-        first = self._decided[0] if self._decided else len(blocks)
         self.not_headings = {
             *self.in_motions,
-            *_cover(blocks, first),
-            *_table_of_contents(blocks, first),
+            *outside_meeting(blocks, self._decided),
+            *_introduced_lists(blocks, self._decided),
             *outcomes,
             *_advice_captions(blocks),
             *(index for index, block in enumerate(blocks) if _is_caption(block)),
@@ -183,34 +174,53 @@ def return_serial_numbers(blocks: Sequence[Block]) -> None:
             below.label, title.label, title.number = title.label, None, None
 
 
-def _cover(blocks: Sequence[Block], end: int) -> list[int]:
-    """The numbered blocks above the attendance that are not items; the first business is at `end`."""
-    opening = next((index for index in range(end) if _opens_meeting(blocks[index])), 0)
-    first = next((index for index in range(opening) if blocks[index].number), None)
-    if first is None or any(is_narrative(block.text) for block in blocks[first:opening]):
+def _introduced_lists(blocks: Sequence[Block], decided: Sequence[int]) -> Iterator[int]:
+    """The parts of each motion or decision whose first words end with a colon: "That the budget be as follows:"."""
+    counts: dict[object, list[tuple[int, int]]] = defaultdict(list)
+    for index, block in enumerate(blocks):
+        if block.number is not None and block.number.kind == "number":
+            counts[block.emphasis].append((index, block.number.parts[0]))
+    for start, end in pairwise([*decided, len(blocks)]):
+        lead = next((at for at in range(start, min(start + 2, end - 1)) if _LEAD_IN.search(blocks[at].text[-4:])), None)
+        if lead is None or (lead > start and not _WORDING.match(blocks[lead].text)):
+            continue
+        stop = next((at for at in range(lead + 1, end) if _ends_wording(blocks[at])), end)
+        if stop < len(blocks) and not cues_in(blocks[start]) and _is_only_outcome(blocks[stop]):
+            yield from range(lead + 1, stop)
+        else:
+            clauses = _clauses(counts[blocks[lead + 1].emphasis], lead, stop)
+            below = blocks[clauses[-1] + 1 : stop] if clauses else ()
+            heads_next = stop < len(blocks) and not any(block.number or block.emphasised for block in below)
+            yield from clauses[:-1] if heads_next else clauses
+
+
+def _ends_wording(block: Block) -> bool:
+    """Whether a block is narrative, an outcome or the wording of another motion."""
+    if block.table is not None:
+        return False
+    return is_narrative(block.text) or (block.label is None and bool(_WORDING.match(block.text))) or is_outcome(block)
+
+
+def _is_only_outcome(block: Block) -> bool:
+    is_short = block.label is None and len(block.text) <= MAX_MOVERS_CHARS
+    return is_short and not (_WORDING.match(block.text) or _moves(block)) and bool(find_results(block.text))
+
+
+def _clauses(counts: Sequence[tuple[int, int]], lead: int, stop: int) -> list[int]:
+    """The positions of the numbers that count from 1 directly under a lead-in; none if one may be the next item.
+
+    Args:
+        counts: The position and value of each number in the style of the first.
+        lead: The position of the lead-in.
+        stop: The position at which the wording has certainly ended.
+    """
+    start, end = bisect_left(counts, (lead + 1, 0)), bisect_left(counts, (stop, 0))
+    if start == end or counts[start][0] != lead + 1:
         return []
-    numbered = [describe_heading(blocks, index) for index, block in enumerate(blocks) if block.number]
-    return [one.index for one in cover_numbers(numbered, opening)]
-
-
-def _opens_meeting(block: Block) -> bool:
-    """Whether a block starts the attendance, or is a numbered item that most meetings have."""
-    return attendance_label(block.text) is not None or (block.number is not None and is_standing_title(block.text))
-
-
-def _table_of_contents(blocks: Sequence[Block], end: int) -> set[int]:
-    """The blocks before the first business at `end` that lead to a page number or whose titles are printed again."""
-    paged = {index: page for index in range(end) if (page := _PAGE_NUMBER.search(blocks[index].text[-TAIL_CHARS:]))}
-    found = {index for index, page in paged.items() if len(page[0]) > MIN_LEADER_CHARS}
-    possible = {index for index in range(end) if blocks[index].number or index in paged}
-    if sum(index + 1 in possible for index in possible) < MIN_CONTENTS_ENTRIES - 1:
-        return found
-    keys = [fold(_PAGE_NUMBER.sub("", block.text[: 2 * COMPARED_CHARS]))[:COMPARED_CHARS] for block in blocks]
-    last = {key: index for index, key in enumerate(keys)}
-    listed = {index for index in possible if keys[index] and last[keys[index]] > index + 1}
-    entries = sorted(index for index in listed if index - 1 in listed or index + 1 in listed)
-    is_contents = len(entries) >= MIN_CONTENTS_ENTRIES and all(last[keys[index]] > entries[-1] for index in entries)
-    return {*found, *range(entries[0], entries[-1] + 1)} if is_contents else found
+    run = [index for rank, (index, count) in enumerate(counts[start:end], 1) if count == rank]
+    next_item = counts[start - 1][1] + 1 if start else 0
+    is_printed_again = any(count == next_item for _, count in counts[start + len(run) : end + 1])
+    return run if not 0 < next_item <= len(run) or is_printed_again else []
 
 
 def _advice_captions(blocks: Sequence[Block]) -> set[int]:
