@@ -145,7 +145,8 @@ def with_usual_ends(
     after = [at for at in usual(later, blocks[last]) if _is_as_prominent(blocks[at], blocks[last])]
     subheadings = (at for at in range(first, len(blocks)) if _is_subheading(blocks[at], labelled[at], blocks[last]))
     subheading = next((at for at in subheadings if at < last or at not in after), len(blocks)) if after else 0
-    before = [at for at in usual(range(start, end), blocks[first]) if attendance_label(blocks[at].text) is None]
+    before = usual(range(start, end), blocks[first])
+    before = [at for at in before if blocks[at].text.lower().rstrip(":") != "apologies"]  # part of the attendance
     after = [at for at in after if at <= subheading or _CLOSING_BUSINESS.search(blocks[at].text)]
     added = (describe_heading(blocks, index, numbered=False) for index in (*before, *after))
     return sorted([*headings, *added], key=lambda one: one.index)
