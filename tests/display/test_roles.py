@@ -45,9 +45,7 @@ def test_item_headings_give_their_reason(roles: Roles) -> None:
     )
 
 
-@pytest.mark.parametrize(
-    ("page", "subjects"), [(1, ["agenda"]), (3, ["outline", "attendance"]), (5, ["title block"])]
-)
+@pytest.mark.parametrize(("page", "subjects"), [(1, ["agenda"]), (3, ["outline", "attendance"]), (5, ["title block"])])
 def test_the_readings_of_a_paper_are_shown(roles: Roles, page: int, subjects: list[str]) -> None:
     for text in (roles.text(page), roles.explain(page, "1")):
         shown = [line[10:].partition(":")[0] for line in text.splitlines() if line.startswith("readings")]
