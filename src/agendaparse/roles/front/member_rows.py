@@ -23,6 +23,7 @@ LOOK_BACK = 6  # segments among which the line above is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
 
 _LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
+_LAST_INITIAL = regex.compile(r"\s\p{Lu}\.?$")
 _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 
@@ -93,12 +94,15 @@ def _wraps_label(above: TextCell, segment: TextCell) -> bool:
 
 
 def _breaks_name(above: TextCell, segment: TextCell) -> bool:
-    """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew"."""
-    if above.text.endswith((".", ":", ";", ")")) or starts_with_person(segment.text):
+    """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew", "Cllr A. B." / "Ash"."""
+    ends_in_initial = _LAST_INITIAL.search(above.text) is not None
+    if (above.text.endswith((".", ":", ";", ")")) and not ends_in_initial) or starts_with_person(segment.text):
         return False
     if segment.block.emphasised and not above.block.emphasised:
         return False
     before, after = (_SEPARATOR.split(_BRACKETS.sub("", one.text).strip()) for one in (above, segment))
+    if ends_in_initial and " " not in after[0].strip(" .,"):
+        return True
     if len(before) == 1:
         return _fills_cell(above, segment) and " " not in segment.text
     has_fragment = " " not in before[-1].strip() or " " not in after[0].strip(" .,")
