@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
 WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 0.8, 1.5  # most outlines that score less are wrong or incomplete
-NARROW_TITLE_MARGIN = 0.1  # the same for title blocks, where a main field scores 2
 NAMES_SHOWN = 6
 
 

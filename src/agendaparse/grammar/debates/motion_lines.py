@@ -100,7 +100,7 @@ _TAIL_START = regex.compile(
     regex.VERBOSE,
 )
 _MOVER_ONLY = regex.compile(
-    r"(?:it\s+was\s+|amendment\s+)?(?:propose[dr]|move[dr]|prop)\b\.?(?:\s+by\b)?\s*[:–-]?\s*[^.:;]{3,60}[,.;]?",
+    r"(?:it\s+was\s+|amendment\s+)?(?:propose[dr]|move[dr]|prop)\b\.?(?:\s+by\b)?\s*+[:–-]?\s*+[^.:;]{3,60}[,.;]?",
     regex.IGNORECASE,
 )
 _SECONDER_FIRST = regex.compile(r"(?:and\s+)?(?:(?:seconde[dr]|sec)\b|2nd:)", regex.IGNORECASE)
