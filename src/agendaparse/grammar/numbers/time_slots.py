@@ -17,7 +17,19 @@ TIME_SLOT: regex.Pattern[str] = regex.compile(
 
 def are_times(labels: Sequence[str]) -> bool:
     """Whether what look like the numbers of items are the times of a timetable: "10.00", "10.15", "11.30"."""
-    return len(labels) >= MIN_TIMED_ITEMS and all(map(TIME_SLOT.fullmatch, labels))
+    return len(labels) >= MIN_TIMED_ITEMS and all(map(TIME_SLOT.fullmatch, labels)) and not _are_serial(labels)
+
+
+def _are_serial(labels: Sequence[str]) -> bool:
+    """Whether numbers count items before a fixed part, such as the year: "1.00", "2.00"; "07.25", "08.25".
+
+    A timetable with slots of whole hours is short, and seldom starts at one o'clock.
+    """
+    counts, _, endings = zip(*(label.strip().partition(".") for label in labels), strict=True)
+    if len(set(endings)) > 1 or not all(map(str.isdecimal, (*counts, *endings))):
+        return False
+    first = int(counts[0])
+    return first <= 1 or (len(labels) > MIN_TIMED_ITEMS and int(counts[-1]) == first + len(labels) - 1)
 
 
 def start_with_times(titles: Sequence[str]) -> bool:
