@@ -139,7 +139,7 @@ def test_items(text, expected):
 def test_the_agenda_beats_a_longer_list_of_guidance_and_keeps_the_runner_up():
     guidance = [f"{number}. Kind of holding {letter}" for number, letter in enumerate("ABCDEFG", 1)]
     items = ["1. Apologies", "2. Minutes (Pages 1 - 4)", "3. Budget (Pages 5 - 9)"]
-    agenda = label_agenda([paper_of("\n".join([*guidance, "Ask if you are unsure.", *items]))])
+    agenda = label_agenda([paper_of("\n".join(["# AGENDA", *guidance, "Ask if you are unsure.", *items]))])
     numbered = zip(full_numbers(agenda.listed), agenda.listed, strict=True)
     assert [(number, item.title, item.pages) for number, item in numbered] == [
         ("1", "Apologies", None),
