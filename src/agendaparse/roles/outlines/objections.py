@@ -17,7 +17,7 @@ from agendaparse.roles.readings import Reading
 MIN_JUDGED_HEADINGS = 4  # fewer headings score little even if they are right
 MIN_PLAUSIBLE_SCORE = 0.5  # ten plain headings reach it with two usual titles
 
-_WORD = regex.compile(r"\p{L}\.?\p{L}\.?\p{L}|\d/\d{4}/")  # also "A.O.B." and the application "31/0012/F"
+_WORD = regex.compile(r"\p{L}\.?\p{L}\.?\p{L}|\p{L} ?\d\d|\d/\d{4}/")  # also "A.O.B.", the road "A14" and "31/0012/F"
 
 
 def objection_to(reading: Reading[Sequence[HeadingCandidate]]) -> str | None:
