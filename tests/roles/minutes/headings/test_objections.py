@@ -14,3 +14,16 @@ def test_references_are_titles(codes: list[str]) -> None:
     body = "".join(f"**{title}**\n\nThe Clerk reported.\n\nRESOLVED that it be approved.\n\n" for title in titles)
     items = agendaparse.parse((head + body).encode(), form="markdown").minutes[0].items
     assert [item.title for item in items] == titles
+
+
+def titles_in(*paragraphs: str) -> list[str | None]:
+    head = "# Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n"
+    pack = agendaparse.parse((head + "\n\n".join(paragraphs)).encode(), form="markdown")
+    return [item.title for item in pack.minutes[0].items]
+
+
+@pytest.mark.parametrize("headings", [["1. Pier"], ["Apologies", "Pier", "Lamps"]])
+def test_short_minutes_after_a_long_public_session(headings: list[str]) -> None:
+    session = [f"A resident asked about the {place}." for place in ("pond", "lane", "hall", "green", "ford", "mill")]
+    body = [f"**{heading}**\n\nRESOLVED that it be noted." for heading in headings]
+    assert titles_in(*session, *body) == [heading.removeprefix("1. ") for heading in headings]

@@ -80,7 +80,12 @@ class Business:
         return self._decided[at] if at < len(self._decided) else self._length
 
     def is_mostly_before(self, position: int) -> bool:
-        """Whether most of the motions, decisions and narrative come before a position."""
+        """Whether most of the motions, decisions and narrative come before a position.
+
+        Narrative that precedes every decision does not count, because it may be a session for the public.
+        """
+        if self._decided and self._decided[0] > position:
+            return False
         decided = set(self._decided)
 
         def count(indices: range) -> int:
