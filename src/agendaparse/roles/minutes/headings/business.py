@@ -21,7 +21,7 @@ from agendaparse.grammar.numbers.heading_numbers import parse_number, step_betwe
 from agendaparse.grammar.numbers.labels import Label, integers_in
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.blocks import cues_in
-from agendaparse.roles.minutes.headings.outside import outside_meeting
+from agendaparse.roles.minutes.headings.outside import next_item, outside_meeting
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 
@@ -191,7 +191,7 @@ def _introduced_lists(blocks: Sequence[Block], decided: Sequence[int]) -> Iterat
             continue
         stop = next((at for at in range(lead + 1, end) if _ends_wording(blocks[at])), end)
         if stop < len(blocks) and not cues_in(blocks[start]) and _is_only_outcome(blocks[stop]):
-            yield from range(lead + 1, stop)
+            yield from range(lead + 1, next_item(blocks, lead + 1, stop))
         else:
             clauses = _clauses(counts[blocks[lead + 1].emphasis], lead, stop)
             below = blocks[clauses[-1] + 1 : stop] if clauses else ()
@@ -223,9 +223,9 @@ def _clauses(counts: Sequence[tuple[int, int]], lead: int, stop: int) -> list[in
     if start == end or counts[start][0] != lead + 1:
         return []
     run = [index for rank, (index, count) in enumerate(counts[start:end], 1) if count == rank]
-    next_item = counts[start - 1][1] + 1 if start else 0
-    is_printed_again = any(count == next_item for _, count in counts[start + len(run) : end + 1])
-    return run if not 0 < next_item <= len(run) or is_printed_again else []
+    next_count = counts[start - 1][1] + 1 if start else 0
+    is_printed_again = any(count == next_count for _, count in counts[start + len(run) : end + 1])
+    return run if not 0 < next_count <= len(run) or is_printed_again else []
 
 
 def _advice_captions(blocks: Sequence[Block]) -> set[int]:

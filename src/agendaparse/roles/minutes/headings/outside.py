@@ -11,6 +11,7 @@ from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED
+from agendaparse.grammar.numbers.heading_numbers import step_between
 from agendaparse.grammar.text import fold
 from agendaparse.roles.outlines import describe_heading
 from agendaparse.roles.outlines.series import cover_numbers
@@ -34,6 +35,17 @@ def outside_meeting(blocks: Sequence[Block], decided: Sequence[int]) -> set[int]
     """
     first = decided[0] if decided else len(blocks)
     return {*_cover(blocks, first), *_table_of_contents(blocks, first), *_attachments(blocks, decided)}
+
+
+def next_item(blocks: Sequence[Block], start: int, end: int) -> int:
+    """The position of the first number in a range if it continues the last one of its style above; otherwise `end`."""
+    first = next((index for index in range(start, end) if blocks[index].number), end)
+    if first == end or (number := blocks[first].number) is None:
+        return end
+    above = (blocks[index] for index in reversed(range(start)))
+    last = next((one.number for one in above if one.number and one.emphasis == blocks[first].emphasis), None)
+    is_next = last is not None and step_between(last, number) == 1 and not number.is_under(last)
+    return first if is_next else end
 
 
 def _cover(blocks: Sequence[Block], end: int) -> list[int]:
@@ -73,7 +85,7 @@ def _attachments(blocks: Sequence[Block], decided: Sequence[int]) -> range:
         block = blocks[index]
         if start < len(blocks) and CONCLUDED.search(block.text):
             minuted = len(decided) + sum(is_narrative(above.text) for above in blocks[:index])
-            return range(start if minuted >= MIN_MINUTED_BLOCKS else len(blocks), len(blocks))
+            return range(start, next_item(blocks, start, len(blocks)) if minuted >= MIN_MINUTED_BLOCKS else start)
         if block.table is None and (is_narrative(block.text) or find_results(block.text)):
             break
         if (block.number is not None and block.number.value == "1") or _ATTACHMENT.match(block.text):
