@@ -93,6 +93,8 @@ def test_item_numbers_on_meeting_pages(numbers):
          "Ann Ash member, Bo Elm member"),
         ("Members\nCllr Ann Ash, Alder Holt\nCllr Bo Elm, Clean Air, Streets & Waste\nCllr Cy Fir, Cllr Di Oak",
          "Ann Ash member, Bo Elm member, Cy Fir member, Di Oak member"),
+        ("Members\nCllr Ann Ash (Chair)\nCllr Bo Elm\nCllr Cy Fir, Di Oak, Eve Yew and Hal Box",
+         "Ann Ash chair, Bo Elm member, Cy Fir member, Di Oak member, Eve Yew member, Hal Box member"),
         ("Members\nCllr Ann Ash, Bo Elm, Cy Fir", "Ann Ash member, Bo Elm member, Cy Fir member"),
         ("TO: The Right Worshipful the Mayor, Aldermen & Councillors of Wold City Council", ""),
     ],

@@ -40,6 +40,7 @@ if TYPE_CHECKING:
 
 MIN_UNDER_HEADING = 2  # members that make a list under a heading
 MIN_WITHOUT_HEADING = 3
+MAX_PARTS_OF_ENTRY = 3  # a name and its portfolio; a line with more is a list of names
 MAX_STRAY_ROWS = 1  # consecutive rows without a name that do not end a section
 RIGHT_EDGE_TOLERANCE = 1.0  # points by which the cells of a right-aligned column may differ
 NAME_COLUMN_SHARE = 0.75  # of the cells of a later column that must be names
@@ -302,8 +303,10 @@ def _people_in(section: _MembershipSection) -> Iterator[tuple[TextCell, PersonTe
     cells = list(_name_cells(section))
     one_to_a_line = len(cells) >= MIN_WITHOUT_HEADING and all(has_own_title(cell.text) for cell in cells)
     for cell in cells:
-        for at, person in enumerate(section.people(cell)):
-            if not (at and one_to_a_line) or person.role or starts_with_person(person.raw) or has_initials(person.name):
+        people = section.people(cell)
+        for at, person in enumerate(people):
+            is_description = at and one_to_a_line and len(people) <= MAX_PARTS_OF_ENTRY
+            if not is_description or person.role or starts_with_person(person.raw) or has_initials(person.name):
                 yield cell, person
 
 
