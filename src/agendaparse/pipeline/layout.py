@@ -35,5 +35,5 @@ MEETING_WORDING = Wording(
 
 
 def lay_out_pack(document: Document) -> DocumentLayout:
-    """Lay out a document, with the wording of meetings as evidence where it has no positions."""
+    """Lay out a document, with the wording of meetings as evidence where positions and styles are not enough."""
     return lay_out(document, MEETING_WORDING)

@@ -45,6 +45,7 @@ from agendaparse.grammar.numbers.labels import (
         ("2.3 to 2.5 above", None, None, None),
         ("2.3 of the report", None, None, None),
         ("F/193/26 Apologies", "reference", "F/193/26", "Apologies"),
+        ("24/056. – Planning", "reference", "24/056", "– Planning"),
         ("24/056. Planning", "reference", "24/056", "Planning"),
         ("(a) the report", "letter", "a", "the report"),
         ("a)      no growth", "letter", "a", "no growth"),

@@ -182,6 +182,6 @@ NON_NAME_WORDS: frozenset[str] = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
 """Words that show a phrase not to be a name."""
 
 RARE_SURNAMES: frozenset[str] = frozenset(
-    "england ireland scotland wales south western land key press town home homes downs commons pay pack".split()
+    "england ireland scotland wales south western land key press town home homes downs commons pay pack worship".split()
 )
 """Words of `NEVER_NAMES` that are accepted as a surname after an office or honorific: "Councillor England"."""

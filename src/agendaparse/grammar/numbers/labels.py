@@ -150,7 +150,7 @@ def read_number(text: str) -> Label | None:
     value, style = _INNER_PUNCTUATION.sub("", match["value"]), "(" if match["open"] else match["stop"] or ""
     kind = "letter" if match["letter"] else "roman" if match["roman"] else _kind_of(value)
     if kind == "roman" and not roman_value(value.rstrip("AB")):
-        if len(value) > 2 or value[0] != value[-1]:
+        if len(set(value)) > 1:
             return None
         kind = "letter"  # "ll)" follows "kk)"
     depth = {"letter": 1, "roman": 2, "decimal": value.count(".")}.get(kind, 0)
@@ -306,7 +306,7 @@ def _fits_line(label: Label, token: regex.Match[str]) -> bool:
         is_quantity = starts_with_date(line.lstrip()) or (word and _is_unit(word[0])) or _RANGE_END.match(line, end)
         return not is_quantity and not (is_joined and _CAPITALISED.match(line, end) is None)
     if label.kind == "reference":
-        return label.style in ("", ".") and line[end : end + 2] not in ("- ", "– ", "— ")
+        return label.style == "." or (not label.style and line[end : end + 2] not in ("- ", "– ", "— "))
     if label.style in (".", ")"):
         return label.kind == "number" or not is_joined
     return label.kind == "number" and not is_joined and (_is_year(label) or _is_unpunctuated_label(token))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.values import parse_int
 
 MIN_TIMED_ITEMS = 3  # that make a list of items a timetable
 
@@ -28,8 +29,8 @@ def _are_serial(labels: Sequence[str]) -> bool:
     counts, _, endings = zip(*(label.strip().partition(".") for label in labels), strict=True)
     if len(set(endings)) > 1 or not all(map(str.isdecimal, (*counts, *endings))):
         return False
-    first = int(counts[0])
-    return first <= 1 or (len(labels) > MIN_TIMED_ITEMS and int(counts[-1]) == first + len(labels) - 1)
+    first = parse_int(counts[0]) or 0
+    return first <= 1 or (len(labels) > MIN_TIMED_ITEMS and parse_int(counts[-1]) == first + len(labels) - 1)
 
 
 def start_with_times(titles: Sequence[str]) -> bool:

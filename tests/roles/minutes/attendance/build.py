@@ -3,9 +3,10 @@
 import re
 
 from agendaparse.extractors.context import Context
+from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.split.paper import Paper
 from tests.extractors.minutes.build import read_minutes
-from tests.layout.build import layout_pages, page, run
+from tests.layout.build import document, page, run
 
 TITLE = """
                         #HAZELMOOR BOROUGH COUNCIL
@@ -35,7 +36,7 @@ def paper_from_diagram(diagram):
         for row, line in enumerate((TITLE + diagram + ITEMS).splitlines())
         for found in re.finditer(r"(?P<bold>#)?(?P<text>\S+(?: \S+)*)", line)
     ]
-    pages = layout_pages(page(runs))
+    pages = lay_out_pack(document(page(runs))).pages
     return Paper("minutes", None, None, pages, [item for one in pages for item in one.items])
 
 
