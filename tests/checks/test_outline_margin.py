@@ -2,6 +2,7 @@
 
 import pytest
 
+import agendaparse
 from agendaparse.checks.readings import check_outline
 from agendaparse.document import PageLayout
 from agendaparse.extractors.context import Context
@@ -38,3 +39,10 @@ def test_a_rejected_outline_is_neither_used_nor_a_rival():
     readings = [Reading("rules", (1, 2, 3), 7), Reading("bold", (4, 5), 3)]
     choice = choose(readings, objection=lambda one: "it is a list" if one.name == "rules" else None)
     assert (choice.best.name, choice.runner_up, choice.readings[0].objection) == ("bold", None, "it is a list")
+
+
+def test_the_only_item_of_a_supplement_is_no_reason_for_review():
+    text = "# Supplementary Agenda\n\nParks Committee, 4 June 2031 at 7.00 pm\n\n6. Petition: Lamps in Mill Lane"
+    pack = agendaparse.parse(text.encode(), form="markdown")
+    assert [item.number for item in pack.agenda] == ["6"]
+    assert "outline-uncertain" not in pack.quality.reasons

@@ -9,7 +9,8 @@ from agendaparse.checks.completeness.findings import quoted
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
 from agendaparse.roles.outlines import HeadingCandidate
-from agendaparse.roles.readings import Choice
+from agendaparse.roles.outlines.objections import MIN_JUDGED_HEADINGS
+from agendaparse.roles.readings import Choice, Reading
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:
@@ -33,7 +34,7 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
     if best.objection:
         message = f"No items are returned for the {kind}. The best outline was rejected because {best.objection}."
         return [Diagnostic(code="items-unreadable", message=message, where=where)]
-    if best.score < WEAK_UNNUMBERED_SCORE and (best.score < WEAK_SCORE or not any(one.number for one in best.value)):
+    if _is_weak(best, paper):
         message = f"Little shows that the headings found in the {kind} are those of its items."
         return [Diagnostic(code="outline-uncertain", message=message, where=where, counts={"items": used})]
     if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
@@ -48,6 +49,15 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
             counts={"items": used, "alternative": other},
         )
     ]
+
+
+def _is_weak(outline: Reading[Sequence[HeadingCandidate]], paper: Paper) -> bool:
+    """Whether an outline scores too little. The few numbered items of a supplement cannot score more."""
+    if outline.score >= WEAK_UNNUMBERED_SCORE:
+        return False
+    if not any(one.number for one in outline.value):
+        return True
+    return outline.score < WEAK_SCORE and (paper.kind == "minutes" or len(outline.value) >= MIN_JUDGED_HEADINGS)
 
 
 def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) -> list[Diagnostic]:
