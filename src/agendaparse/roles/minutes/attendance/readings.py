@@ -189,7 +189,7 @@ def _with_label(section: ListSection, lines: list[ListLine]) -> list[ListLine]:
     """The lines of a section after its label. Running text that starts beside the label is one line with it."""
     if section.label is None:
         return lines
-    label = _line_of(section.label)
+    label = ListLine(_block_of(section.label))
     if not section.starts_beside_label or not lines or attendance_label(lines[0].text):
         return [label, *lines]
     if lines[0].is_entry and not is_qualified_apology(lines[0].text):
@@ -251,7 +251,7 @@ def _section_lines(cells: Sequence[GridCell], key: MarkKey) -> Iterator[ListLine
         for post in cell.posts:
             bracketed = post.span.text.startswith("(") and "\t" not in span.text
             span = replace(span, text=span.text.rstrip(", ")).joined(post.span, " " if bracketed else "\t")
-        yield ListLine(_line_of(span).block, is_entry=is_entry, status=status)
+        yield ListLine(_block_of(span), is_entry=is_entry, status=status)
 
 
 def _split_marked_prose(cell: GridCell, key: MarkKey) -> Iterator[GridCell]:
@@ -270,5 +270,5 @@ def _split_marked_prose(cell: GridCell, key: MarkKey) -> Iterator[GridCell]:
             yield replace(cell, span=span)
 
 
-def _line_of(span: ListSpan) -> ListLine:
-    return ListLine(Block(text=span.text, sources=span.sources, bold=span.bold, capitals=span.text.isupper()))
+def _block_of(span: ListSpan) -> Block:
+    return Block(text=span.text, sources=span.sources, bold=span.bold, capitals=span.text.isupper())
