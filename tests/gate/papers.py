@@ -16,7 +16,9 @@ from fixtures.render.stored import stored
 from tests.conftest import ROOT, SHARED
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
-SUITES = ("packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider")
+SUITES = (
+    "packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider", "bodies",
+)  # fmt: skip
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
 
