@@ -4,7 +4,7 @@ VENV ?= .venv
 BIN = $(VENV)/bin
 BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
 
-.PHONY: demo docs test test-model quick lint types tests wheel lowest accuracy floors schema bench tables
+.PHONY: demo docs test test-model quick lint types tests wheel lowest accuracy archives floors schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -59,6 +59,10 @@ lowest:
 		--editable '.[all,fixtures,polars]' 'hypothesis>=6.100' 'jsonschema>=4.20' 'pytest>=8'
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
 		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
+
+# Whole runs of real minutes, checked against themselves and their printed text. It takes a few minutes.
+archives: $(VENV)/installed-dev
+	$(BIN)/python ../shared/score/archives.py ../shared/archives --cache build/archives $(ARGS)
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-dev

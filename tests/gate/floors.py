@@ -1,77 +1,118 @@
-"""`make floors`: raise the accuracy floors to the current scores. `--lower NAME` lowers one deliberately.
+"""The floors of the accuracy gate. `make floors` raises them to the current points; `--lower SUITE` lowers a suite's.
 
-Each paper with gold facts has a floor for each of its parts. The papers with only a known kind and date share one floor
-for each round.
+A suite has a floor for each kind of fact, and a paper has one for its total. Points may fall a little below a floor, so
+a change that gains many facts and loses one passes. Floors are only raised, so small losses cannot add up unnoticed.
 """
 
 from __future__ import annotations
 
 import argparse
+import hashlib
 import json
-import math
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
 from concurrent.futures import ProcessPoolExecutor
-from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
+from typing import NamedTuple
 
 from tests.gate.papers import Paper, papers
-from tests.gate.scoring import gold_hash, scores_of
+from tests.gate.scoring import Evaluation, evaluate
+from tests.run_cache import shared
 
 FLOORS = Path(__file__).with_name("floors.json")
+FACT_POINTS = {"right": 1, "missed": 0, "false": -1}
+PART_POINTS = 2  # for a part of the result with every field right: as much as a wrong value costs
+ROUNDING = 0.01  # floors have two decimals
 
 
-@dataclass(frozen=True)
-class Floors:
-    """The lowest scores that the gate accepts.
+class Allowance(NamedTuple):
+    """How far points may fall below a floor: a number of points plus a share of the floor."""
 
-    Attributes:
-        parts: Part of the result → least score.
-        gold: Short hash of the gold facts these were reached on; None for the share of a round.
-    """
-
-    parts: Mapping[str, float]
-    gold: str | None = None
+    points: float
+    share: float
 
 
-def read_floors() -> dict[str, Floors]:
-    """Recorded floors by paper or round."""
-    recorded = json.loads(FLOORS.read_text("utf8"))
-    return {name: Floors(parts, parts.pop("gold", None)) for name, parts in recorded.items()}
+FOR_A_KIND = Allowance(2, 0.01)
+FOR_A_PAPER = Allowance(6, 0.1)
+NO_ALLOWANCE = Allowance(0, 0)
 
 
-def names_with_floors(found: Iterable[Paper]) -> list[str]:
-    """The names that have floors: each paper with gold facts, and each round with wide ones."""
-    return list(dict.fromkeys(paper.suite if paper.wide else paper.name for paper in found))
+def points(result: Evaluation) -> Counter[str]:
+    """The points of a result by kind of fact, and those for the fields of each part, which get partial credit."""
+    found: Counter[str] = Counter()
+    for kind, verdict, _ in result.facts:
+        found[kind] += FACT_POINTS[verdict]
+    found.update({f"fields of {part}": PART_POINTS * score for part, score in result.scores.items() if part != "facts"})
+    return found
 
 
-def shares(scores: Sequence[Mapping[str, float]]) -> dict[str, float]:
-    """Share of papers whose kind, and whose date, is right."""
-    return {part: sum(score[part] for score in scores) / len(scores) for part in ("kind", "date")}
+def points_of(paper: Paper) -> Counter[str]:
+    """The points of a paper, computed once in a test run."""
+    return shared(("points", paper.path), lambda: points(evaluate(paper)))
+
+
+def total(found: Iterable[Mapping[str, float]]) -> Counter[str]:
+    """Add up the points of several papers."""
+    sums: Counter[str] = Counter()
+    for one in found:
+        sums.update(one)
+    return sums
+
+
+def shortfalls(found: Mapping[str, float], floors: Mapping[str, float], allowance: Allowance) -> list[str]:
+    """Describe each count of points that is further below its floor than allowed."""
+    return [
+        f"{name}: {found.get(name, 0):.2f} points, the floor is {floor}"
+        for name, floor in floors.items()
+        if floor - found.get(name, 0) > allowance.points + allowance.share * abs(floor) + ROUNDING
+    ]
+
+
+def by_suite(found: Iterable[Paper]) -> dict[str, list[Paper]]:
+    """Group papers by suite."""
+    suites = defaultdict(list)
+    for paper in found:
+        suites[paper.suite].append(paper)
+    return dict(suites)
+
+
+def gold_hash(suite: Iterable[Paper]) -> str:
+    """Short hash of a suite's gold facts, so that floors are only compared with the gold they were reached on."""
+    gold = {paper.name: paper.gold for paper in suite}
+    return hashlib.sha256(json.dumps(gold, sort_keys=True).encode()).hexdigest()[:12]
+
+
+@cache
+def read_floors() -> dict[str, dict]:
+    """For each suite, the hash of its `gold` and the floors of its `kinds` and `papers`."""
+    return json.loads(FLOORS.read_text("utf8")) if FLOORS.exists() else {}
+
+
+def raised(floors: Mapping[str, float], found: Mapping[str, float]) -> dict[str, float]:
+    """The higher of each floor and the points reached now."""
+    return {name: max(round(value, 2), floors.get(name, value - 1)) for name, value in found.items()}
 
 
 def main() -> None:
-    """Rewrite floors.json: each part's floor is the higher of the old one and the score reached now."""
+    """Rewrite floors.json. A suite whose gold facts changed starts again from its current points."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--lower", action="append", default=[], metavar="NAME", help="also lower these floors")
+    parser.add_argument("--lower", nargs="+", default=[], metavar="SUITE", help="also lower these suites' floors")
     lowered = parser.parse_args().lower
-    old, found = read_floors(), papers()
-    new: dict[str, dict[str, object]] = {}
+    if not (found := papers()):
+        parser.exit(1, "The real papers are not beside the repository, so the floors stay as they are.\n")
     with ProcessPoolExecutor() as pool:
-        scores = dict(zip(found, pool.map(scores_of, found), strict=True))
-    for name in names_with_floors(found):
-        members = [paper for paper in found if name == (paper.suite if paper.wide else paper.name)]
-        wide = members[0].wide
-        gold = None if wide else gold_hash(members[0])
-        before = old.get(name, Floors({}))
-        keep = before.parts if before.gold == gold and name not in lowered else {}
-        new[name] = {} if gold is None else {"gold": gold}
-        for part, score in sorted(
-            (shares([scores[paper] for paper in members]) if wide else scores[members[0]]).items()
-        ):
-            floor = max(math.floor(score * 1000) / 1000, keep.get(part, 0.0))
-            new[name][part] = floor
-            if floor != before.parts.get(part):
-                print(f"{name} {part}: {before.parts.get(part, 0.0):.3f} -> {floor:.3f}")
+        reached = dict(zip(found, pool.map(points_of, found), strict=True))
+    new = {}
+    for suite, members in by_suite(found).items():
+        gold, old = gold_hash(members), read_floors().get(suite, {})
+        kept = old if old.get("gold") == gold and suite not in lowered else {}
+        kinds = raised(kept.get("kinds", {}), total(reached[paper] for paper in members))
+        totals = {paper.name: reached[paper].total() for paper in members if not paper.wide}
+        new[suite] = {"gold": gold, "kinds": kinds, "papers": raised(kept.get("papers", {}), totals)}
+        for kind, floor in kinds.items():
+            if floor != (before := old.get("kinds", {}).get(kind)):
+                print(f"{suite}, {kind}: {before} -> {floor}")
     FLOORS.write_text(json.dumps(new, indent=1, sort_keys=True) + "\n", "utf8")
 
 

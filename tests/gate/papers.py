@@ -18,7 +18,10 @@ from tests.conftest import ROOT, SHARED
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
 SUITES = (
     "packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider", "bodies",
+    "faults-0.3/papers",
 )  # fmt: skip
+FAULT_SUITES = ("faults", "faults-0.3/papers")
+EXACT_SUITES = ("reported", "difficulties", "not-papers", *FAULT_SUITES)
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
 
@@ -39,6 +42,11 @@ class Paper:
     path: Path
     gold: dict[str, object] = field(hash=False)
     wide: bool = False
+
+    @property
+    def is_exact(self) -> bool:
+        """Whether it may lose no fact at all: a small case of one fault, or the reference pack."""
+        return self.suite in EXACT_SUITES or self.name.startswith("sevenoaks-2019-12-10/")
 
     @property
     def body(self) -> str:

@@ -9,9 +9,9 @@ import pytest
 from agendaparse.models import AgendaPack
 from tests.corpus import parsed
 from tests.gate import facts
-from tests.gate.papers import Paper, papers
+from tests.gate.papers import FAULT_SUITES, Paper, papers
 
-FAULTS = [paper for paper in papers() if paper.suite == "faults"]
+FAULTS = [paper for paper in papers() if paper.suite in FAULT_SUITES]
 
 
 def holds(line: str, pack: AgendaPack) -> bool:
@@ -32,5 +32,6 @@ def holds(line: str, pack: AgendaPack) -> bool:
 def test_the_fault_is_fixed(paper: Paper) -> None:
     pack = parsed(paper.path)
     assert [fact for fact in facts.count(paper.gold, pack.model_dump(mode="json")) if fact[1] != "right"] == []
-    expected = paper.path.with_name("expect.txt").read_text("utf8").splitlines()
+    listed = paper.path.with_name("expect.txt")
+    expected = listed.read_text("utf8").splitlines() if listed.exists() else []
     assert [line for line in expected if not holds(line, pack)] == []

@@ -1,4 +1,4 @@
-"""No part of a real paper falls below the floor recorded for it."""
+"""No suite loses more than a few facts of a kind, and no paper more than a small part of its facts."""
 
 from __future__ import annotations
 
@@ -6,40 +6,68 @@ import pytest
 
 from agendaparse.readers.scan.availability import ocr_missing
 from tests.corpus import has_text
-from tests.gate.floors import names_with_floors, read_floors, shares
-from tests.gate.papers import Paper, papers
-from tests.gate.scoring import gold_hash, scores_of
+from tests.gate import floors
+from tests.gate.floors import FOR_A_KIND, FOR_A_PAPER, NO_ALLOWANCE, points_of, read_floors, shortfalls
+from tests.gate.papers import papers
+from tests.gate.scoring import Evaluation
 
-TOLERANCE = 0.0005  # a floor is cut to three decimals
 PAPERS = papers()
+SUITES = floors.by_suite(PAPERS)
 
 
-def _below_floor(scores: dict[str, float], floors: dict[str, float]) -> dict[str, tuple[float, float]]:
-    return {
-        part: (scores.get(part, 0.0), floor)
-        for part, floor in floors.items()
-        if scores.get(part, 0.0) < floor - TOLERANCE
-    }
+def skip_without_ocr(*members):
+    if (missing := ocr_missing()) and any(one.path.suffix == ".pdf" and not has_text(one.path) for one in members):
+        pytest.skip(f"a paper is a scan, and {missing} is not installed")
 
 
 @pytest.mark.parametrize("paper", [one for one in PAPERS if not one.wide], ids=lambda paper: paper.name)
-def test_scores_reach_their_floors(paper: Paper) -> None:
-    if (missing := ocr_missing()) and paper.path.suffix == ".pdf" and not has_text(paper.path):
-        pytest.skip(f"{paper.name} is a scan, and {missing} is not installed")
-    recorded = read_floors().get(paper.name)
-    assert recorded, f"{paper.name} has no floors: run `make floors`"
-    assert recorded.gold == gold_hash(paper), (
-        f"the gold of {paper.name} has changed: run `make floors`, look at the diff"
-    )
-    assert not (below := _below_floor(scores_of(paper), recorded.parts)), f"below the floor (score, floor): {below}"
+def test_a_paper_stays_near_its_floor(paper):
+    skip_without_ocr(paper)
+    floor = read_floors().get(paper.suite, {}).get("papers", {}).get(paper.name)
+    assert floor is not None, f"{paper.name} has no floor: run `make floors`"
+    allowance = NO_ALLOWANCE if paper.is_exact else FOR_A_PAPER
+    assert shortfalls({paper.name: points_of(paper).total()}, {paper.name: floor}, allowance) == []
 
 
-@pytest.mark.parametrize("suite", sorted({one.suite for one in PAPERS if one.wide}))
-def test_kinds_and_dates_reach_their_floors(suite: str) -> None:
-    found = shares([scores_of(one) for one in PAPERS if one.wide and one.suite == suite])
-    assert not (below := _below_floor(found, read_floors()[suite].parts)), f"below the floor (score, floor): {below}"
+@pytest.mark.parametrize("suite", SUITES)
+def test_each_kind_of_fact_stays_near_its_floor(suite):
+    skip_without_ocr(*SUITES[suite])
+    recorded = read_floors().get(suite, {})
+    assert recorded.get("gold") == floors.gold_hash(SUITES[suite]), "the gold facts changed: run `make floors`"
+    assert shortfalls(floors.total(map(points_of, SUITES[suite])), recorded["kinds"], FOR_A_KIND) == []
 
 
 @pytest.mark.skipif(not PAPERS, reason="the shared papers are not beside the repository")
-def test_every_floor_has_a_paper() -> None:
-    assert set(read_floors()) == set(names_with_floors(PAPERS))
+def test_every_floor_has_a_suite():
+    assert set(read_floors()) == set(SUITES)
+
+
+def result(right, false=0, missed=0):
+    verdicts = ["right"] * right + ["false"] * false + ["missed"] * missed
+    return floors.points(Evaluation({}, [("mover", verdict, "") for verdict in verdicts], {}))
+
+
+@pytest.mark.parametrize(
+    ("now", "passes"),
+    [
+        (result(29, missed=1), True),
+        (result(29, false=1, missed=1), True),
+        (result(25, missed=5), False),
+        (result(30, false=5), False),
+        ({}, False),
+    ],
+)
+def test_one_lost_fact_passes_and_several_do_not(now, passes):
+    assert (shortfalls(now, result(30), FOR_A_KIND) == []) == passes
+
+
+def test_an_exact_paper_may_lose_nothing():
+    assert shortfalls(result(29, missed=1), result(30), NO_ALLOWANCE) == ["mover: 29.00 points, the floor is 30"]
+
+
+def test_floors_are_only_raised():
+    assert floors.raised({"mover": 30, "vote": 5}, {"mover": 29, "vote": 6, "chair": -1}) == {
+        "mover": 30,
+        "vote": 6,
+        "chair": -1,
+    }
