@@ -233,3 +233,32 @@ def test_the_commands_apply_and_score(tmp_path: Path) -> None:
     assert [line.split()[0] for line in scored] == ["wrong", "parsed", "right", "1"]
     (tmp_path / "other.txt").write_bytes(PAPER + b"3. Close\n")
     assert run("score", str(tmp_path / "other.txt"), str(saved)).exit_code == 2
+
+
+SOLD = {"kind": "original", "text": "That the pond be sold.", "outcome": "lost"}
+CLEANED = {"kind": "original", "text": "That it be cleaned in May.", "outcome": "carried"}
+MOTIONS = "minutes[0].items[0].motions"
+
+
+@pytest.mark.parametrize(
+    ("made", "expected"),
+    [
+        (change("strike", f"{MOTIONS}[0]", record=SOLD, where=at(200)), 0),
+        (change("strike", f"{MOTIONS}[1]", record=CLEANED, where=at(250)), None),
+        (change("correct", f"{MOTIONS}[1].outcome", read="carried", value="lost", record=CLEANED, where=at(250)), None),
+        (
+            change(
+                "add",
+                MOTIONS,
+                value={"text": "To adjourn.", "where": [at(150)[0].model_dump(mode="json")]},
+                record={"title": "The pond"},
+            ),
+            2,
+        ),
+    ],
+)
+def test_a_resolution_stays_with_its_motion(made: Change, expected: int | None) -> None:
+    motions = (Motion(**SOLD, where=at(200)), Motion(**CLEANED, where=at(250)))
+    item = MinuteItem(title="The pond", motions=motions, resolutions=(Resolution(**DECIDED, motion_index=1),))
+    corrected = correct(AgendaPack(source=Source(sha256="0" * 64), minutes=(Minutes(items=(item,)),)), [made])
+    assert corrected.minutes[0].decisions()[0].motion_index == expected

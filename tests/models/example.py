@@ -106,6 +106,7 @@ def minutes() -> m.Minutes:
                 to="Council",
                 text="(a) that the grants be paid; and (b) that the sum be recorded.",
                 clauses=resolved_clauses(),
+                motion_index=0,
                 where=OVER,
             ),
         ),

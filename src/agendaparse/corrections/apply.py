@@ -84,6 +84,7 @@ def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
 
 def _apply_all(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
     """Change the result in place, and return the verdicts that changed it."""
+    items = [(item, list(item["motions"])) for minutes in result["minutes"] for item in minutes["items"]]
     strikes = [one.found for one in verdicts if one.change.action == "strike" and one.found]
     for found in sorted(strikes, key=lambda found: len(found.steps), reverse=True):  # inner lists first, so paths hold
         rows = value_at(result, found.steps[:-1])
@@ -93,7 +94,22 @@ def _apply_all(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
         if not _is_added(result, verdict.change):
             _apply_change(verdict)
             applied.append(verdict)
+    for item, motions in items:
+        _renumber_motions(item, motions)
     return applied
+
+
+def _renumber_motions(item: Json, before: list[Json]) -> None:
+    """Keep each resolution with its motion. The link is null if the motion was deleted, or is no longer carried."""
+    motions, resolutions = item["motions"], item["resolutions"]
+    if not (isinstance(motions, list) and isinstance(resolutions, list)):
+        return  # an invalid correction, which validation reports
+    now = {id(motion): index for index, motion in enumerate(motions)}
+    for resolution in resolutions:
+        index = resolution.get("motion_index") if isinstance(resolution, dict) else None
+        if isinstance(index, int) and index >= 0:
+            is_carried = index < len(before) and before[index]["outcome"] == "carried"
+            resolution["motion_index"] = now.get(id(before[index])) if is_carried else None
 
 
 def _is_added(result: Json, change: Change) -> bool:

@@ -17,7 +17,7 @@ MIN_SIMILARITY = 0.8  # the share of words that two versions of one record have 
 MIN_OVERLAP = 0.8  # intersection over union of two boxes
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
-_PROVENANCE_FIELD = re.compile(r"^where$|raw$")  # where and how a value is printed, not the value
+_PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$")  # where and how a value is printed, not the value
 
 
 @dataclass(frozen=True, slots=True)

@@ -103,6 +103,11 @@ class Resolution(Record):
         description=("The full decision with its clauses and their labels, without the cue ('RESOLVED:').")
     )
     clauses: tuple[ResolutionClause, ...] = Field(default=(), description="Its lettered or numbered clauses.")
+    motion_index: int | None = Field(
+        default=None,
+        ge=0,
+        description="Position, from 0, in the item's `motions` of the motion that it records; null if none or unsure.",
+    )
     where: Evidence = ()
 
 

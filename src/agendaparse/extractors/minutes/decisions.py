@@ -25,7 +25,8 @@ def _resolution(decision: Decision, ctx: Context) -> Resolution:
     text = decision.text
     kind, to = _classify(decision, text)
     where = cite([decision.first, *decision.continuation], ctx)
-    return Resolution(kind=kind, to=to, text=text, clauses=_clauses(decision, text, ctx), where=where)
+    clauses = _clauses(decision, text, ctx)
+    return Resolution(kind=kind, to=to, text=text, clauses=clauses, motion_index=decision.motion_index, where=where)
 
 
 def _clauses(decision: Decision, text: str, ctx: Context) -> tuple[ResolutionClause, ...]:

@@ -14,7 +14,7 @@ from agendaparse.roles.minutes.body.decisions import find_decisions
 from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks
 from agendaparse.roles.minutes.body.motion_rows import join_movers
 from agendaparse.roles.minutes.body.paragraphs import footnotes_last, group_paragraphs
-from agendaparse.roles.minutes.debate import label_debate
+from agendaparse.roles.minutes.debate import label_debate, link_decisions
 from agendaparse.roles.minutes.declarations import label_declarations
 from agendaparse.roles.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.roles.minutes.title_block import find_minutes_heading
@@ -57,6 +57,7 @@ def _label_item(heading: OutlineItem, names: list[PersonText], powers: BodyPower
     set_out = find_motion_blocks(title, heading.body, names)
     heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
     heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names, set_out)
+    link_decisions(heading.body, heading.decisions, heading.motions)
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(
         title, heading.title or "", heading.body, heading.decisions, powers, carried

@@ -75,6 +75,7 @@ class Decision:
         start, end: Its range of indexes in the body.
         continuation: The blocks that continue it.
         clauses: Its lettered or numbered clauses.
+        motion_index: The position among the minute's motions of the one that it records.
     """
 
     cue: Cue
@@ -84,6 +85,7 @@ class Decision:
     end: int
     continuation: list[Block] = field(default_factory=list)
     clauses: list[DecisionClause] = field(default_factory=list)
+    motion_index: int | None = None
 
     @property
     def printed_cue(self) -> str:

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
+from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, pair_resolutions
 from agendaparse.grammar.debates.votes import names_special_majority
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.body.decisions import Decision
@@ -22,7 +23,7 @@ from agendaparse.roles.minutes.debate.machine import Debate
 from agendaparse.roles.minutes.debate.reader import EventReader
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
 
-__all__ = ["Question", "Tally", "TallySide", "label_debate"]
+__all__ = ["Question", "Tally", "TallySide", "label_debate", "link_decisions"]
 
 
 def label_debate(
@@ -47,3 +48,20 @@ def label_debate(
     for event in join_ballots(EventReader(body, paragraphs, decisions, attending, set_out).read(heading)):
         debate.apply(event)
     return debate.motions
+
+
+def link_decisions(body: Sequence[Block], decisions: Sequence[Decision], motions: Sequence[Question]) -> None:
+    """Set the `motion_index` of each decision of a minute."""
+    if not (decisions and motions):
+        return
+    indexes: dict[int, int] = {}  # blocks that were split from one source share it
+    for index, block in enumerate(body):
+        indexes |= {id(source): index for source in (block, *block.sources)}
+    printed = []
+    for one in motions:
+        places = [indexes[id(source)] for source in one.sources if id(source) in indexes] or [-1]
+        last = max(places) if one.resolved_at is None else one.resolved_at
+        printed.append(PrintedMotion(min(places), last, one.kind, one.outcome, one.text, one.proposer is not None))
+    resolutions = [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions]
+    for decision, motion_index in zip(decisions, pair_resolutions(printed, resolutions), strict=True):
+        decision.motion_index = motion_index

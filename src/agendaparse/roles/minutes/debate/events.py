@@ -24,6 +24,7 @@ class Question:
         unseconded: Whether the minutes say that nobody seconded it, so that it cannot be put to the vote.
         inferred: Whether its outcome follows from its tally, and is not declared.
         conflicts: The blocks that declare another outcome for it after it was decided.
+        resolved_at: The index of the block with the resolution that shows that it was carried.
     """
 
     kind: MotionKind
@@ -42,6 +43,7 @@ class Question:
     unseconded: bool = False
     inferred: bool = False
     conflicts: list[Block] = field(default_factory=list)
+    resolved_at: int | None = None
 
     @property
     def aim(self) -> Aim | None:
@@ -123,10 +125,11 @@ class Division:
 
 @dataclass(slots=True)
 class Resolved:
-    """The minutes record a decision. If `with_movers`, it completes the sentence that names the movers."""
+    """The block at `index` records a decision. If `with_movers`, it completes the sentence that names the movers."""
 
     text: str
     with_movers: bool = False
+    index: int | None = None
 
 
 Event = Moved | Seconded | Unseconded | Accepted | Ballot | Division | Resolved

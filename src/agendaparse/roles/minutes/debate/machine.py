@@ -177,7 +177,7 @@ class Debate:
             self._decide(question, outcome)
         elif not _aims_differ(question.aim, aim_of(event.text)):
             self._decide(question, "carried")
-            self._last_resolved = question
+            self._last_resolved, question.resolved_at = question, event.index
 
     # Changes of state
 

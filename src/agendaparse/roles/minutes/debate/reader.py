@@ -158,7 +158,7 @@ class EventReader:
     def _read_decision(self, index: int, *, with_movers: bool) -> None:
         if (decision := self._decision_at.get(index)) is not None:
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
-            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text))
+            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index))
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""

@@ -1,0 +1,118 @@
+"""Pair each resolution of a minute with the motion, and so the vote, that it records."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.questions import aim_of
+from agendaparse.grammar.text import fold, words_in
+
+MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
+MIN_RELATED_SHARE = 0.25  # the same, if it is printed next to the motion and rephrases it
+MAX_GAP_PARAGRAPHS = 3  # from a motion to a resolution that does not repeat it
+STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
+
+_BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
+_SMALL_WORDS = frozenset(
+    {"that", "the", "and", "for", "with", "this", "are", "was", "were", "from", "should", "would", "council"}
+)
+
+
+class PrintedMotion(NamedTuple):
+    """A motion and where it is printed.
+
+    Attributes:
+        first, last: The numbers of the paragraphs in which it is first mentioned and in which it is decided.
+        kind, outcome, text: As in the `Motion` model.
+        has_mover: Whether it is reported as moved. Otherwise it is only a vote, which may follow its resolution.
+    """
+
+    first: int
+    last: int
+    kind: str
+    outcome: str | None
+    text: str | None
+    has_mover: bool
+
+
+class PrintedResolution(NamedTuple):
+    """The text of a resolution, and the numbers of its first and last paragraph."""
+
+    first: int
+    last: int
+    text: str
+
+
+def pair_resolutions(motions: Sequence[PrintedMotion], resolutions: Sequence[PrintedResolution]) -> list[int | None]:
+    """Return the index of the motion that each resolution records, or None where that is not clear.
+
+    The evidence is, from the strongest: the same words, the same paragraph, the next resolution after a mover, and
+    the only free resolution next to a vote. No motion is given to two resolutions.
+    """
+    deciding = _deciding(motions)
+    stems = [_stems(one.text) for one in resolutions] if deciding else []
+    ranks: dict[tuple[int, int], tuple[float, ...]] = {}
+    for index in deciding:
+        motion, words = motions[index], _stems(motions[index].text or "")
+        ends = [*(motions[other].last for other in deciding), *(one.first for one in resolutions)]
+        for at, resolution in enumerate(resolutions):
+            share = len(words & stems[at]) / (min(len(words), len(stems[at])) or 1)
+            if (rank := _rank(motion, resolution, share, ends)) is not None:
+                ranks[index, at] = rank
+    paired: dict[int, int] = {}
+    while ranks:
+        best = min(ranks.values())
+        tied = [pair for pair, rank in ranks.items() if rank == best]
+        choices, claims = Counter(index for index, _ in tied), Counter(at for _, at in tied)
+        clear = {at: index for index, at in tied if choices[index] == claims[at] == 1}
+        if not clear:  # in "vote, resolution, vote, resolution" the first vote has one choice, which settles the rest
+            sole = [(index, at) for index, at in tied if choices[index] == 1]
+            clear = {at: index for index, at in sole if sum(other == at for _, other in sole) == 1}
+        paired |= clear
+        used, taken = (set(clear.values()), set(clear)) if clear else (set(choices), set(claims))
+        ranks = {pair: rank for pair, rank in ranks.items() if pair[0] not in used and pair[1] not in taken}
+    return [paired.get(at) for at in range(len(resolutions))]
+
+
+def _deciding(motions: Sequence[PrintedMotion]) -> list[int]:
+    """Return the indexes of the carried motions. An amendment counts only if it defeated the motion, in a division."""
+    found, main = [], None
+    for index, motion in enumerate(motions):
+        main = motion if motion.kind in ("original", "substantive") else main
+        won_division = main is not None and main.outcome == "lost" and main.last <= motion.last
+        if motion.outcome == "carried" and (motion.kind != "amendment" or won_division):
+            found.append(index)
+    return found
+
+
+def _rank(
+    motion: PrintedMotion, resolution: PrintedResolution, share: float, ends: Sequence[int]
+) -> tuple[float, ...] | None:
+    """Return how well two records fit, the lowest being the best, or None if they cannot be one decision."""
+    aims = {aim_of(motion.text or ""), aim_of(resolution.text)} - {None}
+    if len(aims) > 1:
+        return None
+    is_after = resolution.first > motion.last
+    low, high = (motion.last, resolution.first) if is_after else (resolution.last, motion.last)
+    gap, is_next = max(high - low, 0), not any(low < end < high for end in ends)
+    if share >= MIN_REPEATED_SHARE and (is_next or is_after):
+        return (0, gap > 0, -share, gap, not is_after)
+    if motion.kind == "procedural" or not is_next:
+        return None
+    if gap == 0:
+        return (1, -share)
+    if motion.text and share < MIN_RELATED_SHARE and not _BY_REFERENCE.search(motion.text):
+        return None
+    if motion.first <= resolution.first <= motion.last:
+        return (2,)
+    if gap > MAX_GAP_PARAGRAPHS or (motion.has_mover and not is_after):
+        return None
+    return (3,) if motion.has_mover else (4,)
+
+
+def _stems(text: str) -> set[str]:
+    words = (word for word in words_in(fold(text)) if word not in _SMALL_WORDS)
+    return {word[:STEM_LETTERS] for word in words if len(word) > 2 or word.isdecimal()}
