@@ -35,7 +35,7 @@ def test_there_is_no_import_cycle() -> None:
     assert list(TopologicalSorter(packages).static_order())  # raises CycleError naming the cycle
 
 
-STAGES = ["grammar", "document", "readers", "layout", "roles", "split", "extractors", "checks"]
+STAGES = ["grammar", "document", "readers", "layout", "split", "roles", "extractors", "checks"]
 STYLE_ATTRIBUTES = {
     "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "bold_spans", "emphasis", "emphasised",
     "size", "number_left", "left", "top", "first_line_box", "drawings", "fill",

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.roles.papers.cases import case_of
 from agendaparse.split import split
 from agendaparse.split.cases import cases_in
+from agendaparse.split.pages.cases import case_of
 from agendaparse.split.paper import Paper
 from tests.split.build import AGENDA, TEXT, document, page
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.roles.papers.minutes_pages import are_minutes
 from agendaparse.split import split
+from agendaparse.split.pages.minutes_pages import are_minutes
 from tests.split.build import MINUTES, REPORT, document, page
 
 CLOSE = "The meeting closed at 8.15pm."

@@ -11,14 +11,14 @@ import json
 from collections import Counter, defaultdict
 from pathlib import Path
 
-from agendaparse.roles.papers.features import features
-from agendaparse.roles.papers.kinds import ranked
+from agendaparse.split.pages.features import features
+from agendaparse.split.pages.kinds import ranked
 from tests.conftest import ROOT
 from tests.training.blocks import compare, labelled_blocks, mean_of, weights_win
 from tests.training.labelled import LabelledPaper, labelled
 from tests.training.regression import Weights, even_shares, fit
 
-WEIGHTS = ROOT / "src/agendaparse/roles/papers/kinds.json"
+WEIGHTS = ROOT / "src/agendaparse/split/pages/kinds.json"
 
 
 def main() -> None:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from agendaparse.api import run_stages
 from agendaparse.document import DocumentLayout
 from agendaparse.document.texts import blocks_in
-from agendaparse.roles.papers.kinds import ranked
+from agendaparse.split.pages.kinds import ranked
 from tests.gate.papers import papers
 from tests.training.block_features import Features, block_features
 from tests.training.gold_roles import TASKS, Gold

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.grammar.meetings.paper_words import CUES
-from agendaparse.roles.papers.features import features
-from agendaparse.roles.papers.kinds import ranked, weights
+from agendaparse.split.pages.features import features
+from agendaparse.split.pages.kinds import ranked, weights
 from tests.training.labelled import sketches
 from tests.training.regression import even_shares, fit
 

@@ -44,7 +44,7 @@ def describe_cue(cue: str) -> str:
 
 
 def describe_feature(feature: str) -> str:
-    """Describe a feature of `roles.papers.features`. The rate and the count of a cue have the same description."""
+    """Describe a feature of `split.pages.features`. The rate and the count of a cue have the same description."""
     for suffix, position in _POSITIONS.items():
         if feature.endswith(suffix) and (cue := feature.removesuffix(suffix)) in CUES:
             return describe_cue(cue) + position

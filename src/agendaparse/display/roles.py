@@ -24,8 +24,8 @@ from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
 from agendaparse.pipeline.stages import run_stages
-from agendaparse.roles.papers.kinds import feature_contributions, kinds_of
 from agendaparse.roles.rag import cell_roles
+from agendaparse.split.pages.kinds import feature_contributions, kinds_of
 
 LINE_WIDTH = 110  # characters
 MAX_FEATURES = 5  # shown for a paper's kind, and as many against it

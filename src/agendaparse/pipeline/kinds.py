@@ -18,12 +18,12 @@ from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.papers.first_pages import is_briefing, is_slide_deck, is_standing_notice
-from agendaparse.roles.papers.minutes_pages import claims_to_be_minutes
 from agendaparse.roles.rag import has_rag_table
 from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.roles.workplans.find import find_plans
 from agendaparse.split import Paper, revise_papers
+from agendaparse.split.pages.first_pages import is_briefing, is_slide_deck, is_standing_notice
+from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 
 if TYPE_CHECKING:
     from agendaparse.roles.report import ReportStructure

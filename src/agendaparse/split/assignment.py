@@ -11,8 +11,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.first_pages import is_distribution_list
-from agendaparse.roles.papers.last_pages import is_placeholder
+from agendaparse.split.pages.first_pages import is_distribution_list
+from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper, revise_papers
 

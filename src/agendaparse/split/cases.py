@@ -10,7 +10,7 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.case_labels import CASE_NUMBER, LEADING_CASE_DETAILS
-from agendaparse.roles.papers.cases import CASE_BLOCKS, case_number
+from agendaparse.split.pages.cases import CASE_BLOCKS, case_number
 from agendaparse.split.paper import Paper
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.grammar.values import parse_int
-from agendaparse.roles.papers.continuity import own_number
+from agendaparse.split.pages.continuity import own_number
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.readings import Choice
+
+if TYPE_CHECKING:
+    from agendaparse.roles.readings import Choice
 
 
 @dataclass(slots=True)

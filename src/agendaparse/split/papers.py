@@ -10,9 +10,10 @@ from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.papers.agenda_pages import last_agenda_page
-from agendaparse.roles.papers.boundaries import page_kind
-from agendaparse.roles.papers.first_pages import (
+from agendaparse.split.assignment import assign_items
+from agendaparse.split.pages.agenda_pages import last_agenda_page
+from agendaparse.split.pages.boundaries import page_kind
+from agendaparse.split.pages.first_pages import (
     has_prose,
     has_report_title_block,
     has_report_wording,
@@ -23,9 +24,8 @@ from agendaparse.roles.papers.first_pages import (
     is_standing_notice,
     names_report,
 )
-from agendaparse.roles.papers.kinds import likely_kinds
-from agendaparse.roles.papers.titles import main_heading
-from agendaparse.split.assignment import assign_items
+from agendaparse.split.pages.kinds import likely_kinds
+from agendaparse.split.pages.titles import main_heading
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper
 from agendaparse.split.reconcile import reconcile

@@ -7,14 +7,14 @@ from itertools import pairwise
 
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import DocumentLayout, PageLayout
-from agendaparse.roles.papers.first_pages import (
+from agendaparse.split.pages.first_pages import (
     appendix_names,
     heads_further_minutes,
     is_appendix,
     looks_like_minutes,
     starts_with_appendix_heading,
 )
-from agendaparse.roles.papers.unpaged_starts import is_title_block_only
+from agendaparse.split.pages.unpaged_starts import is_title_block_only
 from agendaparse.split.paging import Paging
 from agendaparse.split.starts import Start, outline_starts, range_starts, stamp_starts
 from agendaparse.split.title_starts import title_starts

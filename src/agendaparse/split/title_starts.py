@@ -11,10 +11,11 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.boundaries import page_kind, starts_paper, starts_paper_in_sequence
-from agendaparse.roles.papers.cases import CASE_BLOCKS, case_of
-from agendaparse.roles.papers.continuity import own_number, page_number_continues, part_number_continues, running_text
-from agendaparse.roles.papers.first_pages import (
+from agendaparse.split.assignment import SHORT_TITLE_CHARS
+from agendaparse.split.pages.boundaries import page_kind, starts_paper, starts_paper_in_sequence
+from agendaparse.split.pages.cases import CASE_BLOCKS, case_of
+from agendaparse.split.pages.continuity import own_number, page_number_continues, part_number_continues, running_text
+from agendaparse.split.pages.first_pages import (
     appendix_names,
     has_report_title_block,
     head_features,
@@ -24,8 +25,8 @@ from agendaparse.roles.papers.first_pages import (
     looks_like_minutes,
     starts_with_prose,
 )
-from agendaparse.roles.papers.kinds import likely_kinds
-from agendaparse.roles.papers.last_pages import (
+from agendaparse.split.pages.kinds import likely_kinds
+from agendaparse.split.pages.last_pages import (
     closes_minutes,
     is_overflow,
     is_placeholder,
@@ -33,9 +34,8 @@ from agendaparse.roles.papers.last_pages import (
     is_table_page,
     listed_appendices,
 )
-from agendaparse.roles.papers.minutes_pages import last_minutes_page
-from agendaparse.roles.papers.unpaged_starts import is_title_block_only
-from agendaparse.split.assignment import SHORT_TITLE_CHARS
+from agendaparse.split.pages.minutes_pages import last_minutes_page
+from agendaparse.split.pages.unpaged_starts import is_title_block_only
 from agendaparse.split.starts import Start
 
 COVER_WORDS = 60  # a first page with no more words than this is a cover

@@ -11,7 +11,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block, DocumentLayout, Item, PageLayout
 from agendaparse.layout.conversion.pages import on_page
-from agendaparse.roles.papers.unpaged_starts import find_paper_starts
+from agendaparse.split.pages.unpaged_starts import find_paper_starts
 
 
 def break_pages_at_papers(layout: DocumentLayout) -> DocumentLayout:

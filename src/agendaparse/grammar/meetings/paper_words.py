@@ -1,6 +1,6 @@
 """Cue phrases for the kind of a paper (agenda, minutes, report, plan, letter), in English and Welsh.
 
-No phrase decides by itself: the cues are features of the classifier in `agendaparse.roles.papers`. In a phrase, `a/b`
+No phrase decides by itself: the cues are features of the classifier in `agendaparse.split.pages`. In a phrase, `a/b`
 means either word, `^` the start of a block, `$` its end and `#` a number.
 """
 

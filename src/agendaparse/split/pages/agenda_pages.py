@@ -22,14 +22,14 @@ from agendaparse.grammar.meetings.agenda_words import (
 )
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.pages import find_page_range
-from agendaparse.roles.papers.first_pages import (
+from agendaparse.split.pages.first_pages import (
     SHORT_WORDS,
     has_report_title_block,
     head_features,
     heads_minutes,
     looks_like_minutes,
 )
-from agendaparse.roles.papers.minutes_pages import is_narrative
+from agendaparse.split.pages.minutes_pages import is_narrative
 
 MAX_PAGES_BEFORE_LIST = 8
 MIN_STANDING_TITLES = 2  # that show a list without page ranges

@@ -29,7 +29,7 @@ from agendaparse.grammar.reports.labels import is_generic_title
 from agendaparse.grammar.reports.title_lines import meeting_in_title
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.page_cache import cached_on_page
+from agendaparse.split.pages.page_cache import cached_on_page
 
 FEW_LABELS = 2  # labels that show a report when something else already suggests one
 TITLE_BLOCK_LABELS = 3  # labels that make a title block by themselves

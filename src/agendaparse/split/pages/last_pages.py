@@ -10,7 +10,7 @@ from agendaparse.grammar.names.words import CHAIR
 from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
 from agendaparse.grammar.reports.label_features import END_LABELS
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.page_cache import cached_on_page
+from agendaparse.split.pages.page_cache import cached_on_page
 
 CLOSING_BLOCKS = 6  # at the foot of a page, among which a paper ends
 MAX_OVERFLOW_WORDS = 15  # of a signature that ran over to a page of its own

@@ -12,8 +12,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, find_times
 from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.label_features import label_count
-from agendaparse.roles.papers.cases import case_of
-from agendaparse.roles.papers.page_cache import cached_on_page
+from agendaparse.split.pages.cases import case_of
+from agendaparse.split.pages.page_cache import cached_on_page
 
 TOP_BLOCKS = 12  # in which a paper says what it is
 MAX_TITLE_CHARS = 400  # of a block at the top; the rest of it is not searched

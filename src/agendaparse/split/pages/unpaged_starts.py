@@ -20,7 +20,7 @@ from agendaparse.grammar.reports.label_features import REPORT_OF, title_label
 from agendaparse.grammar.reports.nil_values import NOTHING
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.plan_columns import names_plan
-from agendaparse.roles.papers.first_pages import heads_minutes
+from agendaparse.split.pages.first_pages import heads_minutes
 
 LABEL_ITEMS = 9  # within which the labels of a title block are printed
 MIN_LABELS = 3

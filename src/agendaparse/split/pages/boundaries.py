@@ -13,8 +13,8 @@ from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.papers import continuity
-from agendaparse.roles.papers.first_pages import (
+from agendaparse.split.pages import continuity
+from agendaparse.split.pages.first_pages import (
     appendix_names,
     ends_report,
     has_plan_title,
@@ -28,9 +28,9 @@ from agendaparse.roles.papers.first_pages import (
     names_report,
     running_heads,
 )
-from agendaparse.roles.papers.kinds import kind_of
-from agendaparse.roles.papers.last_pages import ends_paper
-from agendaparse.roles.papers.page_cache import cached_on_page
+from agendaparse.split.pages.kinds import kind_of
+from agendaparse.split.pages.last_pages import ends_paper
+from agendaparse.split.pages.page_cache import cached_on_page
 
 THRESHOLD = 4.0
 DECISIVE = 100.0

@@ -13,9 +13,9 @@ from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.papers.agenda_pages import is_agenda
-from agendaparse.roles.papers.features import features
-from agendaparse.roles.papers.minutes_pages import are_minutes
+from agendaparse.split.pages.agenda_pages import is_agenda
+from agendaparse.split.pages.features import features
+from agendaparse.split.pages.minutes_pages import are_minutes
 
 MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
 MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`

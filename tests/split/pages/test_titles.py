@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from agendaparse.document import Box, Cell, Furniture, PageLayout, Style, Table
-from agendaparse.roles.papers.titles import main_heading
+from agendaparse.split.pages.titles import main_heading
 from tests.split.build import TEXT, block, page
 
 

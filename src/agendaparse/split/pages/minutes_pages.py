@@ -16,7 +16,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.closing_words import end_time
 from agendaparse.grammar.meetings.paper_words import cues_in
-from agendaparse.roles.papers.first_pages import HEAD_BLOCKS, TITLE_BLOCKS, looks_like_minutes
+from agendaparse.split.pages.first_pages import HEAD_BLOCKS, TITLE_BLOCKS, looks_like_minutes
 
 MAX_PAGES_BEFORE_RECORD = 4  # a cover, a disclaimer and the contents
 

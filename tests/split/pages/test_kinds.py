@@ -6,9 +6,9 @@ import pytest
 
 from agendaparse.grammar.meetings.paper_words import CUES, _phrases, cues_in, has_cue
 from agendaparse.grammar.tables.plan_columns import names_plan
-from agendaparse.roles.papers.boundaries import starts_paper
-from agendaparse.roles.papers.first_pages import is_appendix
-from agendaparse.roles.papers.kinds import kind_of, likely_kinds
+from agendaparse.split.pages.boundaries import starts_paper
+from agendaparse.split.pages.first_pages import is_appendix
+from agendaparse.split.pages.kinds import kind_of, likely_kinds
 from tests.extractors.front_sheets import paper_of
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
 
