@@ -32,7 +32,10 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
     kind, best, where = paper.kind.replace("_", " "), choice.best, (ctx.cite_box(paper.first_page),)
     used = len(best.value)
     if best.objection:
-        message = f"No items are returned for the {kind}. The best outline was rejected because {best.objection}."
+        result = (
+            "The minutes are returned as one item" if kind == "minutes" else f"No items are returned for the {kind}"
+        )
+        message = f"{result}. The best outline was rejected because {best.objection}."
         return [Diagnostic(code="items-unreadable", message=message, where=where)]
     if _is_weak(best, paper):
         message = f"Little shows that the headings found in the {kind} are those of its items."

@@ -31,7 +31,8 @@ ENTRIES = (
     CatalogueEntry(
         "items-unreadable",
         "warning",
-        "No set of headings fits the agenda or the minutes, so no items are returned. The text is in `Section.blocks`.",
+        "No set of headings fits the agenda or the minutes, so the agenda has no items, or the minutes have one "
+        "without number and title. That item has their motions, resolutions and declarations.",
         "Give an example of a heading in a profile, or read the paper with a model.",
     ),
     CatalogueEntry(

@@ -99,17 +99,18 @@ class Outline:
 def find_outline(items: Sequence[Item]) -> Outline:
     """Give each block of minutes a role, and group the blocks into preamble, items and closing words.
 
-    If no outline is plausible there are no items, and `choice` shows why.
+    If no outline is plausible the business is one item without number and title, and `choice` shows why.
     """
     blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
+    rejected = [block for block in blocks if block.has_role(RoleName.ITEM, RoleName.GROUP_HEADING)]
+    for block in rejected if choice.best.objection else ():
+        block.set_role(business_role(block))
     number_items_from_text(blocks)
     outline = _group_blocks(blocks)
     outline.choice, outline.blocks = choice, blocks
     _move_time_slots(outline.items)
-    if choice.best.objection:
-        outline.items.clear()
-    elif not outline.items:
-        _add_untitled_item(outline)
+    if not outline.items:
+        _add_untitled_item(outline, rejected[0] if rejected and choice.best.objection else None)
     if outline.items:
         _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
@@ -181,13 +182,14 @@ def _move_time_slots(items: Sequence[OutlineItem]) -> None:
             item.body.insert(0, replace(time, role=Role(RoleName.PARAGRAPH, "is printed beside the title")))
 
 
-def _add_untitled_item(outline: Outline) -> None:
-    """In minutes without headings, make everything after the attendance one untitled item."""
+def _add_untitled_item(outline: Outline, latest: Block | None) -> None:
+    """In minutes without headings, make the business one untitled item, which starts at `latest` or above it."""
     business = (
         index
         for index, block in enumerate(outline.preamble)
-        if block.label
-        or block.has_role(RoleName.DECISION)
+        if block is latest
+        or (block.label and not block.has_role(RoleName.ATTENDANCE))
+        or block.has_role(RoleName.DECISION, RoleName.MOTION, RoleName.DECLARATION)
         or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
     )
     start = next(business, len(outline.preamble))

@@ -102,12 +102,16 @@ def test_a_range_of_house_numbers_is_not_an_item():
     assert found == ["21 Planning", "22 Pond", "23 Hall"]
 
 
-def test_no_items_and_a_warning_if_no_outline_is_plausible():
+def test_one_untitled_item_and_a_warning_if_no_outline_is_plausible():
     lines = ["Bay", "Lamp post", "Bay", "Old gate", "Lamp post", "Far end"]
     body = "".join(f"{line}\n\nThe wall was painted by the warden in the spring.\n\n" for line in lines)
     text = f"# Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n{body}"
+    text += "Councillor Elm declared a pecuniary interest in the wall.\n\n"
+    text += "Councillor Ash moved, seconded by Councillor Elm, that it be mended.\n\nRESOLVED that it be mended."
     pack = agendaparse.parse(text.encode(), form="markdown")
-    assert pack.minutes[0].items == ()
+    (item,) = pack.minutes[0].items
+    assert (item.number, item.title) == (None, None)
+    assert (len(item.declarations), len(item.motions), len(item.resolutions)) == (1, 1, 1)
     assert "items-unreadable" in pack.quality.reasons
     assert "Old gate" in pack.sections[0].text
 
@@ -187,7 +191,7 @@ def parsed_markdown(*paragraphs):
 )
 def test_an_outline_that_scores_well_but_is_not_a_list_of_items(paragraphs, reason):
     pack = parsed_markdown(*paragraphs)
-    assert pack.minutes[0].items == ()
+    assert [(item.number, item.title) for item in pack.minutes[0].items] == [(None, None)]
     assert [reason in one.message for one in pack.diagnostics if one.code == "items-unreadable"] == [True]
 
 
