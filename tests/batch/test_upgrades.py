@@ -105,3 +105,40 @@ def test_a_failure_is_removed_once_the_file_is_read(papers):
     (papers / "old.zip").write_bytes(packed({"old.md": AGENDA}))
     batch()
     assert rows() == [("agenda.md", "parsed"), ("copy.md", "duplicate"), ("late.md", "parsed"), ("old.md", "duplicate")]
+
+
+def locations():
+    files = table(open_store("archive"), "files")
+    parsed = {row["id"] for row in files if row["status"] == "parsed"}
+    assert all(row["duplicate_of"] in parsed for row in files if row["status"] == "duplicate")
+    return {"/".join(row["source"].split("/")[-2:]): row["status"] for row in files}
+
+
+def test_a_moved_paper_is_parsed_again_at_its_new_location(papers):
+    batch()
+    papers.rename("2031")
+    output = batch("--corrections", "saved.json", source="2031")
+    assert "1 parsed" in output
+    assert "Moved or renamed, and now recorded at the new location: 1." in output
+    assert titles() == {"Precept"}
+    assert locations() == {"2031/agenda.md": "parsed", "papers/agenda.md": "duplicate"}
+    assert "0 parsed, 0 duplicates, 1 unchanged" in batch(source="2031")
+    assert "1 parsed" in batch("--redo", source="2031")
+
+
+def test_a_renamed_paper_that_is_up_to_date_takes_the_council_without_a_parse(papers):
+    (papers / "agenda.md").write_bytes(AGENDA.replace(b"# Elmbury Town Council", b"# Cabinet"))
+    batch()
+    (papers / "agenda.md").rename(papers / "may.md")
+    assert "0 parsed" in batch("--council", "Ashwick Town Council")
+    assert locations() == {"papers/may.md": "parsed", "papers/agenda.md": "duplicate"}
+    assert {row["council"] for row in table(open_store("archive"), "agenda_items")} == {"Ashwick Town Council"}
+
+
+def test_a_stored_duplicate_is_parsed_if_the_run_is_not_given_its_original(papers):
+    shutil.copytree(papers, "backup")
+    batch("backup")
+    assert "1 parsed" in batch("--redo", "backup")
+    assert "1 parsed" in batch("--corrections", "saved.json", source="backup")
+    assert titles() == {"Precept"}
+    assert locations() == {"papers/agenda.md": "parsed", "backup/agenda.md": "duplicate"}

@@ -95,6 +95,7 @@ class Job:
         pack: SHA-256 of its content, None when it could not be read.
         size: Size in bytes, if known.
         modified: Modification time or entity tag, if known.
+        found_at: Where the run found the same content, if it did not find it at `source`.
     """
 
     id: str
@@ -103,6 +104,7 @@ class Job:
     pack: str | None
     size: int | None = None
     modified: str | None = None
+    found_at: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

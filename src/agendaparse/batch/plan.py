@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections import Counter, deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 from itertools import islice
 from typing import Any
 
+import pyarrow.compute as pc
+
+from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.locations import time_added
+from agendaparse.archive.build.writer import select_files
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
@@ -31,6 +37,8 @@ _COLUMNS = (
     "council",
     "council_from",
     "text_layer",
+    "added",
+    "recorded",
 )
 _NUMBERS = re.compile(r"\d+")
 _FILES_PER_HASH_CALL = 16
@@ -52,6 +60,8 @@ class Planner:
         reassigned: Ids of files that need only the user's council, not another parse.
         superseded: Ids of the rows that say that a file could not be read, although it now can.
         corrections_missing: Number of outdated files that are not parsed again, because that would undo corrections.
+        moved: Id of a stored file that is gone → id of the duplicate that the run found.
+        restored: Ids of files that are back at a location where other content had replaced them.
     """
 
     known: KnownFiles
@@ -63,6 +73,9 @@ class Planner:
     reassigned: list[str] = field(default_factory=list)
     superseded: list[str] = field(default_factory=list)
     corrections_missing: int = 0
+    moved: dict[str, str] = field(default_factory=dict)
+    restored: list[str] = field(default_factory=list)
+    _duplicates: dict[str, Job] = field(default_factory=dict)  # the first that was found of each content
 
     def __call__(self, found: Iterable[FoundFile]) -> Iterator[Job | Outcome]:
         """Yield, in order, a job for each file that needs parsing, or an outcome if that is already known."""
@@ -72,26 +85,46 @@ class Planner:
                 yield from self._unless_known(outcome)
             else:
                 yield from self._decide(file, sha)
+        yield from self._originals_not_found()
 
     def _decide(self, file: FoundFile, sha: str) -> Iterator[Job | Outcome]:
-        job = Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
+        job = _job(file, sha)
         first_with_content = self.known.first_with_content(sha)
         self._supersede_failure(file)
+        if self.known.was_replaced(job):
+            self.restored.append(job.id)
+        if first_with_content in (None, job.id):
+            yield from self._unless_current(job)
+        else:
+            self._duplicates.setdefault(sha, job)
+            yield from self._unless_known(Outcome(job, "duplicate", duplicate_of=first_with_content, attempts=0))
+
+    def _originals_not_found(self) -> Iterator[Job | Outcome]:
+        """Do for each stored file that the run found only at another location what it would have done at its own."""
+        for row in self.known.originals_of(self._duplicates):
+            duplicate = self._duplicates[row["pack"]]
+            self.reassigned += self.known.of_other_council.pop(row["source"], [])
+            if _is_gone(row["source"]):
+                self.moved[row["id"]] = duplicate.id
+            if not self.known.has(row["id"]):
+                stored = Job(row["id"], row["source"], row["name"], row["pack"], row["size"], row["modified"])
+                yield from self._unless_current(replace(stored, found_at=duplicate.source))
+
+    def _unless_current(self, job: Job) -> Iterator[Job | Outcome]:
+        if self.known.has(job.id):
+            self.skipped += 1
+            return
+        self.known.add(job.id, job.pack)
         if job.id in self.known.lacking_corrections:
             self.corrections_missing += 1
-        elif self.known.has(job.id):
-            self.skipped += 1
-        elif first_with_content is not None and first_with_content != job.id:
-            yield from self._unless_known(Outcome(job, "duplicate", duplicate_of=first_with_content, attempts=0))
         else:
-            self.known.add(job.id, sha)
             done = self.staged.get(job.id)
             yield done if done is not None and self.known.has_current_options(done.version) else job
 
     def _supersede_failure(self, file: FoundFile) -> None:
         """Note the earlier failures of a file that has been read, and of the zip file and folders that it is in."""
         if unread := self.known.unread:
-            outer = file.source.partition("::")[2] if file.source.startswith("zip://") else file.source
+            outer = _outermost(file.source)
             folders = (outer[:end] for slash in re.finditer("/", outer) for end in slash.span())
             self.superseded += [unread.pop(source) for source in (file.source, outer, *folders) if source in unread]
 
@@ -129,7 +162,23 @@ class Planner:
         if is_unchanged:
             self.skipped += 1
             self._supersede_failure(file)
+            if sha := self.known.content_of_duplicate(file):
+                self._duplicates.setdefault(sha, _job(file, sha))
         return is_unchanged
+
+
+def _job(file: FoundFile, sha: str) -> Job:
+    return Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
+
+
+def _is_gone(source: str) -> bool:
+    """Whether a local file, or the local zip file that it was in, no longer exists."""
+    path = _outermost(source)
+    return "://" not in path and not os.path.lexists(path)
+
+
+def _outermost(source: str) -> str:
+    return source.partition("::")[2] if source.startswith("zip://") else source
 
 
 class KnownFiles:
@@ -163,9 +212,12 @@ class KnownFiles:
         self._model = model
         self._version, self._redo, self._retry = version, redo, retry
         self._marks, self._council = marks or {}, canonical_name(council)
-        self._unchanged: set[bytes] = set()
+        self._catalogue: Catalogue | None = None
+        self._unchanged: dict[bytes, bytes] = {}  # location, size and time → id
+        self._duplicates: dict[bytes, str] = {}  # the same → content
         self._files: set[bytes] = set()
-        self._read: set[bytes] = set()
+        self._latest: dict[bytes, tuple[float, bytes]] = {}  # location → time and id of its latest content
+        self._replaced: set[bytes] = set()
         self._packs: dict[bytes, bytes] = {}
         self.outdated: dict[str, str] = {}
         self.parsed: set[str] = set()
@@ -178,6 +230,7 @@ class KnownFiles:
 
     def load(self, catalogue: Catalogue) -> KnownFiles:
         """Index the table `files` of an archive, and return this object."""
+        self._catalogue = catalogue
         for chunk in catalogue.chunks_with("files"):
             for row in read_part(catalogue.store, "files", chunk, _COLUMNS).to_pylist():
                 self._add_content(row)
@@ -193,7 +246,10 @@ class KnownFiles:
         if row["pack"] is None:
             self.unread[row["source"]] = row["id"]
             return
-        self._read.add(_stat_key(row["source"]))
+        location, own = _stat_key(row["source"]), (time_added(row), bytes.fromhex(row["id"]))
+        if (other := self._latest.setdefault(location, own)) != own:
+            self._latest[location] = max(own, other)
+            self._replaced.add(min(own, other)[1])
         if row["status"] != "duplicate":
             self._packs[bytes.fromhex(row["pack"][:32])] = bytes.fromhex(row["id"])
 
@@ -229,7 +285,10 @@ class KnownFiles:
         if row["status"] == "parsed" and self._needs_council(row["council"], row["council_from"]):
             self.of_other_council.setdefault(row["source"], []).append(row["id"])
         if row["pack"] is not None and row["modified"] is not None:
-            self._unchanged.add(_stat_key(row["source"], row["size"], row["modified"]))
+            key = _stat_key(row["source"], row["size"], row["modified"])
+            self._unchanged[key] = bytes.fromhex(row["id"])
+            if row["status"] == "duplicate":
+                self._duplicates[key] = row["pack"]
 
     def _needs_council(self, council: str | None, council_from: str | None) -> bool:
         """Whether a paper that prints no council should get the one that the user now names."""
@@ -242,11 +301,27 @@ class KnownFiles:
 
     def is_unchanged(self, found: FoundFile) -> bool:
         """Return whether a file is up to date, judging only by its size and modification time."""
-        return found.modified is not None and _stat_key(found.source, found.size, found.modified) in self._unchanged
+        file = self._unchanged.get(_stat_key(found.source, found.size, found.modified))
+        return file is not None and file not in self._replaced
+
+    def content_of_duplicate(self, found: FoundFile) -> str | None:
+        """Return the hash of an unchanged file if it is stored as a duplicate."""
+        return self._duplicates.get(_stat_key(found.source, found.size, found.modified))
+
+    def originals_of(self, packs: Collection[str]) -> Iterator[Row]:
+        """Yield the stored rows of the files that were parsed, or failed, for some contents."""
+        if packs and self._catalogue is not None:
+            wanted = pc.field("pack").isin(sorted(packs)) & (pc.field("status") != "duplicate")
+            for rows in select_files(self._catalogue, wanted).values():
+                yield from rows
+
+    def was_replaced(self, job: Job) -> bool:
+        """Return whether the archive has later content from the location of a stored file."""
+        return bytes.fromhex(job.id) in self._replaced
 
     def was_read(self, source: str) -> bool:
         """Return whether the archive has any content from this location."""
-        return _stat_key(source) in self._read
+        return _stat_key(source) in self._latest
 
     def has(self, file: str) -> bool:
         """Return whether the file with this id needs no work."""

@@ -29,7 +29,7 @@ from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.supervisor import Killed
-from agendaparse.batch.work import commit, link, process, read_staged, reassign, remove_failures
+from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
 from agendaparse.checks.profile_entries import UnmatchedEntries
 from agendaparse.errors import SourceError
 
@@ -69,6 +69,7 @@ class Summary:
         without_council: How many of the archive's papers have no council, if more than one in ten have none.
         unmatched_entries: The entries of the profile that match nothing in the files parsed. It is empty if files were
             skipped or the run was interrupted, because the entries may match in the others.
+        moved: Files that are no longer where they were read, and that the run found elsewhere.
     """
 
     parsed: int = 0
@@ -89,6 +90,7 @@ class Summary:
     model: Usage | None = None
     without_council: int = 0
     unmatched_entries: tuple[str, ...] = ()
+    moved: int = 0
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -190,11 +192,7 @@ class BatchRun:
             finally:
                 self._finish()
             self._summary.skipped, self._summary.corrections_missing = plan.skipped, plan.corrections_missing
-            if plan.superseded and not self._stop.is_set():
-                self._engine.submit(remove_failures, self._setup, plan.superseded).result()
-            if plan.reassigned and not self._stop.is_set():
-                self._engine.submit(reassign, self._setup, plan.reassigned).result()
-                self._summary.reassigned = len(plan.reassigned)
+            self._update_stored_files(plan)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
                 self._summary.without_council = many_without_council(load_catalogue(store))
@@ -203,6 +201,17 @@ class BatchRun:
                 end_run(store)
             self._summary.interrupted = self._stop.is_set()
         return self._summary
+
+    def _update_stored_files(self, plan: Planner) -> None:
+        """Make the changes to `files` that need no parse."""
+        if plan.superseded and not self._stop.is_set():
+            self._engine.submit(remove_failures, self._setup, plan.superseded).result()
+        if plan.reassigned and not self._stop.is_set():
+            self._engine.submit(reassign, self._setup, plan.reassigned).result()
+            self._summary.reassigned = len(plan.reassigned)
+        if (plan.moved or plan.restored) and not self._stop.is_set():
+            self._engine.submit(relocate, self._setup, plan.moved, plan.restored).result()
+            self._summary.moved = len(plan.moved)
 
     def _store_corrections(self, catalogue: Catalogue, *, reset: bool) -> dict[str, str]:
         """Add this run's corrections to the archive's, use them all, and return their marks by paper."""
@@ -236,6 +245,8 @@ class BatchRun:
         chunk = self._chunk_of(job)
         chunk.pending += 1
         self._warn_of_dropped_options(job)
+        if job.found_at and self._progress.total:
+            self._progress.total += 1  # it was counted once already, as a duplicate
         if isinstance(item, Job):
             self._jobs[self._engine.submit(process, item, self._setup)] = (item, chunk)
         else:
@@ -248,7 +259,7 @@ class BatchRun:
                 self._warned.add(option)
                 self._progress.note(
                     f"Warning: files that were stored with {option} will be parsed again without, starting with "
-                    f"{job.source}. Press Ctrl-C to stop."
+                    f"{job.found_at or job.source}. Press Ctrl-C to stop."
                 )
 
     def _chunk_of(self, job: Job) -> _Chunk:

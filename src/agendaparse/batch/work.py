@@ -11,6 +11,7 @@ from importlib import import_module
 from typing import Any, TypeVar
 
 from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.locations import update_locations
 from agendaparse.archive.build.urls import with_url
 from agendaparse.archive.build.writer import remove_files, set_council, write_chunk
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
@@ -78,7 +79,7 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
-        file = fetch(job.source, job.name, setup.budget.seconds)
+        file = fetch(job.found_at or job.source, job.name, setup.budget.seconds)
         pack = with_url(
             _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled), job.source
         )
@@ -132,6 +133,11 @@ def reassign(setup: Setup, files: list[str]) -> None:
 def remove_failures(setup: Setup, files: list[str]) -> None:
     """Remove the rows of files that could not be read before, and have now been."""
     _write(setup, remove_files, files)
+
+
+def relocate(setup: Setup, moved: dict[str, str], restored: list[str]) -> None:
+    """Record that files were moved, or were put back over the ones that had replaced them."""
+    _write(setup, update_locations, moved, restored)
 
 
 def link(setup: Setup) -> int:
@@ -202,7 +208,8 @@ def _with_measurements(outcome: Outcome, attempt: int, seconds: float) -> Outcom
 
 
 def _with_hash(job: Job, sha: str) -> Job:
-    return replace(job, id=file_id(job.source, sha), pack=sha)
+    source = job.found_at or job.source
+    return replace(job, id=file_id(source, sha), source=source, pack=sha)
 
 
 def _peak_mb() -> int | None:

@@ -123,6 +123,8 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
 
 def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[str]:
     """Describe what happened to the results of earlier runs."""
+    if summary.moved:
+        yield f"Moved or renamed, and now recorded at the new location: {summary.moved}."
     if summary.upgraded:
         yield f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}."
     for option, number in summary.dropped.items():

@@ -104,7 +104,7 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
 
 
 def remove_files(store: Store, files: Collection[str], run: str | None = None) -> None:
-    """Remove rows that have no pack from `files`, by id. `run` is the run's token, from `lock.locked`."""
+    """Remove rows that have no records from `files`, by id. `run` is the run's token, from `lock.locked`."""
     for chunk in select_files(load_catalogue(store), pc.field("id").isin(pa.array(sorted(files), pa.string()))):
         parts: Parts = {}
         _carry_over(store, chunk, parts, (), files)
