@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime as dt
 import json
 import sqlite3
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ from agendaparse import UsageError
 from agendaparse import models as m
 from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.query.search import to_query
+from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import json_name, open_store
 from tests.archive import small
@@ -49,6 +51,12 @@ def test_adjacent_words_rank_first(archive: Archive) -> None:
         ('"white oak" lamps', {}, 4),
         ('"oak white"', {}, 0),
         ("lamp* -september", {"council": "elmbury", "kind": "rag"}, 2),
+        ("opene*", {}, 2),  # longer than the stem
+        ("CENTRÉS*", {}, 2),  # and not "centre", which has the same stem
+        ("stone -centres*", {}, 1),
+        ("stone -centre*", {}, 0),
+        ("st* leisure", {}, 1),
+        ("opening* कार्य* o'da*", {}, 0),
         ("lamps", {"council": "ash"}, 1),
         ("lamps", {"council": "shwick"}, 0),
         ("lamps", {"since": "2030-09-03", "until": dt.date(2030, 12, 2)}, 1),
@@ -178,3 +186,18 @@ def test_the_command_groups_hits_by_item(ferry_archive: str) -> None:
     assert appendix.count("appendix.pdf") == 2
     assert appendix.endswith("\n  11 more in this item")
     assert "11 more not shown" in found.stderr
+
+
+@pytest.mark.parametrize("words", ["lamps", "tender", "item", "white oak"])
+def test_the_further_hits_are_those_that_a_higher_limit_gives(archive: Archive, words: str) -> None:
+    first, everything = archive.search(words, limit=1), archive.search(words, limit=1000)
+    assert 1 + first.more == len(everything) > 1
+    assert first.by_item[0].more == len(everything.by_item[0].hits) - 1
+
+
+def test_control_characters_are_escaped_in_a_notebook(archive: Archive) -> None:
+    hit = archive.search("stone")[0]
+    cited = replace(hit.citation, file="a\x00\uffff.pdf", url="https://elmbury.example/a\x1bb.pdf")
+    event = TimelineEvent(None, "Cab\x0cinet", "1", "item", "Pier", None, cited)
+    for result in (replace(hit, citation=cited), Timeline(None, None, "Pier\x07", (event,))):
+        assert "a\\u001bb.pdf" in result._repr_html_()

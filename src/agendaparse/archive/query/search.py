@@ -9,12 +9,11 @@ from __future__ import annotations
 import datetime as dt
 import json
 import sqlite3
-import sys
 import zlib
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import islice
 from typing import Any, Final, NamedTuple
 
 import pyarrow as pa
@@ -25,7 +24,7 @@ from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.names import name_patterns
 from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
-from agendaparse.archive.query.search_file import index_path, make_tables, open_index, transaction
+from agendaparse.archive.query.search_file import index_path, make_tables, open_index, tokens_of, transaction
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.manifest import chunk_since
 from agendaparse.archive.storage.migrations import read_part
@@ -33,7 +32,7 @@ from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 
 MAX_QUERY_CHARS: Final = 1000
-_MAX_FETCH: Final = 10_000  # matches read from the index at once
+_UNSTEMMED_CHARS: Final = 2  # a stem starts like its word for so many characters
 _ROW_BITS: Final = 32  # a row id is the chunk's number, followed by this many bits for the row's index
 _SNIPPET_CHARS: Final = 160
 
@@ -43,7 +42,8 @@ _TITLE_WEIGHT: Final = 2.0  # of the title of an item or a report
 _TITLED_KINDS: Final = ("agenda_item", "minute", "report")
 _SAME_ITEM_PENALTY: Final = 0.25  # added to the divisor of a score for each better hit of the same item
 _INDEXED_COLUMNS: Final = (
-    "id", "record", "kind", "title", "text", "pack", "item_id", "item_title", "council", "committee", "meeting_date",
+    "id", "record", "kind", "title", "text", "pack", "page", "item_id", "item_title", "council", "committee",
+    "meeting_date",
 )  # fmt: skip
 _MATCHES: Final = (
     "words join paragraphs on paragraphs.id = words.rowid join parts on parts.id = paragraphs.part "
@@ -126,7 +126,7 @@ class SearchResults(ResultList[Hit]):
 
     Attributes:
         by_item: The same hits grouped by item, in the order of each item's best hit.
-        more: The number of matches beyond the limit. A text that an item has several times counts once.
+        more: The number of matches beyond the limit.
     """
 
     def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
@@ -135,11 +135,25 @@ class SearchResults(ResultList[Hit]):
         groups: dict[str, list[Hit]] = {}
         for hit in self:
             groups.setdefault(_item_key(hit.item_id, hit.citation.pack, hit.item_title), []).append(hit)
-        more = {
-            item: count - len({hit.text for hit in groups.get(item, ())}) for item, count in (matches or {}).items()
-        }
+        more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
         self.by_item = tuple(ItemHits(tuple(group), more.get(item, 0)) for item, group in groups.items())
         self.more = sum(more.values())
+
+
+class _Match(NamedTuple):
+    """A matching row of the index. `record` is its top-level record, and `title` and `text` are checksums."""
+
+    id: int
+    score: float
+    item: str
+    record: str | None
+    pack: str
+    page: int | None
+    council: str
+    committee: str
+    date: str
+    title: int
+    text: int
 
 
 class SearchIndex:
@@ -185,7 +199,7 @@ class SearchIndex:
         """Drop the rows of replaced chunks. Their words stay until they are the majority; then the index is rebuilt."""
         total, current = self._db.execute("select count(*), count(name) from chunks").fetchone()
         if 2 * (current - len(replaced)) < total:
-            for table in ("words", "paragraphs", "parts", "chunks"):
+            for table in ("words", "vocabulary", "spellings", "paragraphs", "parts", "chunks"):
                 self._db.execute(f"drop table {table}")
             make_tables(self._db)
             return
@@ -209,10 +223,11 @@ class SearchIndex:
         """Search; see `Archive.search`. With `added`, search only the papers added at or after that time."""
         if kind is not None and kind not in TEXT_KINDS:
             raise UsageError(f"Unknown kind of text: {kind[:40]!r}.", remedy=f"Use one of: {', '.join(TEXT_KINDS)}.")
-        query, terms = to_query(words)
+        query, terms = to_query(words, self._words_starting)
         filters = {"date >=": since, "date <=": until, "kind =": kind, "chunks.name >=": added and chunk_since(added)}
         conditions = [
             ("words match ?", query),
+            *self._prefix_conditions(words),
             *(("council regexp ?", pattern) for pattern in name_patterns(council)),
             *(("committee regexp ?", pattern) for pattern in name_patterns(committee)),
             *((f"{condition} ?", str(value)) for condition, value in filters.items() if value is not None),
@@ -220,37 +235,45 @@ class SearchIndex:
         if added is not None:
             packs = self._tables["files"].filter(pc.field("added") >= added).to_arrow("pack")["pack"].to_pylist()
             conditions.append(("pack in (select value from json_each(?))", json.dumps(packs)))
-        source = f"{_MATCHES} where {' and '.join(condition for condition, _ in conditions)}"
-        values = [value for _, value in conditions]
-        ranked = _without_repeats(self._ranked_hits(source, values, terms, limit))
-        hits = list(islice(ranked, max(0, min(limit, sys.maxsize))))
-        if next(ranked, None) is None:
-            return SearchResults(hits)
-        counts = self._db.execute(f"select item, count(distinct checksum) from {source} group by item", values)
-        return SearchResults(hits, dict(counts))
+        matches = list(_without_repeats(self._ranked(conditions)))
+        return SearchResults(self._read_hits(matches[: max(0, limit)], terms), Counter(one.item for one in matches))
 
-    def _ranked_hits(self, source: str, values: Sequence[str], terms: tuple[str, ...], limit: int) -> Iterator[Hit]:
-        """Yield the matches, best first. On a tie, a preferred record comes before its copies.
+    def _words_starting(self, prefix: str) -> list[str]:
+        """The indexed words that start with a prefix. One that has an apostrophe gives phrases."""
+        *before, last = tokens_of(self._db, prefix) or [""]
+        if len(last) <= _UNSTEMMED_CHARS:
+            return []
+        found = self._db.execute("select term from vocabulary where term >= ? and term < ?", [last, f"{last}\uffff"])
+        return [" ".join((*before, word)) for (word,) in found]
+
+    def _prefix_conditions(self, words: str) -> Iterator[tuple[str, str]]:
+        """The conditions that a text has the prefixes of a search, as they are spelt, and none that it excludes."""
+        for found in _TERM.finditer(words):
+            if found["prefix"] and (tokens := tokens_of(self._db, found["word"])):
+                test, spelt = "not in" if found["not"] else "in", " ".join(f'"{token}"' for token in tokens)
+                # With `+`, SQLite does not run the main match once for each of these rows.
+                yield f"+words.rowid {test} (select rowid from spellings where spellings match ?)", f"{spelt}*"
+
+    def _ranked(self, conditions: Sequence[tuple[str, str]]) -> list[_Match]:
+        """All matches, best first. On a tie, a preferred record comes before its copies.
 
         A match in the text has twice the weight of a match in its title. Each further hit of an item scores less, so
         that one long paper does not fill the results.
         """
+        columns = "item, record, pack, page, council, committee, date, title_checksum, checksum"
+        source = f"{_MATCHES} where {' and '.join(condition for condition, _ in conditions)}"
         # `limit -1` keeps SQLite from merging the two queries; `bm25` does not work beside a window function.
-        scores = f"select words.rowid as id, item, weight * bm25(words, 0.5, 1.0) as score from {source} limit -1"
+        scores = f"select words.rowid as id, weight * bm25(words, 0.5, 1.0) as score, {columns} from {source} limit -1"
         better = "(dense_rank() over (partition by item order by score) - 1)"
-        matches = self._db.execute(
-            f"select id, score / (1 + {_SAME_ITEM_PENALTY} * {better}) from ({scores}) order by 2, id", values
+        rows = self._db.execute(
+            f"select id, -score / (1 + {_SAME_ITEM_PENALTY} * {better}), {columns} from ({scores})",
+            [value for _, value in conditions],
         )
-        while batch := matches.fetchmany(min(2 * max(limit, 1), _MAX_FETCH)):  # some will be repeats
-            yield from sorted(self._read_hits(batch, terms), key=lambda hit: (-hit.score, self._is_in_copy(hit)))
+        return sorted(map(_Match._make, rows), key=lambda one: (-one.score, one.record in self._copies, one.id))
 
     @cached_property
     def _copies(self) -> frozenset[str]:
         return frozenset(self._tables["copies"].to_arrow("id")["id"].to_pylist())
-
-    def _is_in_copy(self, hit: Hit) -> bool:
-        """Whether a hit is in a copy of another record."""
-        return hit.record is not None and _RECORD.sub(r"\1", hit.record) in self._copies
 
     def _indexed_chunks(self) -> set[str]:
         return {name for (name,) in self._db.execute("select name from chunks where name is not null")}
@@ -258,7 +281,7 @@ class SearchIndex:
     def _add_chunk(self, chunk: str) -> None:
         number = self._db.execute("insert into chunks (name) values (?)", [chunk]).lastrowid
         assert number is not None
-        paragraphs: list[tuple[int, int, str, float, int]] = []
+        paragraphs: list[tuple[object, ...]] = []
         texts: list[tuple[int, str | None, str]] = []
         known: dict[tuple[str, ...], int] = {}
         for index, row in enumerate(read_part(self._store, "paragraphs", chunk, _INDEXED_COLUMNS).to_pylist()):
@@ -267,11 +290,14 @@ class SearchIndex:
             if part not in known:
                 known[part] = self._part_id(part)
             row_id = number << _ROW_BITS | index
-            paragraphs.append((row_id, known[part], row["kind"], _weight(row), zlib.crc32(row["text"].encode())))
+            record = row["record"] and _RECORD.sub(r"\1", row["record"])
+            checksums = (zlib.crc32((row[name] or "").encode()) for name in ("text", "title"))
+            paragraphs.append((row_id, known[part], row["kind"], _weight(row), record, row["page"], *checksums))
             # A text that equals its title is indexed once, so that it does not score twice.
             texts.append((row_id, row["title"] if row["title"] != row["text"] else None, row["text"]))
-        self._db.executemany("insert into paragraphs values (?, ?, ?, ?, ?)", paragraphs)
+        self._db.executemany("insert into paragraphs values (?, ?, ?, ?, ?, ?, ?, ?)", paragraphs)
         self._db.executemany("insert into words (rowid, title, text) values (?, ?, ?)", texts)
+        self._db.executemany("insert into spellings (rowid, text) values (?, coalesce(?, '') || ' ' || ?)", texts)
 
     def _part_id(self, values: tuple[str, ...]) -> int:
         self._db.execute("insert or ignore into parts values (null, ?, ?, ?, ?, ?)", values)
@@ -279,11 +305,11 @@ class SearchIndex:
         number: int = self._db.execute(found, values).fetchone()[0]
         return number
 
-    def _read_hits(self, found: Sequence[tuple[int, float]], terms: tuple[str, ...]) -> Iterator[Hit]:
+    def _read_hits(self, found: Sequence[_Match], terms: tuple[str, ...]) -> Iterator[Hit]:
         """Read the rows of some matches from Parquet, one chunk at a time, and yield them in the given order."""
         names = dict(self._db.execute("select number, name from chunks"))
         wanted: dict[int, list[int]] = {}
-        for row_id, _ in found:
+        for row_id, *_ in found:
             wanted.setdefault(row_id >> _ROW_BITS, []).append(row_id)
         rows: dict[int, dict[str, Any]] = {}
         for number, places in wanted.items():
@@ -291,8 +317,8 @@ class SearchIndex:
             selected = part.take(pa.array([row_id & ((1 << _ROW_BITS) - 1) for row_id in places]))
             rows.update(zip(places, selected.to_pylist(), strict=True))
         files = cited_files(self._tables.catalogue, {row["pack"] for row in rows.values()})
-        for row_id, score in found:
-            yield from_row(Hit, rows[row_id], files, score=-score, words=terms)
+        for match in found:
+            yield from_row(Hit, rows[match.id], files, score=match.score, words=terms)
 
 
 def _item_key(item_id: str | None, pack: str, item_title: str | None) -> str:
@@ -305,28 +331,28 @@ def _weight(row: Mapping[str, Any]) -> float:
     return _TITLE_WEIGHT if is_title else _KIND_WEIGHTS.get(row["kind"], 1.0)
 
 
-def _without_repeats(hits: Iterable[Hit]) -> Iterator[Hit]:
-    """Drop hits whose text was already found on the same page, or in another document of the same meeting.
+def _without_repeats(matches: Iterable[_Match]) -> Iterator[_Match]:
+    """Drop matches whose text was already found on the same page, or in another document of the same meeting.
 
     A resolution is also a paragraph of its minute, and minutes and reports are published several times.
     """
-    seen: set[tuple[str, int | None, str]] = set()
+    seen: set[tuple[object, ...]] = set()
     first_pack: dict[tuple[object, ...], str] = {}
-    for hit in hits:
-        pack = hit.citation.pack
-        in_meeting = (hit.council, hit.committee, hit.date, hit.title, hit.text)
-        if hit.date is not None and first_pack.setdefault(in_meeting, pack) != pack:
+    for match in matches:
+        in_meeting = (match.council, match.committee, match.date, match.title, match.text)
+        if match.date and first_pack.setdefault(in_meeting, match.pack) != match.pack:
             continue
-        if (on_page := (pack, hit.citation.page, hit.text)) not in seen:
+        if (on_page := (match.pack, match.page, match.item, match.text)) not in seen:
             seen.add(on_page)
-            yield hit
+            yield match
 
 
-def to_query(words: str) -> tuple[str, tuple[str, ...]]:
+def to_query(words: str, starting: Callable[[str], Iterable[str]] = lambda _: ()) -> tuple[str, tuple[str, ...]]:
     """Translate a user's search into an FTS5 query, in which no user text can act as an operator.
 
     Args:
         words: Words, "phrases", prefixes* and -excluded words.
+        starting: Returns the words that start with a prefix. The query has their stems, so it finds more than these.
 
     Returns:
         The query, and the words to highlight.
@@ -346,10 +372,12 @@ def to_query(words: str) -> tuple[str, tuple[str, ...]]:
         parts = _WORD.findall(found["phrase"] if found["phrase"] is not None else found["word"])
         if not parts:
             continue
-        term = f'"{" ".join(parts)}"' + ("*" if found["prefix"] else "")
+        term = f'"{" ".join(parts)}"'
         if found["not"]:
-            unwanted.append(term)
+            unwanted += [] if found["prefix"] else [term]  # its stem would exclude too much
             continue
+        if found["prefix"]:
+            term = "(" + (" OR ".join(f'"{word}"' for word in starting(found["word"])) or f"{term}*") + ")"
         wanted.append(term)
         terms += parts
         plain = plain and found["word"] is not None and not found["prefix"]

@@ -15,9 +15,11 @@ from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError
 from agendaparse.grammar import lazy_regex as regex
 
-_VERSION: Final = 3
-# `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
-# pack. `weight` multiplies a row's score, and `checksum` identifies a text that is printed several times.
+_VERSION: Final = 4
+_TOKENIZER: Final = "unicode61 remove_diacritics 2"
+# `paragraphs`, `words` and `spellings` have a row for each row of the archive's `paragraphs`, and `parts` one for each
+# item of each pack. `weight` multiplies a row's score, and the checksums of its text and title identify repeats.
+# `words` has stems, which do not show how a word starts. So prefixes are looked up in `spellings`.
 _SCHEMA: Final = f"""
 create table chunks (number integer primary key, name text unique);
 create table parts (
@@ -26,9 +28,13 @@ create table parts (
 );
 create table paragraphs (
     id integer primary key, part integer not null references parts (id), kind text not null, weight real not null,
-    checksum integer not null
+    record text, page integer, checksum integer not null, title_checksum integer not null
 );
-create virtual table words using fts5 (title, text, content = '', tokenize = 'porter unicode61 remove_diacritics 2');
+create virtual table words using fts5 (title, text, content = '', tokenize = 'porter {_TOKENIZER}');
+create virtual table spellings using fts5 (
+    text, content = '', detail = none, columnsize = 0, tokenize = '{_TOKENIZER}'
+);
+create virtual table vocabulary using fts5vocab (spellings, row);
 pragma user_version = {_VERSION};
 """
 
@@ -68,6 +74,14 @@ def _connect(path: Path) -> sqlite3.Connection:
         db.close()
         raise
     return db
+
+
+def tokens_of(db: sqlite3.Connection, text: str) -> list[str]:
+    """Split a text into words as `spellings` does, in lower case and without accents."""
+    db.execute(f"create virtual table if not exists temp.typed using fts5 (text, tokenize = '{_TOKENIZER}')")
+    db.execute("create virtual table if not exists temp.tokens using fts5vocab (temp, typed, instance)")
+    db.execute("insert or replace into typed (rowid, text) values (1, ?)", [text])
+    return [token for (token,) in db.execute("select term from tokens order by offset")]
 
 
 def make_tables(db: sqlite3.Connection) -> None:
