@@ -9,7 +9,6 @@ from functools import singledispatch
 from typing import cast
 
 from lxml.html import HtmlElement
-from lxml.html.builder import E
 
 from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.history import RagHistory
@@ -21,7 +20,7 @@ from agendaparse.archive.query.timeline import Timeline
 from agendaparse.archive.reader import Archive
 from agendaparse.display.parts import ATTENDED, DECISIONS, StatusCell, joined, page_name
 from agendaparse.display.status import status_word
-from agendaparse.display.tables import collapsible, markup, table
+from agendaparse.display.tables import E, collapsible, markup, table
 from agendaparse.models.rag import RagStatus
 
 MAX_TEXT_CHARS = 400  # shown in a table cell

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from lxml.html import HtmlElement
-from lxml.html.builder import E
 
 from agendaparse.display.parts import DisplayPart, describe_quality, meeting_lines, part_of, parts_of
-from agendaparse.display.tables import collapsible, markup, table
+from agendaparse.display.tables import E, collapsible, markup, table
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import Model
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from lxml import html
+from lxml.builder import ElementMaker
 from lxml.html import HtmlElement
-from lxml.html.builder import E
 
+from agendaparse.display.console import escape_controls
 from agendaparse.display.parts import Cell, StatusCell
 from agendaparse.display.status import COLOURS, DARK
 
@@ -26,6 +28,26 @@ div.agendaparse details > *:not(summary) { margin-left: 1em; }
 div.agendaparse .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
 """
 MAX_UNWRAPPED_CHARS = 24  # shorter cells (dates, numbers, pages) are not wrapped
+_NOT_IN_XML = re.compile("[\ud800-\udfff\ufffe\uffff]")
+
+
+def _escaped(text: str) -> str:
+    return _NOT_IN_XML.sub("\ufffd", escape_controls(text))
+
+
+def _add_text(element: HtmlElement, text: str) -> None:
+    if len(element):
+        element[-1].tail = (element[-1].tail or "") + _escaped(text)
+    else:
+        element.text = (element.text or "") + _escaped(text)
+
+
+def _add_attributes(element: HtmlElement, attributes: dict[str, str]) -> None:
+    element.attrib.update({name: _escaped(value) for name, value in attributes.items()})
+
+
+E = ElementMaker(typemap={str: _add_text, dict: _add_attributes}, makeelement=html.html_parser.makeelement)
+"""Builds elements as `lxml.html.builder.E` does, but escapes the control characters that lxml refuses."""
 
 
 def markup(element: HtmlElement) -> str:
