@@ -13,6 +13,7 @@ from agendaparse.archive.build.collect import Row, RowNode
 from agendaparse.archive.build.full_text import add_full_text
 from agendaparse.archive.build.meeting_context import MeetingContext, context_of
 from agendaparse.archive.build.rag_rows import add_rag_rows
+from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.matching.papers import appendix_heading
@@ -34,7 +35,7 @@ def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> d
         entry.add_text("agenda_item", item.description)
         entry.add_contacts(item.contacts, "contact", "contacts")
     for index, minutes in enumerate(pack.minutes):
-        _add_minutes(paper, minutes, f"minutes/{index}")
+        _add_minutes(paper, minutes, f"minutes/{index}", (pack.section_of(minutes) or pack).quality)
     for index, report in enumerate(pack.reports):
         _add_report(_under_item_of(paper, pack, report), report, f"reports/{index}")
     add_rag_rows([_under_item_of(paper, pack, table) for table in pack.rag_tables], pack)
@@ -131,14 +132,15 @@ def _add_report_meeting(paper: RowNode, context: MeetingContext, path: str) -> M
     return replace(context, document_row=f"{paper.id}/{path}")
 
 
-def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str) -> None:
+def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: models.Quality | None) -> None:
     context = paper.context.for_meeting(
         minutes.council, minutes.committee or minutes.council, minutes.date, f"{paper.id}/{path}"
     )
     meeting = paper.add(
         "meetings", path, minutes, context=context,
         source="minutes", time=minutes.commenced and f"{minutes.commenced:%H:%M}", items=len(minutes.items),
-        papers=[paper.pack],
+        papers=[paper.pack], attendance_read=any(entry.status in ATTENDING for entry in minutes.attendance),
+        needs_review=quality and quality.needs_review,
     )  # fmt: skip
     for index, entry in enumerate(minutes.attendance):
         substituted = entry.substituting_for
@@ -167,7 +169,11 @@ def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int) -> Non
     for index, motion in enumerate(item.motions):
         _add_motion(minute, motion, f"motions/{index}")
     for index, resolution in enumerate(item.resolutions):
-        resolution_node = minute.add("resolutions", f"resolutions/{index}", resolution, addressed_to=resolution.to)
+        recorded = resolution.motion_index
+        resolution_node = minute.add(
+            "resolutions", f"resolutions/{index}", resolution, addressed_to=resolution.to,
+            motion=None if recorded is None or recorded >= len(item.motions) else f"{minute.id}/motions/{recorded}",
+        )  # fmt: skip
         resolution_node.add_text("resolution", resolution.text)
     add_applications(minute, item.applications)
     for index, action in enumerate(item.actions):

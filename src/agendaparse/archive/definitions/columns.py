@@ -21,7 +21,7 @@ TIMESTAMP = pa.timestamp("us", tz="UTC")
 SECONDS = pa.float64()
 DECIMAL = pa.float64()
 TEXTS = pa.list_(pa.string())
-BOX = pa.list_(pa.float64())
+DECIMALS = BOX = pa.list_(pa.float64())
 CLAUSES = pa.list_(pa.struct([("label", TEXT), ("text", TEXT)]))
 CELLS = pa.list_(pa.struct([("column", TEXT), ("text", TEXT)]))
 DOCUMENTS = pa.list_(pa.struct([("title", TEXT), ("url", TEXT)]))
@@ -120,6 +120,11 @@ MATTER_ID: Final = ("matter_id", TEXT, "Shared by the items that are one piece o
 PERSON_ID: Final = ("person_id", TEXT, "The person; null if the name may be that of several.", "persons.id")
 
 
-def define_record_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "title") -> ArchiveTable:
-    """Build a table of records: the keys, the meeting, the given columns and the evidence."""
-    return define_table(name, meaning, (*_PACK, *_MEETING, *columns, *_EVIDENCE), label)
+def define_record_table(
+    name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "title", added: Iterable[ColumnSpec] = ()
+) -> ArchiveTable:
+    """Build a table of records: the keys, the meeting, the given columns, the evidence and the `added` columns.
+
+    A new column goes at the end of `added`, because programs may read the released ones by position.
+    """
+    return define_table(name, meaning, (*_PACK, *_MEETING, *columns, *_EVIDENCE, *added), label)

@@ -5,6 +5,7 @@ from typing import Final
 from agendaparse.archive.definitions.columns import (
     BOOLEAN,
     DATE,
+    DECIMALS,
     INTEGER,
     ITEM_ID,
     MATTER_ID,
@@ -44,7 +45,7 @@ DECISIONS: Final = define_record_table(
         ("kind", TEXT, "`resolved`, `recommended` or `noted`; without a resolution, `carried` or `procedural`."),
         ("text", TEXT, "The resolution, else the motion, verbatim; null when printed only by reference."),
         ("resolution", TEXT, "Its resolution, if it has one.", "resolutions.id"),
-        ("motion", TEXT, "The motion that was carried, if one was minuted.", "motions.id"),
+        ("motion", TEXT, "The motion that was carried; null if none was minuted, or if uncertain.", "motions.id"),
         ("ayes", INTEGER, "Printed number of votes for."),
         ("noes", INTEGER, "Printed number of votes against."),
         ("abstentions", INTEGER, "Printed number of abstentions."),
@@ -52,6 +53,11 @@ DECISIONS: Final = define_record_table(
         MATTER_ID,
     ],
     label="text",
+    added=[
+        ("file", TEXT, "Name of the file that it was read from."),
+        ("url", TEXT, "Where that file is published, if known."),
+        ("pounds", DECIMALS, "The sums of money in its text, in pounds and in printed order."),
+    ],
 )
 
 PERSONS: Final = define_table(

@@ -43,6 +43,10 @@ MEETING_TABLES: Final = (
             ("items", INTEGER, "Number of its minutes, or of the items of its agenda."),
         ],
         label="committee",
+        added=[
+            ("attendance_read", BOOLEAN, "True if somebody was read as present; null if it has no minutes."),
+            ("needs_review", BOOLEAN, "True if a person should check its minutes; null if it has none."),
+        ],
     ),
     define_record_table(
         "members",

@@ -15,6 +15,9 @@ from agendaparse.archive.definitions.columns import (
     define_record_table,
 )
 
+ATTENDING: Final = ("present", "virtual")
+"""The values of `attendance.status` for a member who attended."""
+
 MINUTES_TABLES: Final = (
     define_record_table(
         "minutes",
@@ -77,6 +80,7 @@ MINUTES_TABLES: Final = (
             ITEM_ID,
         ],
         label="text",
+        added=[("motion", TEXT, "The motion that it records; null if there is none, or if uncertain.", "motions.id")],
     ),
     define_record_table(
         "motions",

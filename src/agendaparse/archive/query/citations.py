@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, fields
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, TypeVar, cast
 
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.query.stored_files import FILE_COLUMNS, StoredFile, files_by_pack
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_pack
@@ -50,34 +51,22 @@ class Citation:
         return f"{self.url}#page={self.page}" if self.url and self.page and "#" not in self.url else self.url
 
 
-class CitedFile(NamedTuple):
-    """The name and URL of the file that a pack was read from."""
-
-    name: str | None = None
-    url: str | None = None
-
-
-def citation(row: Mapping[str, Any], files: Mapping[str, CitedFile]) -> Citation:
+def citation(row: Mapping[str, Any], files: Mapping[str, StoredFile]) -> Citation:
     """Cite the page of a row. `files` is from `cited_files`."""
-    box, (name, url) = row.get("bbox"), files.get(row["pack"], CitedFile())
-    return Citation(row["pack"], name, row.get("page"), row.get("label"), tuple(box) if box else None, url)
+    box, file = row.get("bbox"), files.get(row["pack"], StoredFile())
+    return Citation(row["pack"], file.name, row.get("page"), row.get("label"), tuple(box) if box else None, file.url)
 
 
-def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, CitedFile], **others: object) -> T:
+def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, StoredFile], **others: object) -> T:
     """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
     same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)
 
 
-def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, CitedFile]:
+def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, StoredFile]:
     """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
-    found: dict[str, CitedFile] = {}
     wanted = pa.array(sorted(set(packs)), pa.string())
-    rows = TableReader("files", catalogue).filter(pc.field("pack").isin(wanted)).rows("pack", "name", "status", "url")
-    for row in sorted(rows, key=lambda row: row["status"] != "parsed"):
-        name, url = found.get(row["pack"], CitedFile(row["name"]))
-        found[row["pack"]] = CitedFile(name, url or row["url"])
-    return found
+    return files_by_pack(TableReader("files", catalogue).filter(pc.field("pack").isin(wanted)).rows(*FILE_COLUMNS))
 
 
 def load_pack(catalogue: Catalogue, sha256: str) -> AgendaPack:

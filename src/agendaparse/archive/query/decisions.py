@@ -9,6 +9,8 @@ from typing import Any, Final
 import pyarrow as pa
 
 from agendaparse.archive.definitions.link_tables import DECISIONS
+from agendaparse.archive.query.stored_files import StoredFile
+from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.matching.titles import share_in, term_list
 
 Row = dict[str, Any]
@@ -17,16 +19,16 @@ MIN_SHARED_WORDS = 0.6  # of the shorter text, if a resolution repeats a motion
 
 _PLACE: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
 DECISION_SOURCES: Final = {
-    "minutes": ("id", "title", "matter_id"),
-    "resolutions": (*_PLACE, "minute", "kind", "text", "item_id"),
+    "minutes": ("id", "pack", "title", "matter_id"),
+    "resolutions": (*_PLACE, "minute", "kind", "text", "item_id", "motion"),
     "motions": (*_PLACE, "minute", "kind", "text", "item_id", "outcome"),
     "votes": ("motion", "ayes", "noes", "abstentions"),
 }
 """The tables and columns that the view is made from."""
 
 
-def combine_decisions(rows: Mapping[str, Sequence[Row]]) -> pa.Table:
-    """Build the view from the rows of `DECISION_SOURCES`."""
+def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, StoredFile]) -> pa.Table:
+    """Build the view from the rows of `DECISION_SOURCES`, and the files that they were read from."""
     by_minute: dict[str, tuple[list[Row], list[Row]]] = defaultdict(lambda: ([], []))
     for side, table in enumerate(("resolutions", "motions")):
         for row in rows[table]:
@@ -34,32 +36,52 @@ def combine_decisions(rows: Mapping[str, Sequence[Row]]) -> pa.Table:
     votes = {row["motion"]: row for row in rows["votes"]}
     decisions = []
     for minute in (row for row in rows["minutes"] if row["id"] in by_minute):
-        for resolution, motion in _pairs(*by_minute[minute["id"]]):
+        file = files.get(minute["pack"], StoredFile())
+        for resolution, motion in _decisions_of(*by_minute[minute["id"]], has_links=file.has_vote_links):
             record = resolution or motion or {}
             kind = record["kind"] if resolution or record["kind"] == "procedural" else "carried"
-            parts = {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
-            decisions.append(minute | votes.get(motion and motion["id"], {}) | record | parts | {"kind": kind})
+            parts = {"kind": kind, "resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
+            cited = {"file": file.name, "url": file.url, "pounds": sums_in(record["text"])}
+            decisions.append(minute | votes.get(parts["motion"], {}) | record | parts | cited)
     return pa.Table.from_pylist(decisions, DECISIONS.schema)
 
 
-def _pairs(resolutions: Sequence[Row], motions: Sequence[Row]) -> Iterator[tuple[Row | None, Row | None]]:
-    """Pair the resolutions of a minute with its carried motions, by their words and then by their order."""
+def _decisions_of(
+    resolutions: Sequence[Row], motions: Sequence[Row], *, has_links: bool
+) -> Iterator[tuple[Row | None, Row | None]]:
+    """Yield the resolution and the motion of each decision of a minute. Only the parser pairs them."""
+    by_id = {motion["id"]: motion for motion in motions}
     carried = _deciding(motions, has_resolution=bool(resolutions))
-    paired: dict[int, Row] = {}
+    main = [motion for motion in carried if motion["kind"] != "procedural"]
+    if not has_links and len(resolutions) == len(main) == 1:
+        resolutions = [resolutions[0] | {"motion": main[0]["id"]}]
+    yield from ((resolution, by_id.get(resolution["motion"])) for resolution in resolutions)
+
+    linked = {resolution["motion"] for resolution in resolutions}
+    unlinked = [resolution for resolution in resolutions if resolution["motion"] is None]
+    rest = [motion for motion in carried if motion["id"] not in linked]
+    repeated = _repeated(unlinked, rest, by_order=not has_links)
+    yield from ((None, motion) for motion in rest if motion["id"] not in repeated)
+
+
+def _repeated(resolutions: Sequence[Row], motions: Sequence[Row], *, by_order: bool) -> set[str]:
+    """The carried motions that some resolutions without a link appear to record, and that must not count again.
+
+    A motion "that the recommendations be agreed" has none of the words of its resolution. So with `by_order`, which is
+    for results that have no links at all, any motion may be that of a resolution that is left over.
+    """
+    found: dict[int, str] = {}
     shares = [
-        (-_shared(resolution["text"], motion["text"]), index, number)
+        (-_shared(resolution["text"], motion["text"]), index, motion["id"])
         for index, resolution in enumerate(resolutions)
-        for number, motion in enumerate(carried)
+        for motion in motions
     ]
-    for share, index, number in sorted(shares):
-        if -share >= MIN_SHARED_WORDS and index not in paired and carried[number] not in paired.values():
-            paired[index] = carried[number]
-    # A motion "that the recommendations be agreed" has none of the words of its resolution.
-    free = [index for index in range(len(resolutions)) if index not in paired]
-    rest = [motion for motion in carried if motion not in paired.values() and motion["kind"] != "procedural"]
-    paired |= dict(zip(reversed(free), reversed(rest), strict=False))
-    yield from ((resolution, paired.get(index)) for index, resolution in enumerate(resolutions))
-    yield from ((None, motion) for motion in carried if motion not in paired.values())
+    for share, index, key in sorted(shares):
+        if -share >= MIN_SHARED_WORDS and index not in found and key not in found.values():
+            found[index] = key
+    rest = [one for one in motions if one["id"] not in found.values() and one["kind"] != "procedural"]
+    vague = [one["id"] for one in reversed(rest) if by_order or not one["text"]]
+    return {*found.values(), *vague[: len(resolutions) - len(found)]}
 
 
 def _deciding(motions: Sequence[Row], *, has_resolution: bool) -> list[Row]:

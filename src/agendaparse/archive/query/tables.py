@@ -12,9 +12,11 @@ import pyarrow.compute as pc
 import pyarrow.dataset as ds
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
+from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.names import name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
+from agendaparse.archive.query.stored_files import FILE_COLUMNS, StoredFile, files_by_pack
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import STEPS, read_parts
 from agendaparse.arguments import checks_types
@@ -187,9 +189,7 @@ class Tables(Mapping[str, TableReader]):
         readers = {
             name: reader.filter(not_a_copy) if name in RECORD_TABLES else reader for name, reader in with_copies.items()
         }
-        readers["meetings"] = TableReader(
-            documents.name, self.catalogue, compute=cache(lambda: combine_meetings(documents.to_arrow()))
-        )
+        readers["meetings"] = TableReader("meetings", self.catalogue, compute=cache(lambda: _meetings(documents)))
         readers["decisions"] = TableReader("decisions", self.catalogue, compute=cache(lambda: _decisions(readers)))
         return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
 
@@ -222,8 +222,27 @@ class Tables(Mapping[str, TableReader]):
         return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
 
 
+def _files(catalogue: Catalogue) -> dict[str, StoredFile]:
+    return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS))
+
+
 def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
-    return combine_decisions({name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()})
+    rows = {name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()}
+    return combine_decisions(rows, _files(readers["files"].catalogue))
+
+
+def _meetings(documents: TableReader) -> pa.Table:
+    """The view `meetings`. Versions before 0.4 did not store the state of minutes, so it comes from other tables."""
+    table = documents.to_arrow()
+    if not len(table.filter((pc.field("source") == "minutes") & pc.field("attendance_read").is_null())):
+        return combine_meetings(table)
+    present = TableReader("attendance", documents.catalogue).filter(pc.field("status").isin(ATTENDING))
+    read = set(pc.unique(pc.replace_substring_regex(present.to_arrow("id")["id"], RECORD_ID, r"\1")).to_pylist())
+    files, rows = _files(documents.catalogue), table.to_pylist()
+    for row in rows:
+        if row["source"] == "minutes" and row["attendance_read"] is None:
+            row.update(attendance_read=row["id"] in read, needs_review=files[row["pack"]].needs_review)
+    return combine_meetings(pa.Table.from_pylist(rows, table.schema))
 
 
 def combine_meetings(documents: pa.Table) -> pa.Table:

@@ -97,7 +97,9 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
     """The rows of some items, by table and `item_id`."""
     wanted = pc.field("item_id").isin(pa.array(items, pa.string()))
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
-    rows["decisions"] = combine_decisions(rows).to_pylist()
+    rows["decisions"] = combine_decisions(
+        rows, cited_files(tables.catalogue, {row["pack"] for row in rows["minutes"]})
+    ).to_pylist()
     votes = {row["motion"]: row for row in rows["votes"]}
     rows["motions"] = [row | {"vote": votes.get(row["id"])} for row in rows["motions"]]
     records: dict[tuple[str, str], list[Row]] = defaultdict(list)

@@ -1,0 +1,42 @@
+"""What the table `files` says about each pack."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any, Final, NamedTuple
+
+FILE_COLUMNS: Final = ("pack", "name", "status", "url", "version", "needs_review")
+
+_BEFORE_VOTE_LINKS: Final = re.compile(r"0\.[0-3]\.")  # the parsers that wrote JSON 1.0 to 1.3
+
+
+class StoredFile(NamedTuple):
+    """The file that a pack was read from.
+
+    Attributes:
+        name: Its name.
+        url: Where it, or a duplicate of it, is published.
+        has_vote_links: Whether its result says which motion each resolution records.
+        needs_review: Whether a person should check its result.
+    """
+
+    name: str | None = None
+    url: str | None = None
+    has_vote_links: bool = True
+    needs_review: bool | None = None
+
+
+def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, StoredFile]:
+    """Combine the `FILE_COLUMNS` of the files that have the same content."""
+    found: dict[str, StoredFile] = {}
+    for row in sorted(rows, key=lambda row: row["status"] != "parsed"):
+        own = StoredFile(row["name"], None, has_vote_links(row["version"]), row["needs_review"])
+        file = found.get(row["pack"], own)
+        found[row["pack"]] = file._replace(url=file.url or row["url"])
+    return found
+
+
+def has_vote_links(version: str | None) -> bool:
+    """Whether the parser with this `files.version` linked resolutions to their motions."""
+    return _BEFORE_VOTE_LINKS.match(version or "") is None

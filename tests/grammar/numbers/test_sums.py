@@ -1,0 +1,24 @@
+"""Sums of money in running text."""
+
+import pytest
+
+from agendaparse.grammar.numbers.sums import sums_in
+
+
+@pytest.mark.parametrize(
+    ("text", "pounds"),
+    [
+        ("that £1,250.50 be paid, and £40.", [1250.5, 40]),
+        ("a loan of £1.2m, £3 million or £250k", [1_200_000, 3_000_000, 250_000]),
+        ("£2.5bn in 2031", [2_500_000_000]),
+        ("£ 300 000 and £120, 000", [300_000, 120_000]),
+        ("£500, 200 of it in March", [500]),
+        ("£12 monthly for 3 million visits", [12]),
+        ("500 pounds, GBP 75 and 2 million pounds", [500, 75, 2_000_000]),
+        ("£1,25 and £1,00,000 and £1.250.000", []),
+        ("minute 31/104 of 2031, 5%", []),
+        (None, []),
+    ],
+)
+def test_sums(text, pounds):
+    assert sums_in(text) == pounds
