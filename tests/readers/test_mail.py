@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import base64
 import hashlib
 from email.message import EmailMessage
 
 import pytest
 
 import agendaparse
-from agendaparse.errors import NotAPdfError, UsageError
+from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers import is_mail, open_source, read
 from tests.readers.pdf.build import pdf_of, text
 
@@ -102,3 +103,78 @@ def test_an_email_without_a_paper_is_refused(message, reason):
 )
 def test_reports_and_saved_pages_are_not_emails(data):
     assert not is_mail(open_source(data))
+
+
+def titles(data):
+    return [item.title for item in agendaparse.parse(data).agenda]
+
+
+ITEMS = ["Apologies for absence", "Minutes", "Moorings"]
+
+
+@pytest.mark.parametrize("way", ["message", "base64", "file"])
+def test_the_text_of_a_forwarded_message_is_read(way):
+    outer, inner = mail(), mail(AGENDA)
+    if way == "message":
+        outer.add_attachment(inner)
+    else:
+        outer.add_attachment(inner.as_bytes(), "application", "octet-stream")
+    data = outer.as_bytes().replace(b"application/octet-stream", b"message/rfc822", way == "base64")
+    assert titles(data) == ITEMS
+    assert "attached" not in agendaparse.parse(data).to_markdown()
+
+
+@pytest.mark.parametrize("kind", ["plain", "html"])
+def test_text_continues_after_a_picture(kind):
+    before, after = (
+        text if kind == "plain" else "<html><body><p>" + text.replace("\n\n", "<p>") + "</body></html>"
+        for text in AGENDA.replace("3. ", "\0" + "3. ").split("\0")
+    )
+    message = mail()
+    message.set_content(before, kind)
+    message.add_attachment(PICTURE, "image", "png", disposition="inline")
+    message.add_attachment(after, kind, disposition="inline")
+    assert titles(message.as_bytes()) == ITEMS
+
+
+def test_text_that_is_given_two_ways_is_read_once():
+    message = mail(AGENDA)
+    message.add_alternative("<html><p>" + AGENDA.replace("\n\n", "<p>"), "html")
+    assert [file.media_type for file in agendaparse.parse(message.as_bytes()).source.files] == ["text/html"]
+
+
+def test_a_long_note_that_is_left_out_is_named():
+    pack = agendaparse.parse(mail("The tide was high again. " * 30, minutes=MINUTES).as_bytes())
+    (note,) = [one for one in pack.diagnostics if one.code == "content-not-read"]
+    assert (note.severity, "150 words" in note.message) == ("info", True)
+
+
+@pytest.mark.parametrize("start", [b"\xef\xbb\xbf", b"X-x.example-Scanner: clean\n"])
+def test_unusual_starts(start):
+    assert agendaparse.parse(start + mail(minutes=MINUTES).as_bytes()).minutes
+
+
+def test_related_parts_without_a_recipient():
+    data = mail(minutes=MINUTES).as_bytes().replace(b"To:", b"Cc:").replace(b"/mixed", b"/related")
+    assert agendaparse.parse(data).minutes
+
+
+def test_only_the_depth_of_forwarded_messages_is_limited():
+    wide = mail()
+    for _ in range(12):
+        wide.add_attachment(mail(minutes=MINUTES))
+    assert len(agendaparse.parse(wide.as_bytes()).minutes) == 1
+    deep = AGENDA.encode()
+    for _ in range(22):
+        deep = b"Content-Type: message/rfc822\nContent-Transfer-Encoding: base64\n\n" + base64.encodebytes(deep)
+    with pytest.raises(TooLargeError, match="levels"):
+        agendaparse.parse(deep)
+
+
+def test_the_name_and_character_set_of_an_attachment():
+    message = mail()
+    message.add_attachment(AGENDA.replace("Moorings", "Łódź twinning"), charset="iso-8859-2", filename="NAME")
+    message.add_attachment(bytes(99), "application", "x-pkcs7-signature", filename="smime.p7s")
+    pack = agendaparse.parse(message.as_bytes().replace(b"NAME", "Môr.txt".encode()))
+    assert (pack.source.files[0].name, pack.agenda[2].title) == ("Môr.txt", "Łódź twinning")
+    assert "content-not-read" not in {one.code for one in pack.diagnostics}

@@ -120,12 +120,15 @@ def is_pdf(source: Source, form: str | None = None) -> bool:
 
 
 def papers_in(source: Source) -> list[Source]:
-    """The attachments of an e-mail that are in a supported format, or else its text. Any other file is one paper."""
+    """The attachments of an e-mail that are in a supported format, or else its innermost text.
+
+    Any other file is one paper.
+    """
     if not is_mail(source):
         return [source]
     mail = open_mail(source)
     papers = [file for file in mail.attachments if _media_type(file, None) in FORMS.values()]
-    return papers or [mail.body or source]
+    return papers or mail.texts[-1:] or [source]
 
 
 def only_paper(source: Source) -> Source:

@@ -1,59 +1,60 @@
-"""Saved e-mails (.eml): the files that are attached, and the text of the message."""
+"""Saved e-mails (.eml): the files that are attached, and the text of each message."""
 
 from __future__ import annotations
 
+from codecs import BOM_UTF8
+from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from email.errors import HeaderParseError
 from email.header import decode_header, make_header
 from email.message import Message
 from pathlib import PureWindowsPath
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.web_archive import is_web_archive, mime_message, to_utf8
-from agendaparse.readers.source import Source, from_bytes
+from agendaparse.readers.html.web_archive import MimePart, is_web_archive, mime_message, to_utf8
+from agendaparse.readers.source import Source, decode, from_bytes
 
 MEDIA_TYPE = "message/rfc822"
 MAX_HEADER_BYTES = 64_000
 
-_FIRST_HEADER = regex.compile(r"From \S++ [^\n]*+\n[\w-]++:|[\w-]++:")
+_NAME = r"[!-9;-~]++"  # of a header: any printable ASCII but the colon
+_FIRST_HEADER = regex.compile(rf"(?:From \S++ [^\n]*+\n)?{_NAME}:")
 # A report may start with "From:", "To:" and "Subject:" too, but not with the headers that mail programs add.
 _HEADERS = regex.compile(
-    r"""(?:From\ [^\n]*+\n)?                                # the first line of a message in an mbox file
-        (?: [\w-]++ : [^\n]*+ \n (?:[\ \t][^\n]*+\n)*+ )*?  # "To: members@example.org", and its continuation lines
+    rf"""(?:From\ [^\n]*+\n)?                               # the first line of a message in an mbox file
+        (?: {_NAME} : [^\n]*+ \n (?:[\ \t][^\n]*+\n)*+ )*?  # "To: members@example.org", and its continuation lines
         (?: MIME-Version:\s*+1\.0 | (?:Message-ID|Return-Path):\s*+< | Content-Type:\s*+\w++/\w )
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_NOT_PAPERS = (
-    "text/calendar",
-    "text/vcard",
-    "text/x-vcard",
-    "application/pkcs7-signature",
-    "application/pgp-signature",
-)
+_ADDRESSED = regex.compile(r"^(?:(?:To|Cc|Bcc|Received):|From:[^\n@]*+@)", regex.IGNORECASE | regex.MULTILINE)
+_END_OF_HEADERS = regex.compile(r"\n\r?\n")
+_END_OF_PAGE = regex.compile(r"</(?:body|html)\s*+>", regex.IGNORECASE)
+_NOT_PAPERS = ("calendar", "vcard", "pkcs7-signature", "pgp-signature")  # subtypes, which may also start with "x-"
 
 
 @dataclass(frozen=True, slots=True)
 class Mail:
-    """The content of an e-mail.
+    """The content of an e-mail and of the messages that it forwards.
 
     Attributes:
-        attachments: Its files and those of the messages that it forwards, without logos, invitations and signatures.
-        body: Its text, as a web page if it has one; None if it is empty.
+        attachments: Their files, without logos, invitations and signatures.
+        texts: The text of each message that has one, as a web page if it is given both ways.
     """
 
-    attachments: list[Source]
-    body: Source | None
+    attachments: list[Source] = field(default_factory=list)
+    texts: list[Source] = field(default_factory=list)
 
 
 def is_mail(source: Source) -> bool:
     """Whether a file is an e-mail. A web page that is saved as one MIME message is not."""
-    if not _FIRST_HEADER.match(source.head.decode("latin-1")):
+    if not _FIRST_HEADER.match(source.head.removeprefix(BOM_UTF8).decode("latin-1")):
         return False
     with source.stream() as stream:
-        headers = stream.read(MAX_HEADER_BYTES).decode("latin-1")
-    return _HEADERS.match(headers) is not None and not (is_web_archive(headers) and "\nTo:" not in headers)
+        start = stream.read(MAX_HEADER_BYTES).removeprefix(BOM_UTF8).decode("latin-1")
+    headers = _END_OF_HEADERS.split(start, maxsplit=1)[0]
+    return _HEADERS.match(headers) is not None and (not is_web_archive(headers) or bool(_ADDRESSED.search(headers)))
 
 
 def open_mail(source: Source) -> Mail:
@@ -62,27 +63,60 @@ def open_mail(source: Source) -> Mail:
     Raises:
         TooLargeError: It is too large, or has too many parts.
     """
-    attachments: list[Source] = []
-    bodies: dict[str, Source] = {}
-    for part, data in _parts(mime_message(source.text_content(), source.called)):
-        kind, name = part.get_content_type(), _file_name(part)
-        is_attached = part.get_content_disposition() == "attachment"
-        if kind in ("text/html", "text/plain") and not name and not is_attached:
-            bodies.setdefault(kind, from_bytes(source.name, to_utf8(data, part.get_content_charset())))
-        elif kind not in _NOT_PAPERS and (is_attached or not kind.startswith("image/")):
-            attachments.append(from_bytes(name or f"attachment {len(attachments) + 1}", data))
-    return Mail(attachments, bodies.get("text/html") or bodies.get("text/plain"))
+    mail = Mail()
+    _add_message(mail, mime_message(source.text_content(), source.called), source.name)
+    return mail
 
 
-def _parts(message: Message) -> Iterator[tuple[Message, bytes]]:
-    for part in message.walk():
-        if isinstance(data := part.get_payload(decode=True), bytes) and data.strip():
-            yield part, data
+def _add_message(mail: Mail, message: MimePart, name: str) -> None:
+    """Add the files and the text of a message. Pictures and files may cut its text into several parts."""
+    place = len(mail.texts)
+    texts = defaultdict(list)
+    for kind, text in _unpack(mail, message):
+        texts[kind].append(_END_OF_PAGE.sub("", text) if kind == "text/html" else text)
+    for kind, parts in reversed(texts.items()):
+        is_first = kind == next(iter(texts))
+        mail.texts.insert(place, from_bytes(name if is_first else f"{name} ({kind})", "\n\n".join(parts).encode()))
+
+
+def _unpack(mail: Mail, part: MimePart) -> list[tuple[str, str]]:
+    """Add the files and forwarded messages of a part to `mail`. Return the type and content of its own texts."""
+    if part.get_content_maintype() == "message":
+        for message in part.children:
+            _add_message(mail, message, f"forwarded message {len(mail.texts) + 1}")
+        return []
+    if not part.is_multipart():
+        return list(_unpack_content(mail, part))
+    found = [_unpack(mail, child) for child in part.children]
+    if part.get_content_subtype() == "alternative":
+        return max(found, key=lambda texts: (any(kind == "text/html" for kind, _ in texts), bool(texts)), default=[])
+    return [text for texts in found for text in texts]
+
+
+def _unpack_content(mail: Mail, part: MimePart) -> Iterator[tuple[str, str]]:
+    """Add a part that is a file or an encoded message to `mail`, or yield it if it is text."""
+    data, kind, name = part.get_payload(decode=True), part.get_content_type(), _file_name(part)
+    if not isinstance(data, bytes) or not data.strip() or part.get_content_subtype().removeprefix("x-") in _NOT_PAPERS:
+        return
+    if charset := part.get_content_charset() if kind.startswith("text/") else None:
+        data = to_utf8(data, charset)
+    file = from_bytes(name or f"attachment {len(mail.attachments) + 1}", data)
+    is_attached = part.get_content_disposition() == "attachment"
+    if is_mail(file):
+        message = mime_message(data, part.file_called, part.depth + 1)
+        _add_message(mail, message, name or f"forwarded message {len(mail.texts) + 1}")
+    elif kind in ("text/html", "text/plain") and not name and not is_attached:
+        yield kind, decode(to_utf8(data)) or ""
+    elif is_attached or not kind.startswith("image/"):
+        mail.attachments.append(file)
 
 
 def _file_name(part: Message) -> str:
-    """The name of an attachment without any folder. Outlook encodes it like a subject: "=?utf-8?B?…?="."""
-    name = part.get_filename() or ""
+    """The name of an attachment without any folder. It may be raw UTF-8, or encoded like a subject: "=?utf-8?B?…?="."""
+    headers = Message()
+    for header, value in part.raw_items():
+        headers[header] = decode(value.encode("ascii", "surrogateescape")) or ""
+    name = headers.get_filename() or ""
     try:
         name = str(make_header(decode_header(name)))
     except (HeaderParseError, LookupError, ValueError):

@@ -12,10 +12,9 @@ from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
 
 _HEAD = regex.compile(
-    r"(?:[\w-]++:[^\n]*+\n(?:[ \t][^\n]*+\n)*+){0,20}?Content-Type:\s*multipart/related\b", regex.IGNORECASE
+    r"(?:[!-9;-~]++:[^\n]*+\n(?:[ \t][^\n]*+\n)*+){0,20}?Content-Type:\s*multipart/related\b", regex.IGNORECASE
 )
 _META_CHARSET = regex.compile(r"""<meta\s[^<>]{0,200}?charset\s*=\s*["']?([\w.:-]{1,40})""", regex.IGNORECASE)
-_CONTAINER = re.compile(rb"content-type:\s*(?:multipart|message)/")
 _URL = re.compile(r"https?://[!#-;=?-~]{1,2000}")  # ASCII, without quotes and angle brackets
 _HTML_TAG = re.compile(rb"<html\b", re.IGNORECASE)
 _HEAD_BYTES = 4096
@@ -43,19 +42,50 @@ def page_in(data: bytes, name: str) -> tuple[bytes, str | None]:
     return b"", None
 
 
-def mime_message(data: bytes, name: str) -> Message:
-    """Parse an MHTML file or an e-mail; `name` is what to call it in a message.
+class MimePart(Message):
+    """A MIME message or a part of one. It knows its depth, so that the parser stops before it recurses too far."""
+
+    def __init__(self, file_called: str, depth: int) -> None:
+        """Start an empty part. `file_called` is what to call its file in a message."""
+        super().__init__()
+        self.file_called, self.depth = file_called, depth
+        self.children: list[MimePart] = []
+
+    def attach(self, payload: Message | str) -> None:
+        """Add a part, as the parser does before it reads that part."""
+        assert isinstance(payload, MimePart)
+        payload.depth = _checked_depth(self.depth + 1, self.file_called)
+        self.children.append(payload)
+        super().attach(payload)
+
+    def get_content_type(self) -> str:
+        """The media type. An encoded message counts as a file, because the parser would not decode it."""
+        kind, encoding = super().get_content_type(), str(self.get("Content-Transfer-Encoding", "")).strip().lower()
+        is_encoded = kind.startswith("message/") and encoding in ("base64", "quoted-printable")
+        return "application/octet-stream" if is_encoded else kind
+
+
+def mime_message(data: bytes, name: str, depth: int = 0) -> MimePart:
+    """Parse an MHTML file or an e-mail.
+
+    Args:
+        data: Its bytes.
+        name: What to call its file in a message.
+        depth: The number of parts that enclose it.
 
     Raises:
         TooLargeError: It has too many parts, or they are nested too deeply.
     """
-    lowered = data.lower()
-    if lowered.count(b"\ncontent-type:") > limits.MAX_MIME_PARTS:
+    if data.lower().count(b"\ncontent-type:") > limits.MAX_MIME_PARTS:
         raise TooLargeError.beyond(name, limits.MAX_MIME_PARTS, "MIME parts")
-    # The parser recurses into each container, so their number is checked before it runs.
-    if len(_CONTAINER.findall(lowered)) > limits.MAX_MIME_DEPTH:
-        raise TooLargeError.beyond(name, limits.MAX_MIME_DEPTH, "MIME parts that contain other parts")
-    return message_from_bytes(data.lstrip())
+    _checked_depth(depth, name)
+    return message_from_bytes(data.removeprefix(codecs.BOM_UTF8).lstrip(), lambda: MimePart(name, depth))
+
+
+def _checked_depth(depth: int, name: str) -> int:
+    if depth > limits.MAX_MIME_DEPTH:
+        raise TooLargeError.beyond(name, limits.MAX_MIME_DEPTH, "levels of MIME parts")
+    return depth
 
 
 def to_utf8(page: bytes, charset: str | None = None) -> bytes:
