@@ -11,10 +11,11 @@ import pytest
 
 import agendaparse
 from agendaparse.archive.inputs import files as input_files
-from agendaparse.archive.inputs.sources import FoundFile, digest, find
+from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import files
+from tests.conftest import FIXTURES
 from tests.readers.word.build import packed
 
 web = pytest.importorskip("agendaparse.archive.inputs.web", reason="needs agendaparse[http]")
@@ -173,3 +174,34 @@ def test_a_listing_gives_its_files_and_its_failed_subfolders(server):
         ("a b.pdf", None), ("notes.txt", None), ("2030", "unreadable"), ("c.pdf", None),
     ]  # fmt: skip
     assert [one.name for one in find([f"{server.url}/tree/*.pdf"])] == ["a b.pdf"]
+
+
+def test_a_proxy_is_used_unless_the_host_is_exempt(server, monkeypatch):
+    url = f"{server.url}/a.pdf"
+    server.replies = {url: [reply(body=b"Through the proxy")], "/a.pdf": [reply(body=b"Direct")]}
+    monkeypatch.setenv("http_proxy", server.url)
+    for exempt, body in [("", b"Through the proxy"), ("127.0.0.1", b"Direct")]:
+        monkeypatch.setenv("no_proxy", exempt)
+        assert fetch(url, "a.pdf").read() == body
+
+
+@pytest.mark.parametrize(
+    ("disposition", "name"),
+    [
+        ("attachment; filename=Parks minutes.pdf", "Parks minutes.pdf"),
+        ("inline; filename*=UTF-8''M%C3%B4r.pdf; filename=\"Mor.pdf\"", "Môr.pdf"),
+    ],
+)
+def test_names_and_long_headers(server, disposition, name):
+    server.replies["/get?id=1"] = [reply(Content_Disposition=disposition, Content_Security_Policy="a " * 10_000)]
+    assert [found.name for found in find([f"{server.url}/get?id=1"])] == [name]
+
+
+def test_links_are_relative_to_the_address_after_a_redirect(server, batch, tmp_path):
+    page = (FIXTURES / "forms/pages/publisher.html").read_bytes()
+    server.replies = {"/page.html": [reply(301, Location="/mg/page.html")], "/mg/page.html": [reply(body=page)]}
+    batch("/page.html", parser="agendaparse.api:parse")
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        pack = archive.pack(sha256(page).hexdigest())
+    assert pack.source.url == f"{server.url}/page.html"
+    assert {link.url.startswith(f"{server.url}/mg/") for item in pack.agenda for link in item.documents} == {True}

@@ -80,9 +80,8 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
         file = fetch(job.found_at or job.source, job.name, setup.budget.seconds)
-        pack = with_url(
-            _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled), job.source
-        )
+        pack = _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
+        pack = with_url(pack, job.source, getattr(file, "url", None))
         data = compress(pack.to_json())
     except AnswersNeeded as needed:
         assert setup.model is not None

@@ -10,15 +10,16 @@ from agendaparse.models import AgendaItem, AgendaPack
 _CREDENTIALS = re.compile(r"^(\w+://)[^/?#:@]*:[^/?#@]*@")
 
 
-def with_url(pack: AgendaPack, source: str) -> AgendaPack:
+def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> AgendaPack:
     """Set `source.url`, without a user name and password, and resolve the links of a meeting page against it.
 
-    A local file and a member of a zip file have no URL.
+    After a redirect, links are resolved against the `redirected` URL. A local file and a member of a zip file
+    have no URL.
     """
     if "://" not in source or source.startswith(("zip://", "file://")):
         return pack
-    url = _CREDENTIALS.sub(r"\1", source)
-    agenda = tuple(_with_full_links(item, url) if item.documents else item for item in pack.agenda)
+    url, base = (_CREDENTIALS.sub(r"\1", one) for one in (source, redirected or source))
+    agenda = tuple(_with_full_links(item, base) if item.documents else item for item in pack.agenda)
     return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url}), "agenda": agenda})
 
 

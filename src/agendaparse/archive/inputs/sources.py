@@ -20,6 +20,7 @@ from agendaparse.archive.inputs.files import (
     address,
     is_web,
     opened,
+    web_client,
 )
 from agendaparse.archive.inputs.found import (
     ARCHIVE_DESCRIPTOR,
@@ -89,9 +90,10 @@ def digest(found: FoundFile, seconds: float = DOWNLOAD_SECONDS) -> str:
 
 
 class _NamedBytes(BytesIO):
-    """An in-memory file with a name."""
+    """An in-memory file with a name and, if it was downloaded, the URL that it came from after redirects."""
 
     name: str = ""
+    url: str | None = None
 
 
 def fetch(source: str, name: str, seconds: float = DOWNLOAD_SECONDS) -> str | BinaryIO:
@@ -103,7 +105,10 @@ def fetch(source: str, name: str, seconds: float = DOWNLOAD_SECONDS) -> str | Bi
     if "://" not in source:
         return source
     content = _NamedBytes()
-    content.writelines(_read_blocks(source, seconds))
+    if is_web(source):
+        content.url = web_client().download(source, content, seconds, MAX_FILE_BYTES)
+    else:
+        content.writelines(_read_blocks(source, seconds))
     content.seek(0)
     content.name = name
     return content

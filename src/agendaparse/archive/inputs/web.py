@@ -13,7 +13,8 @@ import string
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
-from email.utils import parsedate_to_datetime
+from email.message import Message
+from email.utils import collapse_rfc2231_value, parsedate_to_datetime
 from typing import Any, BinaryIO, Final, TypeVar
 from urllib.parse import quote, urldefrag, urljoin, urlsplit
 
@@ -32,6 +33,7 @@ T = TypeVar("T")
 ATTEMPTS: Final = 4
 BACK_OFF_SECONDS: Final = 1.0  # before the second attempt; it doubles for each later one
 MAX_REDIRECTS: Final = 10
+MAX_HEADER_BYTES: Final = 1 << 18  # as much as browsers accept; security policies and cookies can be long
 
 _BUSY: Final = frozenset({429, 503})
 _TRANSIENT: Final = _BUSY | {408, 500, 502, 504}
@@ -148,14 +150,22 @@ class RangeReader(io.RawIOBase):
 
 
 def _web_file(response: aiohttp.ClientResponse) -> WebFile:
-    headers, disposition = response.headers, response.content_disposition
+    headers = response.headers
     return WebFile(
-        disposition.filename if disposition else None,
+        _file_name(headers.get("Content-Disposition", "")),
         response.content_length,
         headers.get("ETag") or headers.get("Last-Modified"),
         response.content_type in ("application/zip", "application/x-zip-compressed"),
         headers.get("Accept-Ranges") == "bytes",
     )
+
+
+def _file_name(disposition: str) -> str | None:
+    """The suggested name. Unlike aiohttp's parser, the one for e-mail accepts spaces in a name without quotes."""
+    headers = Message()
+    headers["Content-Disposition"] = disposition
+    names = [value for key, value in headers.get_params([], "Content-Disposition") if key == "filename"]
+    return collapse_rfc2231_value(names[-1]) if names else None  # an encoded name comes after the plain one
 
 
 @asynccontextmanager
@@ -191,7 +201,13 @@ def _with_retries(attempt: Callable[[aiohttp.ClientSession], Awaitable[T]], url:
     )
 
     async def run() -> T:
-        async with aiohttp.ClientSession(headers=_HEADERS, timeout=aiohttp.ClientTimeout()) as session:
+        async with aiohttp.ClientSession(
+            headers=_HEADERS,
+            timeout=aiohttp.ClientTimeout(),
+            trust_env=True,  # HTTP_PROXY, HTTPS_PROXY and NO_PROXY
+            max_line_size=MAX_HEADER_BYTES,
+            max_field_size=MAX_HEADER_BYTES,
+        ) as session:
             return await asyncio.wait_for(retrying(attempt, session), seconds)
 
     try:

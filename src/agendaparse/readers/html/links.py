@@ -25,6 +25,7 @@ _DOCUMENT_URL = regex.compile(
 )
 _ITEM_SUFFIX = regex.compile(r" ?, item \S{1,24}$")  # hidden text for screen readers
 _SAVED_FROM = regex.compile(r"<!-- saved from url=\(\d{4}\)(\S{1,2000}+)")  # as browsers write it
+_PATH = regex.compile(r"^[^?#]++")
 _HEAD_CHARS = 4000
 
 
@@ -36,11 +37,16 @@ def page_url(markup: str, root: HtmlElement) -> str | None:
     return next((url for url in (saved[1] if saved else "", *stated) if _is_absolute(url)), None)
 
 
-def resolved(link: str, root: HtmlElement, url: str | None) -> str:
-    """Return the target of a link as a full URL, if the page's `base` or its own address allows."""
+def base_url(root: HtmlElement, url: str | None) -> str:
+    """Return what a page's links are relative to: its first `base` with an address, or else its own address."""
+    return resolved(root.xpath("string((//base/@href)[1])").strip(), url or "")
+
+
+def resolved(link: str, base: str) -> str:
+    """Return the target of a link as fully as the base allows. As in a browser, a backslash in its path is a slash."""
+    link = _PATH.sub(lambda path: path[0].replace("\\", "/"), link)
     try:
-        base = urljoin(url or "", root.xpath("string(/*/head/base/@href)").strip())
-        return urljoin(base, link) if _is_absolute(base) else link
+        return urljoin(base, link) if _is_absolute(base) or base.startswith("/") else link
     except ValueError:  # not a URL
         return link
 

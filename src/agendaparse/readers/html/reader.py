@@ -15,7 +15,7 @@ from agendaparse.readers.html.blackouts import remove_blackouts
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
 from agendaparse.readers.html.item_page import as_meeting_page
-from agendaparse.readers.html.links import page_url, resolved
+from agendaparse.readers.html.links import base_url, page_url, resolved
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
@@ -62,11 +62,12 @@ def read_html(text: str) -> Document:
     inline_class_styles(root)
     if blacked_out := remove_blackouts(root):
         document.notes.append(invisible_words(blacked_out))
+    document.url = page_url(text, root)
+    base = base_url(root, document.url)
     flow = HtmlFlow(as_meeting_page(_content(root)))
     document.items = flow.items
-    document.url = page_url(text, root)
     document.item_links = [
-        ItemLink(row.number, row.title.text, title, resolved(target, root, document.url))
+        ItemLink(row.number, row.title.text, title, resolved(target, base))
         for row in flow.meeting.rows
         for title, target in row.documents
         if row.title is not None
