@@ -1,6 +1,7 @@
 """An argument of the wrong type raises `UsageError` in every public function."""
 
 import inspect
+import math
 from functools import partial
 
 import pytest
@@ -67,3 +68,10 @@ def test_equivalent_types_are_accepted():
     pack = agendaparse.parse(bytearray(PAPER), parts=iter(["agenda", "sections"]), ocr=0)
     assert agendaparse.parse(PAPER, parts="agenda").agenda == pack.agenda
     assert pack.chunks(numpy.int64(500)) == pack.chunks(500)
+
+
+def test_a_length_may_be_a_float():
+    pack = agendaparse.parse(PAPER)
+    assert pack.chunks(25 / 2) == pack.chunks(12) != pack.chunks(math.inf) == pack.chunks(10_000)
+    with pytest.raises(agendaparse.UsageError, match="positive"):
+        pack.chunks(math.nan)

@@ -17,8 +17,8 @@ from tests.conftest import ROOT, SHARED
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
 SUITES = (
-    "packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider", "bodies",
-    "faults-0.3/papers",
+    "packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider",
+    "bodies", "faults-0.3/papers",
 )  # fmt: skip
 FAULT_SUITES = ("faults", "faults-0.3/papers")
 EXACT_SUITES = ("reported", "difficulties", "not-papers", *FAULT_SUITES)

@@ -261,14 +261,14 @@ class Archive(NotebookDisplay):
                 yield read_pack(self.store, row["json"])
 
     @checks_types()
-    def chunks(self, max_chars: int = MAX_CHARS) -> Iterator[TextChunk]:
+    def chunks(self, max_chars: float = MAX_CHARS) -> Iterator[TextChunk]:
         """Cut the text of every pack into chunks for search and retrieval, as `AgendaPack.chunks` does.
 
         Minutes, reports and agenda items that were published more than once are included once. The metadata has the
         archive's names for councils and committees, and the meeting and item that a separate file was matched to.
 
         Args:
-            max_chars: Length of the longest chunk, in characters.
+            max_chars: Length of the longest chunk, in characters; `math.inf` for no limit.
         """
         return archive_chunks(self.tables, max_chars)
 

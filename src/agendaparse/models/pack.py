@@ -142,14 +142,14 @@ class AgendaPack(MarkdownMixin, Model):
         return navigation.section_of(self, record)
 
     @checks_types()
-    def chunks(self, max_chars: int = MAX_CHARS) -> list[TextChunk]:
+    def chunks(self, max_chars: float = MAX_CHARS) -> list[TextChunk]:
         """Cut the full text into chunks for search and retrieval.
 
         A chunk never crosses a section, an agenda item or a minute. Chunks do not overlap, except that each part of a
         split table starts with its header row.
 
         Args:
-            max_chars: Length of the longest chunk, in characters.
+            max_chars: Length of the longest chunk, in characters; `math.inf` for no limit.
 
         Returns:
             The chunks in printed order. There are none for a pack that was stored before version 1.2.

@@ -60,14 +60,13 @@ _TAG = regex.compile(r"<(?:!--|/?[a-z][a-z0-9]*(?:\s[^<>]*)?/?>)", regex.IGNOREC
 # Syntax that only Markdown has: headings, table rules, bold, links, and tab-separated rows with inline HTML.
 _MARKDOWN = (
     regex.compile(r"^ {0,3}#{1,6}[^\S\n]+\S", regex.MULTILINE),
-    regex.compile(r"^\|? ?:?-{3,}:? ?\|[ :|-]*$", regex.MULTILINE),
+    regex.compile(r"^(?:\|? ?:?-{3,}|\| ?:?-+):? ?\|[ :|-]*$", regex.MULTILINE),
     regex.compile(r"(?<!\*)\*\*[^*\s][^*\n]*\*\*"),
     regex.compile(r"!?\[[^\]\n]*\]\([^)\s]+\)"),
     regex.compile(r"^[^\t\n]*\t.*</?(?:b|i|p|sup|br)>", regex.MULTILINE),
     regex.compile(r"\n\n<table\b"),
-    regex.compile(
-        r"\|\r?\n\|(?: ?:?-{3,}:? ?\|)+\r?\n\|"
-    ),  # a rule between two rows counts again, so one table is enough
+    # A rule between two rows counts again, so one table is enough.
+    regex.compile(r"\|\r?\n\|(?: ?:?-++:? ?\|)++\r?\n\|"),
 )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 import uuid
 from bisect import bisect_right
 from collections import Counter
@@ -36,7 +37,7 @@ class _Span(NamedTuple):
 
 
 def chunks_of(
-    pack: AgendaPack, max_chars: int = MAX_CHARS, passages: Iterable[Passage] | None = None
+    pack: AgendaPack, max_chars: float = MAX_CHARS, passages: Iterable[Passage] | None = None
 ) -> list[TextChunk]:
     """Cut a pack into chunks; see `AgendaPack.chunks`.
 
@@ -45,12 +46,13 @@ def chunks_of(
         max_chars: Length of the longest chunk.
         passages: The passages to cut, if not all those of the pack.
     """
-    if max_chars < 1:
+    if not max_chars >= 1:
         raise UsageError(f"max_chars must be positive, not {max_chars}.", remedy=f"The default is {MAX_CHARS}.")
+    limit = int(min(max_chars, sys.maxsize))
     chunks = []
     seen: Counter[str] = Counter()
     for passage in passages_of(pack) if passages is None else passages:
-        for spans in _group_spans(_spans(passage, max_chars), max_chars):
+        for spans in _group_spans(_spans(passage, limit), limit):
             text = "\n\n".join(span.text for span in spans)
             metadata = _metadata(pack, passage, spans)
             key = f"{pack.source.sha256}\n{passage.section_index}\n{metadata['first_page']}\n{text}"

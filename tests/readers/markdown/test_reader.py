@@ -398,3 +398,10 @@ def test_a_borderless_pipe_table_with_wrapped_lines() -> None:
 )
 def test_inline_markup_becomes_the_printed_text(markdown: str, expected: str) -> None:
     assert texts(f"# Report\n\n{markdown}")[-1] == (None, expected)
+
+
+def test_a_rule_may_have_single_dashes():
+    table = "Fees are below.\n\n|Item|Fee|\n|{0}|:{0}|\n|Hall|3|\n|-|-|\n|Pitch|4|\n"
+    short, long = (agendaparse.parse(table.format(rule).encode()).to_markdown() for rule in ("-", "---"))
+    assert short == long
+    assert "| Item | Fee |" in short

@@ -16,7 +16,7 @@ from agendaparse.text.chunks import chunks_of
 from agendaparse.text.passages import Passage, passages_of
 
 
-def archive_chunks(tables: Tables, max_chars: int) -> Iterator[TextChunk]:
+def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     """Yield the chunks of every pack; see `Archive.chunks`."""
     copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
     files = {row["pack"]: row for row in tables["files"].rows() if row["json"]}

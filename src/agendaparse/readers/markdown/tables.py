@@ -131,7 +131,10 @@ def pipe_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
     joined = join_consecutive(
         map(str.strip, lines), lambda above, line: not (above.endswith("|") or line.startswith("|")), "{} {}".format
     )
-    return _with_header_flag([_PIPE.split(line.removeprefix("|").removesuffix("|")) for line in joined])
+    rows = [_PIPE.split(line.removeprefix("|").removesuffix("|")) for line in joined]
+    if len(rows) > 1 and all(cell.strip(" :") == "-" for cell in rows[1]):  # in a later row, a dash means "none"
+        rows[1] = [""] * len(rows[1])
+    return _with_header_flag(rows)
 
 
 def _with_header_flag(rows: Rows) -> tuple[Rows, bool]:
