@@ -28,15 +28,13 @@ nav:
       - queries.md
       - search.md
       - export.md
-      - scale.md
   - Reference:
       - known-limits.md
       - accuracy.md
       - performance.md
-      - benchmarks.md
       - formats.md
       - profiles.md
-      - limits.md
+      - input-sizes.md
       - diagnostics.md
       - archive-tables.md
       - archive-linking.md
@@ -48,10 +46,7 @@ nav:
       - reference/checking.md
       - reference/plots.md
       - reference/errors.md
-  - For contributors:
-      - design.md
-      - reasons.md
-      - archive-storage.md
+  - design.md
 hooks:
   - docs/site_hooks.py
 theme:

@@ -1,6 +1,6 @@
 """Limits on the size of the input to `parse`, all far above what real papers need.
 
-`docs/limits.md` lists them with what happens beyond each, and a test compares that table with this module.
+`docs/input-sizes.md` lists them with what happens beyond each, and a test compares that table with this module.
 """
 
 from typing import Final

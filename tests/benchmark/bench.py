@@ -162,7 +162,11 @@ def parsing_tables(trees: Sequence[Tree], workloads: Sequence[Workload]) -> Iter
 
     def stages(name: str) -> list[str]:
         ratios = [times_pdfium(ours, name, stage) for stage in measure.STAGES]
-        return [name, *(f"{ratio:.2f}" for ratio in (*ratios, times_pdfium(ours, name, "parse") - sum(ratios)))]
+        # The rest is taken within each run, because medians of different runs do not add up.
+        rest = ours.median(
+            name, lambda costs: (costs["parse"] - sum(costs.get(one, 0) for one in measure.STAGES)) / costs["pdfium"]
+        )
+        return [name, *(f"{ratio:.2f}" for ratio in (*ratios, rest))]
 
     unit = "million instructions" if ours.instructions else "ms"
     header = [

@@ -20,7 +20,6 @@ EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.fin
 # Run by tests/batch/test_docs.py in this order, because later pages query the archive that earlier ones build.
 NEED_AN_ARCHIVE = (
     "getting-started.md", "archives.md", "queries.md", "search.md", "export.md", "archive-linking.md",
-    "archive-storage.md",
 )  # fmt: skip
 
 
