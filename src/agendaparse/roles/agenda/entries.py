@@ -13,10 +13,9 @@ from itertools import pairwise, zip_longest
 
 from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
-from agendaparse.document.rows import group_into_rows, start_level, top_of
+from agendaparse.document.rows import group_into_rows, top_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
-from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.text import join_lines
@@ -29,6 +28,7 @@ from agendaparse.roles.agenda.paragraphs import (
     tabbed_at,
     text_left,
 )
+from agendaparse.roles.repair import can_take_number, with_number
 
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"
@@ -192,7 +192,7 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Positio
     entries = [block.copy(position._replace(row_index=index)) for index, block in enumerate(by_role["title"])]
     for number in by_role["number"]:
         if entries and can_take_number(entries[0]):
-            entries[0] = with_number(number.copy(), entries[0])
+            entries[0] = numbered_entry(number.copy(entries[0].position), entries[0])
             continue
         entries.insert(0, replace(number.copy(position._replace(wide=False)), label=_number_text(number), text=""))
         for below in entries[1:2]:  # a lettered sub-item begins in the row of its number
@@ -203,22 +203,11 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Positio
     return entries
 
 
-def can_take_number(entry: Block) -> bool:
-    """Whether an entry has no label of its own; the house number in "20 Mill Lane" is none."""
-    return entry.label is None or (entry.label.isdecimal() and entry.label != "1") or _is_address(entry)
-
-
-def _is_address(entry: Block) -> bool:
-    return entry.label == "1" and is_place(entry.text)
-
-
-def with_number(number: Block, entry: Block) -> Block:
-    """An entry labelled with the number printed beside it."""
+def numbered_entry(number: Block, entry: Block) -> Block:
+    """An entry labelled with the number printed beside it. It starts at that number, as if layout had joined them."""
     return replace(
-        entry, kind="list_item", label=_number_text(number), text=entry.full_text,
-        lines=[*number.lines, *entry.lines],
-        struck=number.struck + entry.struck, pages=tuple(dict.fromkeys(number.pages + entry.pages)),
-        sources=entry.sources + number.sources, side_blocks=number.side_blocks + entry.side_blocks,
+        with_number(number, entry), kind="list_item", label=_number_text(number), number=None, position=number.position,
+        lines=[*number.lines, *entry.lines], pages=tuple(dict.fromkeys(number.pages + entry.pages)),
     )  # fmt: skip
 
 
@@ -263,11 +252,6 @@ def _add_title(found: list[Block], block: Block, origin: Block) -> None:
         found[-1].sources += (origin,)
     else:
         found.append(replace(block, role=None, sources=(origin,)))
-
-
-def side_by_side(number: Block, block: Block) -> bool:
-    """Whether a number is on the line on which a block starts."""
-    return (start_level(number, block) and block.left > number.left) or not (number.lines or block.lines)
 
 
 def _owner(found: Sequence[Block], part: Block) -> Block | None:

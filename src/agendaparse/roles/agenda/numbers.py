@@ -10,20 +10,13 @@ from operator import attrgetter, itemgetter
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.numbers.time_slots import are_times
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
-from agendaparse.roles.agenda.entries import (
-    can_take_number,
-    has_page_range,
-    in_place_of,
-    is_attachment,
-    side_by_side,
-    with_number,
-)
+from agendaparse.roles.agenda.entries import has_page_range, in_place_of, is_attachment, numbered_entry
 from agendaparse.roles.agenda.paragraphs import text_left
 from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
 from agendaparse.roles.outlines.series import (
@@ -35,6 +28,7 @@ from agendaparse.roles.outlines.series import (
     running_integers,
     with_gaps_filled,
 )
+from agendaparse.roles.repair import join_numbers
 
 LABELLED_WEIGHT, UNLABELLED_WEIGHT = 0.1, -0.4  # of an entry with a label, and of one that only starts with digits
 TYPICAL_WEIGHT = 1.0  # what a standing title or a page range adds
@@ -270,24 +264,12 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
         yield entry
 
 
-def _is_between_field_labels(entries: Sequence[Block]) -> bool:
-    """Whether the middle one of three entries without geometry is a field's value: "Meeting no:", "12", "Date:"."""
-    labels = [one for one in entries[::2] if one.label is None and not one.lines and one.text.endswith(":")]
-    return len(labels) == 2 and not is_agenda_heading(labels[0].text)
-
-
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     """Turn numbers that count up into labels, and join a lone number to the text beside it."""
     _letters_like_initials(entries)
-    joined: list[Block] = []
-    for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
-        above = joined[-1] if joined else None
-        is_lone_number = (
-            above is not None and above.position.table is None and not above.struck and is_item_number(above.full_text)
-        )
-        is_lone_number = is_lone_number and not _is_between_field_labels([*joined[-2:], entry])
-        if above is not None and is_lone_number and can_take_number(entry) and side_by_side(above, entry):
-            joined[-1] = replace(with_number(above, entry), position=above.position)
-        else:
-            joined.append(entry)
-    return joined
+    parts = list(_without_first_points([part for one in entries for part in _counted_lines(one)]))
+    return join_numbers(parts, _is_lone_number, join=numbered_entry)
+
+
+def _is_lone_number(entry: Block) -> bool:
+    return entry.position.table is None and not entry.struck and is_item_number(entry.full_text)

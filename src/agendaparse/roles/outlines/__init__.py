@@ -3,13 +3,12 @@
 The rules for a kind of paper propose one outline, and the paper's own styles propose others. Each is scored as a whole
 and the best wins:
 
-    blocks = join_wrapped_titles(attach_numbers(join_wrapped_numbers(blocks)))
     by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in found_by_rules))
     choice = choose_outline(blocks, by_rules, propose_by_style(blocks), is_usual_title=...)
 
-`styles` describes how a block is set, `candidates` reads it as a heading, `wrapping` joins headings that layout left
-in several blocks, `series` finds the numbers that count up, `proposals` groups headings by style, `scoring` chooses
-between outlines, and `objections` rejects one that is not a list of items.
+`styles` describes how a block is set, `candidates` reads it as a heading, `series` finds the numbers that count up,
+`proposals` groups headings by style, `scoring` chooses between outlines, and
+`objections` rejects one that is not a list of items.
 `grammar.numbers.heading_numbers` parses the numbers.
 """
 
@@ -19,7 +18,6 @@ from agendaparse.roles.outlines.proposals import Proposal, propose_by_style
 from agendaparse.roles.outlines.scoring import Headings, choose_outline, score_outline
 from agendaparse.roles.outlines.series import continuity, find_series
 from agendaparse.roles.outlines.styles import BlockStyle, body_style, style_of
-from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
 
 __all__ = [
     "EDGE_TOLERANCE",
@@ -27,14 +25,11 @@ __all__ = [
     "HeadingCandidate",
     "Headings",
     "Proposal",
-    "attach_numbers",
     "body_style",
     "choose_outline",
     "continuity",
     "describe_heading",
     "find_series",
-    "join_wrapped_numbers",
-    "join_wrapped_titles",
     "objection_to",
     "propose_by_style",
     "score_outline",

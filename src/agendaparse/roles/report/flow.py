@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import groupby
 
 from agendaparse.document import Block, Cell, Item, Line, Position, Table
 from agendaparse.document.position import GridKind
@@ -14,6 +15,7 @@ from agendaparse.grammar.reports.headings import split_merged_sections
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import split_merged_lines
 from agendaparse.grammar.text import join_lines
+from agendaparse.roles.repair import join_numbers, with_number
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, working_copy
 from agendaparse.roles.report.grids import grid_kind, grid_kind_at_top, split_table
 from agendaparse.roles.report.headings import mark_plain_headings
@@ -41,13 +43,14 @@ _MAX_MERGED_ITEMS = 3  # at the top of a report, in which a converter may have m
 def flow_of(items: Sequence[Item]) -> Flow:
     """Build the flow of a report, with its plain headings and the labels of its title block marked."""
     builder = _FlowBuilder()
-    for item in items:
-        if isinstance(item, Table):
-            for table in split_table(item):
-                builder.add_table(table)
-        elif (item.text or item.label) and not is_protective_marking(item.text):
-            for block in _merged_sections(item):
-                builder.add_block(block)
+    for _, group in groupby(items, key=type):
+        run = list(group)
+        printed = (one for one in run if isinstance(one, Block) and (one.text or one.label))
+        parts = (part for one in printed if not is_protective_marking(one.text) for part in _merged_sections(one))
+        for block in join_numbers([working_copy(part) for part in parts], _is_lone_number):
+            builder.add_block(block)
+        for table in (part for one in run if isinstance(one, Table) for part in split_table(one)):
+            builder.add_table(table)
     flow = _with_merged_lines_split(builder.flow)
     mark_plain_headings(flow)
     mark_label_rows(flow)
@@ -65,31 +68,20 @@ class _FlowBuilder:
     def _last_block(self) -> Block | None:
         return self.flow[-1] if self.flow and isinstance(self.flow[-1], Block) else None
 
-    def add_block(self, source: Block) -> None:
-        """Add a block in a new row, beside the previous block, or as the text of the number before it."""
-        last, block = self._last_block, working_copy(source)
+    def add_block(self, block: Block) -> None:
+        """Add a working copy in a new row, or beside the previous block."""
+        last = self._last_block
         if last is not None and last.position.grid is None:
-            beside = last.is_left_of(block)
-            if (beside or self._is_detached_number(last)) and _is_number_of(last, block):
-                self.flow[-1] = _with_number(last, block)
-                return
             if block.text.startswith("RECOMMENDED") and last.text.endswith((" is", " are")):  # a lead-in on two lines
                 self.flow[-1] = replace(last, text=f"{last.text} {block.text}", sources=last.sources + block.sources)
                 return
-            if beside:
-                block.position = Position(row=last.position.row, row_index=last.position.row_index + 1)
+            if last.is_left_of(block):
+                block.position = block.position._replace(row=last.position.row, row_index=last.position.row_index + 1)
                 self.flow.append(block)
                 return
         self.row += 1
-        block.position = Position(row=self.row)
+        block.position = block.position._replace(row=self.row)
         self.flow.append(block)
-
-    def _is_detached_number(self, block: Block) -> bool:
-        """Whether a converter put a paragraph number such as "2.1" in a paragraph of its own."""
-        above = self.flow[-2] if len(self.flow) > 1 else None
-        if block.lines or _DECIMAL_NUMBER.fullmatch(block.full_text) is None:
-            return False
-        return not (isinstance(above, Block) and label_field(above.text) in ("agenda_item", "reference", "date"))
 
     def add_table(self, table: Table) -> None:
         """Add a data table as it is, and any other table as blocks."""
@@ -130,7 +122,7 @@ class _FlowBuilder:
             block = working_copy(source, Position(row=self.row, column=cell.column, row_index=index, grid=kind))
             last = self._last_block
             if last and last.position.row == self.row and kind in ("text", "layout") and _is_number_of(last, block):
-                self.flow[-1] = _with_number(last, block)
+                self.flow[-1] = with_number(last, replace(block, position=last.position))
                 own_rows, index = cell is cells[-1], last.position.row_index
             else:
                 self.flow.append(block)
@@ -166,9 +158,11 @@ def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:
     filled = [(cell.column, blocks) for cell in cells if (blocks := _cell_blocks(cell))]
     if len(filled) == 2:
         (_, (number, *more)), (_, (first, *rest)) = filled
-        if not more and _is_number_of(working_copy(number), first):  # a clause of the section in the row above
+        if not more and _is_number_of(
+            working_copy(number, Position(grid="text")), first
+        ):  # a clause of the section in the row above
             position = Position(row=row, column=1, row_index=1, grid="labels")
-            clause = _with_number(working_copy(number, position), working_copy(first, position))
+            clause = with_number(working_copy(number, position), working_copy(first, position))
             return [[clause, *(working_copy(block, position) for block in rest)]]
     return [
         [working_copy(block, Position(row=row, column=column, row_index=index, grid="labels")) for block in blocks]
@@ -248,16 +242,16 @@ def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]
     ]
 
 
+def _is_lone_number(block: Block) -> bool:
+    """Whether a block is only the number or bullet of a paragraph."""
+    if not block.text:
+        return block.label is not None
+    if not (block.lines or block.position.grid):  # a converter's "4" or "A" may be a page number or a grade
+        return block.label is None and _DECIMAL_NUMBER.fullmatch(block.text) is not None
+    in_text = block.position.grid in (None, "text", "layout")
+    return block.label is None and in_text and _LONE_NUMBER.fullmatch(block.text) is not None
+
+
 def _is_number_of(number: Block, block: Block) -> bool:
-    """Whether one block is only the number or bullet of another."""
-    if block.label is not None or not block.text:
-        return False
-    if not number.text:
-        return number.label is not None
-    in_text = number.position.grid in (None, "text", "layout")
-    return number.label is None and in_text and _LONE_NUMBER.fullmatch(number.text) is not None
-
-
-def _with_number(number: Block, block: Block) -> Block:
-    position = number.position._replace(number_left=number.number_left, grid=block.position.grid)
-    return replace(block, label=number.label or number.text, position=position, sources=block.sources + number.sources)
+    """Whether the first of two blocks in a row of a table is only the number or bullet of the second."""
+    return block.label is None and bool(block.text) and _is_lone_number(number)

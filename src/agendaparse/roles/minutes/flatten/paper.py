@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from math import inf
 
 from agendaparse.document import Block, Cell, Item, RoleName, Table
@@ -35,7 +36,8 @@ from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
 from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import ignore_reference_style
-from agendaparse.roles.outlines import BlockStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
+from agendaparse.roles.outlines import BlockStyle, body_style
+from agendaparse.roles.repair import join_wrapped_numbers, join_wrapped_titles, with_number
 
 SAME_TOP_PT = 3.0  # by which the tops of an action and its owner may differ
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
@@ -51,7 +53,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     clear_body_emphasis(blocks)
     blocks = join_wrapped_numbers(without_running_heads(blocks))
     number_by_series(blocks)
-    blocks = attach_numbers(join_split_blocks(blocks))
+    blocks = join_split_blocks(blocks)
     _mark_titles(blocks, body.size)
     blocks = join_wrapped_titles(blocks, lambda block: block.role is not None or is_label_within_item(block.text))
     return_serial_numbers(blocks)
@@ -129,8 +131,7 @@ def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Bl
     first = blocks[0]
     if number is not None:
         unlabel_title(first)
-        first.label, first.number, first.position = number.text, parse_lone_number(number.text), HANGING
-        first.sources += tuple(number.blocks)
+        first = blocks[0] = with_number(_standalone_number(number), replace(first, label=None))
     elif first.number is not None and table.width > 1:
         first.position = HANGING
     _attach_actions(row, cells, blocks, layout)

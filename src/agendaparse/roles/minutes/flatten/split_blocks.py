@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Sequence, Set
-from itertools import groupby, takewhile, zip_longest
+from dataclasses import replace
+from itertools import groupby, takewhile
 from operator import attrgetter
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
@@ -14,16 +16,14 @@ from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
-from agendaparse.roles.minutes.blocks import is_standalone_cue, unlabel_title
+from agendaparse.roles.minutes.blocks import is_standalone_cue
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
+from agendaparse.roles.repair import join_numbers
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
 TITLE_BLOCKS = 8  # at the start of minutes, which give the date of the meeting
 TITLE_WINDOW = 32  # characters at the end of a block in which ", Councillor" is looked for
 MAX_HEAD_CHARS = 90  # characters of a running head
-HEIGHT_TOLERANCE = 3.0  # points by which the heights of two level lines may differ
-EDGE_TOLERANCE = 3.0  # points by which the left edges of a number and the title under it may differ
-MAX_LABEL_OFFSET = 36.0  # points; a label is never this far to the right of its text
 _ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
 _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
@@ -31,73 +31,22 @@ _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
 def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
     """Attach standalone numbers to their text, and join sentences that were split."""
-    found: list[Block] = []
-    pending: Block | None = None
-    for block in _pair_by_height(blocks):
-        if pending is not None and not _attach_if_label(pending, block):
-            found.append(pending)
-        pending = None
-        before = found[-1] if found else None
-        if before is not None and _completes_reference(before, block):
-            before.text, before.sources = f"{before.text} {block.full_text}", before.sources + block.sources
-        elif not block.text and block.table is None:
-            pending = block if block.label else None
-            found += [block] if block.struck and not block.label else []
-        elif before is not None and _was_split(before, block):
-            before.text, before.lead = f"{before.text} {block.full_text}", ""
-            before.sources += block.sources
-        else:
-            found.append(block)
-    if pending is not None and not (found and pending.number is not None and pending.number.value.isdecimal()):
-        found.append(pending)  # a number that ends the paper is its page number
-    return found
+    printed = [block for block in blocks if block.text or block.label or block.struck or block.table is not None]
+    numbered = join_numbers(join_consecutive(printed, _completes_reference, _joined), _is_label, by_titles=True)
+    found = join_consecutive(numbered, _was_split, _joined)
+    last = found[-1] if len(found) > 1 else None
+    ends_in_page_number = last is not None and not last.text and last.number and last.number.value.isdecimal()
+    return found[:-1] if ends_in_page_number else found
 
 
-def _attach_if_label(number: Block, block: Block) -> bool:
-    """Make a standalone number the label of the next block if it can be, and return whether it was."""
-    is_above_title = number.emphasised and block.emphasised and not number.full_text.isdecimal()  # not a page number
-    if is_above_title or number.is_left_of(block):
-        unlabel_title(block)
-    is_far_right = block.indent > 0 and number.indent > block.indent + MAX_LABEL_OFFSET
-    if block.label is not None or block.table is not None or not block.text or is_far_right:
-        return False
-    _attach_number(block, number)
-    return True
+def _is_label(block: Block) -> bool:
+    return block.label is not None and not block.text
 
 
-def _attach_number(block: Block, number: Block) -> None:
-    """Make a standalone number the label of a block."""
-    block.label, block.number, block.position = number.label, number.number, block.position._replace(hanging=True)
-    block.sources = number.sources + block.sources
-    block.struck = (*number.struck, *block.struck)
-
-
-def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
-    """Attach numbers in the margin to the text level with them, wherever they are in the reading order."""
-    texts = {
-        position: block
-        for block in blocks
-        if block.label is None and block.text and block.table is None and (position := _height_key(block))
-    }
-    found: list[Block] = []
-    for block, below in zip_longest(blocks, blocks[1:]):
-        is_number = block.number is not None and not block.text and block.table is None
-        is_above_title = below is not None and bool(below.text) and abs(below.indent - block.indent) <= EDGE_TOLERANCE
-        position = _height_key(block) if is_number and not is_above_title else None
-        beside = None
-        if position is not None:
-            near = ((position[0], position[1] + shift) for shift in (0, -1, 1))
-            beside = next((text for index in near if (text := texts.get(index)) and text.indent > block.indent), None)
-        if beside is None:
-            found.append(block)
-        else:
-            _attach_number(beside, block)
-    return found
-
-
-def _height_key(block: Block) -> tuple[int, int] | None:
-    """The page and the height, in steps of `HEIGHT_TOLERANCE`, at which a block starts."""
-    return (block.lines[0].page, round(block.lines[0].box.bottom / HEIGHT_TOLERANCE)) if block.lines else None
+def _joined(before: Block, block: Block) -> Block:
+    return replace(
+        before, text=f"{before.text} {block.full_text}".lstrip(), lead="", sources=before.sources + block.sources
+    )
 
 
 def _completes_reference(before: Block, block: Block) -> bool:
@@ -108,7 +57,7 @@ def _completes_reference(before: Block, block: Block) -> bool:
 
 def _was_split(before: Block, block: Block) -> bool:
     """Whether a sentence was split before a year, or after a person's title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
-    if block.table is not None or before.table is not None or before.emphasised:
+    if block.table is not None or before.table is not None or before.emphasised or not block.text:
         return False
     if block.label is None and starts_with_year(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
         return before.text[-1:].isalpha()
