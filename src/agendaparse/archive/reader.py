@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import math
 from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -19,7 +20,7 @@ from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.search import Hit, SearchIndex, SearchResults
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.text_chunks import archive_chunks
-from agendaparse.archive.query.timeline import Timeline, find_timeline
+from agendaparse.archive.query.timeline import Timeline, check_linked, find_timeline, timeline_of_hits
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
@@ -165,7 +166,7 @@ class Archive(NotebookDisplay):
         since: dt.date | str | None = None,
         until: dt.date | str | None = None,
         kind: str | None = None,
-        limit: int = 20,
+        limit: float = 20,
         since_run: bool = False,
         progress: Callable[[int, int], None] | None = None,
     ) -> SearchResults:
@@ -201,16 +202,26 @@ class Archive(NotebookDisplay):
         )  # fmt: skip
 
     @checks_types()
-    def timeline(self, subject: Hit | str) -> Timeline | None:
-        """Follow a matter from meeting to meeting: its reports, recommendations, votes and decisions.
+    def timeline(self, subject: Hit | str, *, council: str | None = None) -> Timeline | None:
+        """Follow a story from meeting to meeting: its reports, recommendations, votes and decisions.
 
         Args:
-            subject: A hit from `search`, an `item_id` or a `matter_id`.
+            subject: Words to search for, which give every item that matches. Or a hit from `search`, an `item_id` or
+                a `matter_id`, which give one matter.
+            council: Search only councils whose name has these words.
 
         Returns:
-            The timeline, or None if the hit belongs to no item or the id is unknown.
+            The timeline, or None if no item matches.
+
+        Raises:
+            UsageError: The archive is not linked yet, or the search is invalid.
         """
-        return find_timeline(self.tables, subject)
+        found = find_timeline(self.tables, subject if isinstance(subject, str) else subject.item_id)
+        if found is None:
+            check_linked(self.tables)
+        if found or not subject or not isinstance(subject, str) or "|" in subject:  # an `item_id` has bars
+            return found
+        return timeline_of_hits(self.tables, subject, self.search(subject, council=council, limit=math.inf))
 
     @checks_types()
     def rag_history(

@@ -10,7 +10,7 @@ import typer
 
 from agendaparse.cli.archive import ArchiveArgument
 from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
-from agendaparse.display.console import escape_controls
+from agendaparse.display.console import escape_controls, print_message
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.timeline import Timeline
@@ -25,11 +25,16 @@ def timeline(
     archive: ArchiveArgument,
     words: Annotated[list[str], typer.Argument(metavar="WORDS|ID", help="A search, an item_id or a matter_id.")],
     council: Annotated[str | None, typer.Option("--council", help="Only councils whose name has these words.")] = None,
-    hit: Annotated[int, typer.Option("--hit", min=1, metavar="N", help="Follow the Nth item that `search` lists.")] = 1,
+    hit: Annotated[
+        int | None,
+        typer.Option("--hit", min=1, metavar="N", help="Follow only the matter of the Nth item that `search` lists."),
+    ] = None,
     format: TextFormatOption = None,
     output: OutputOption = None,
 ) -> None:
-    """Follow a matter from meeting to meeting: its reports, recommendations, votes and decisions.
+    """Follow a story from meeting to meeting: its reports, recommendations, votes and decisions.
+
+    Every item that matches is listed by date. Items that are one piece of business have the same matter number.
 
     \b
     Examples:
@@ -44,20 +49,26 @@ def timeline(
         target, output_format = Output(output), choose_format(format, output, "text")
         if output_format != "text":
             rows = (
-                [found.matter_id, *(getattr(event, name) for name in _COLUMNS), str(event.citation)]
+                [event.matter_id, *(getattr(event, name) for name in _COLUMNS), str(event.citation), event.council]
                 for event in found.events
             ) if found else ()  # fmt: skip
             with target.open_single(f"timeline.{output_format}") as stream:
-                write_rows(stream, ("matter_id", *_COLUMNS, "citation"), rows, output_format)
+                write_rows(stream, ("matter_id", *_COLUMNS, "citation", "council"), rows, output_format)
         elif found:
             target.write("".join(f"{escape_controls(line)}\n" for line in _lines(found)))
         if found is None:
             typer.echo("agendaparse: no match belongs to an item of a meeting.", err=True)
+        elif found.left_out:
+            print_message(f"Matches left out because they belong to no item: {found.left_out:,}. `search` lists them.")
 
 
-def _find(archive: Archive, words: str, council: str | None, hit: int) -> Timeline | None:
-    """The timeline of an id, or else of a group of hits. If that has no linked item, the next group is used."""
-    if found := archive.timeline(words):
+def _find(archive: Archive, words: str, council: str | None, hit: int | None) -> Timeline | None:
+    """The timeline of an id or a search, or of one group of hits. If that has no linked item, the next is used."""
+    from agendaparse.archive.query.timeline import find_timeline
+
+    if hit is None:
+        return archive.timeline(words, council=council)
+    if found := find_timeline(archive.tables, words):
         return found
     items = archive.search(words, council=council, limit=HITS_PER_ITEM * hit).by_item[hit - 1 :]
     return next(filter(None, (archive.timeline(item.hits[0]) for item in items)), None)
@@ -65,11 +76,18 @@ def _find(archive: Archive, words: str, council: str | None, hit: int) -> Timeli
 
 def _lines(found: Timeline) -> Iterator[str]:
     yield " · ".join(filter(None, (found.title, found.council)))
+    numbers = {} if found.matter_id else found.matter_numbers
+    for matter, number in numbers.items():
+        first, *_, last = items = [one for one in found.events if one.kind == "item" and one.matter_id == matter]
+        yield f"  matter {number}: {first.text} · {len(items)} items, {first.date} to {last.date} · {matter}"
     for event in found.events:
         text = textwrap.shorten(event.text or "", MAX_TEXT_CHARS, placeholder=" …")
         if event.kind == "item":
             yield ""
-            yield " · ".join(str(part) for part in (event.date, event.committee, text) if part)
+            bodies = dict.fromkeys((None if found.council else event.council, event.committee))
+            state = event.outcome and f"meeting {event.outcome}"
+            label = event.matter_id in numbers and f"matter {numbers[event.matter_id or '']}"
+            yield " · ".join(str(part) for part in (event.date, *bodies, text, state, label) if part)
         else:
             name = f"{event.kind} ({event.outcome})" if event.outcome else event.kind
             yield f"  {name}: {text}" if text else f"  {name}"

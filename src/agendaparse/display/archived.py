@@ -142,13 +142,16 @@ def _history(history: RagHistory) -> HtmlElement:
 
 @_view.register
 def _timeline(timeline: Timeline) -> HtmlElement:
-    rows = [
-        (*((str(event.date or ""), event.committee) if event.kind == "item" else ("", "")),
-         joined((event.kind, event.outcome)), _shortened(event.text or ""), _linked(event.citation))
-        for event in timeline.events
-    ]  # fmt: skip
-    heading = ("date", "body", "step", "text", "page")
-    return E.div(E.h4(joined((timeline.title, timeline.council))), table(heading, rows))
+    numbers = {} if timeline.matter_id else timeline.matter_numbers
+    rows = []
+    for event in timeline.events:
+        body = joined(dict.fromkeys((None if timeline.council else event.council, event.committee)))
+        item = (str(event.date or ""), body, str(numbers.get(event.matter_id or "", "")))
+        step = (joined((event.kind, event.outcome)), _shortened(event.text or ""), _linked(event.citation))
+        rows.append((*(item if event.kind == "item" else ("", "", "")), *step))
+    heading = ("date", "body", "matter", "step", "text", "page")
+    note = [E.p(f"Matches left out because they belong to no item: {timeline.left_out:,}.")] * bool(timeline.left_out)
+    return E.div(E.h4(joined((timeline.title, timeline.council))), table(heading, rows), *note)
 
 
 def _linked(cited: Citation) -> HtmlElement | str:

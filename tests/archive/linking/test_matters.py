@@ -11,6 +11,7 @@ from agendaparse.archive.linking.matters import affected_by, find_matters
 from agendaparse.matching.titles import references_in
 
 COUNCIL = "Elmbury District Council"
+LICENCE = "Application for a New Premises Licence"
 
 
 def item(committee, day, title, **columns):
@@ -19,7 +20,7 @@ def item(committee, day, title, **columns):
         "id": f"{committee}|{date}|{title}", "meeting": f"{committee}|{date}", "council": COUNCIL, "title": title,
         "committee": COUNCIL if committee == "Council" else committee, "meeting_date": date, "other_titles": [],
         "reference": next(iter(references_in([title])), None), "reports": 1, "decided": False, "deferred": False,
-        "other_bodies": [], **columns,
+        "other_bodies": [], "minute": None, **columns,
     }  # fmt: skip
 
 
@@ -38,6 +39,31 @@ def item(committee, day, title, **columns):
             "title, referral",
         ),
         (item("Cabinet", 0, "Pier Lease"), item("Council", 9, "Seafront", other_titles=["Pier Lease"]), "title"),
+        (item("Licensing", 0, "Taxi Fares"), item("Licensing", 60, "Taxi Fares"), "title, recurring"),
+        (
+            item("Licensing", 0, LICENCE, other_titles=[f"{LICENCE}: The Anchor"], deferred=True),
+            item("Licensing", 9, LICENCE, other_titles=[f"The Anchor - {LICENCE}"]),
+            "title, deferred",
+        ),
+        # These are different cases under one heading.
+        (item("Licensing", 0, LICENCE), item("Licensing", 9, LICENCE), None),
+        (item("Licensing", 0, LICENCE, deferred=True), item("Licensing", 9, f"{LICENCE}: Anchor"), None),
+        (
+            item("Licensing", 0, f"{LICENCE} at the Old Anchor, Quay Side", deferred=True),
+            item("Licensing", 9, f"{LICENCE} at the Old Bell, Quay Side"),
+            None,
+        ),
+        (
+            item("Licensing", 0, LICENCE, other_titles=["The Anchor"]),
+            item("Licensing", 9, LICENCE, other_titles=["The Bell"]),
+            None,
+        ),
+        (item("Planning", 0, "Tree Preservation Order"), item("Planning", 9, "Tree Preservation Order"), None),
+        (
+            item("Cabinet", 0, "Speed Humps", other_titles=["Speed Humps in Mill Lane"]),
+            item("Cabinet", 30, "Speed Humps", other_titles=["Weir Street"]),
+            None,
+        ),
         # These only sound alike.
         (item("Cabinet", 0, "Budget 2030/31"), item("Council", 150, "Budget 2031/32"), None),
         (item("Cabinet", 0, "Harbour Dues, Quarter 1"), item("Council", 90, "Harbour Dues Q2"), None),
@@ -48,7 +74,8 @@ def item(committee, day, title, **columns):
         (item("Cabinet", 0, "Harbour Strategy"), item("Council", 400, "Harbour Strategy"), None),
         (item("Parks", 0, "Fees and Charges 2030/31"), item("Licensing", 7, "Fees and Charges 2030/31"), None),
         (item("Planning", 0, "30/0412/FUL Elm Farm Barn"), item("Planning", 28, "30/0977/FUL Elm Farm Barn"), None),
-        (item("Licensing", 0, "Taxi Fares"), item("Licensing", 60, "Taxi Fares"), None),
+        (item("Parks", 0, "Filming Notice", reports=0), item("Parks", 9, "Filming Notice", reports=0), None),
+        (item("Cabinet", 0, "Budget Monitoring"), item("Cabinet", 90, "Budget Monitoring"), None),
         (item("Cabinet", 0, "Filming Notice", reports=0), item("Council", 9, "Filming Notice", reports=0), None),
     ],
 )
@@ -66,11 +93,11 @@ def test_standing_items_have_no_matter(title):
     assert find_matters([item("Cabinet", 0, title), item("Council", 9, title)]) == {}
 
 
-def test_a_title_that_recurs_is_a_standing_item_unless_it_is_deferred():
-    assert find_matters([item("Council", day, "Footpaths") for day in (0, 30, 60)]) == {}
-    deferred = find_matters([item("Council", day, "Footpaths", deferred=day < 60) for day in (0, 30, 60)])
-    assert len(deferred) == 3
-    assert len({matter for matter, _ in deferred.values()}) == 1
+@pytest.mark.parametrize("meetings", [2, 3, 13])
+def test_a_title_that_recurs_is_one_matter_however_often(meetings):
+    matters = find_matters([item("Council", 30 * n, "Footpaths", reports=0, minute="m") for n in range(meetings)])
+    assert len(matters) == meetings
+    assert len(set(matters.values())) == 1
 
 
 def test_a_change_affects_only_the_matters_near_it():

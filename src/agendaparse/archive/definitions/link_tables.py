@@ -15,6 +15,9 @@ from agendaparse.archive.definitions.columns import (
     define_table,
 )
 
+RECURRING: Final = "title, recurring"
+"""The `matter_evidence` of a running matter, which one committee has again and again."""
+
 ITEMS: Final = define_record_table(
     "items",
     "One item of business at one meeting, combined from its agenda, minutes and reports. Its `id` is the `item_id`.",

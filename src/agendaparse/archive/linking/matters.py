@@ -1,7 +1,8 @@
 """Join the items of one council into matters: the same piece of business at several meetings.
 
 Items are joined by a decision or application number, or by titles that say the same within a few months. Titles that
-only share words are not enough, because a wrong timeline is worse than a short one.
+only share words are not enough, because a wrong timeline is worse than a short one. Whether two items are joined
+depends on those two alone, so more papers do not split a matter.
 """
 
 from __future__ import annotations
@@ -13,17 +14,16 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Final
 
 from agendaparse.archive.build.collect import Row
+from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.matching.titles import Terms, is_procedural, same_body, terms_of, words_only
 
 MAX_GAP: Final = dt.timedelta(days=183)  # between two items that only their titles join
-YEAR: Final = dt.timedelta(days=365)
-STANDING_MEETINGS = 3  # of one committee within a year, that have an item with the same title
 MIN_DICE = 0.75  # of the words of two titles, one of which has all the words of the other
 MIN_DICE_OF_LONG_TITLES = 0.85  # each of which has a word that the other lacks
 DISTINCTIVE_WORDS = 3  # of a title that two unrelated items are unlikely to share
@@ -37,12 +37,24 @@ _STAGE_WORDS = terms_of(
 )
 """Words for the stage that a matter has reached, and not for its subject."""
 _ROUTINE_WORDS = terms_of(
-    "account action annual application appointment business chair clerk corporate councillor county dashboard debate "
-    "director district executive finance financial forward general highway information leader limited list log matter "
-    "mayor member monitoring monthly motion notice officer payment performance plan planning police portfolio "
-    "programme q quarterly reference register risk term time tracker urgent verbal ward work"
+    "account action activity adjournment annual apology application appointment attended bank body borough business "
+    "chair cheque clerk cllr control corporate councillor county current dashboard debate determination development "
+    "director district executive expenditure finance financial forward general going highway income information "
+    "invoice issue leader limited list log management matter mayor meeting member monitoring monthly motion new next "
+    "notice officer ongoing other out outside outstanding parish payment performance permission plan planning police "
+    "portfolio programme q quarterly receipt received reconciliation reference register representative risk schedule "
+    "sub task term time town tracker urgent verbal ward work"
 )
 """A title with only these words is that of a standing item, unless it names a period."""
+_CASE_KINDS = terms_of("appeal application disposal hearing licence licensing license nomination order permit premises")
+_CASE_WORDS = _CASE_KINDS | _ROUTINE_WORDS | terms_of(
+    "act alcohol asset carriage certificate club community consent diversion driver enforcement event footpath funding "
+    "grant granted hackney hire land objection operator personal preservation private property refused regulation "
+    "renewal respect section site street taxi temporary trading traffic transfer tree under value variation vary "
+    "vehicle"
+)  # fmt: skip
+"""A title with a kind of case and only these words is a general heading. It does not say which case an item is."""
+_PLACE_WORDS = terms_of("arms avenue close drive farm hill hotel house inn land lane park road site square street way")
 _PERIODIC_WORDS = terms_of("monitoring performance monthly quarterly q scorecard dashboard")
 _STANDING_SUBJECTS = [terms_of(one) for one in ("work programme", "work plan", "workplan", "forward plan", "minutes")]
 _MONTH_WORDS = terms_of(" ".join(MONTHS))
@@ -61,6 +73,13 @@ class _Title:
         terms = terms_of(text)
         words = words_only(terms) - _MONTH_WORDS
         return cls(words - _STAGE_WORDS - terms_of(council), terms - words)
+
+    def may_be_case_of(self, other: _Title) -> bool:
+        """False if either is the title of a case, such as a licence, and they do not name the same one."""
+        if _CASE_KINDS.isdisjoint(self.words | other.words):
+            return True
+        own, others = self.words - _CASE_WORDS, other.words - _CASE_WORDS
+        return bool(own and others) and not _differ(own, others)
 
 
 @dataclass(eq=False)
@@ -97,9 +116,8 @@ class _Item:
 
 def find_matters(rows: Sequence[Row]) -> dict[str, tuple[str, str | None]]:
     """Return the `matter_id` and `matter_evidence` of the rows of `items` of one council, except standing items."""
-    items = sorted(map(_Item, rows), key=lambda item: (item.date, item.row["id"]))
-    standing = _standing(items)
-    items = [item for item in items if item not in standing]
+    items = [item for item in map(_Item, rows) if not item.is_routine]
+    items.sort(key=lambda item: (item.date, item.row["id"]))
     order = {item: index for index, item in enumerate(items)}
     first = {item: item for item in items}  # a disjoint-set forest, in which the earliest item is the root
     references = {item: item.row["reference"] for item in items}
@@ -111,9 +129,11 @@ def find_matters(rows: Sequence[Row]) -> dict[str, tuple[str, str | None]]:
             item = first[item]
         return item
 
-    for earlier, later, reason in (*_by_reference(items), *_by_title(items)):
+    for earlier, later, known in chain(_by_reference(items), _with_similar_titles(items)):
         head, other = sorted((root(earlier), root(later)), key=order.__getitem__)
-        if len({references[head], references[other]} - {None}) < 2:
+        if head is other or len({references[head], references[other]} - {None}) > 1:
+            continue
+        if reason := known or _title_evidence(earlier, later):
             first[other], references[head] = head, references[head] or references[other]
             evidence.setdefault(earlier, reason)
             evidence.setdefault(later, reason)
@@ -129,24 +149,19 @@ def affected_by(changed: Sequence[Row], rows: Sequence[Row]) -> list[Row]:
     if len(ids) * MIN_ITEMS_PER_CHANGE > len(rows):
         return list(rows)
     items = sorted(map(_Item, rows), key=lambda item: item.date)
-    sharing: dict[tuple[str, str | None], list[_Item]] = defaultdict(list)
-    for item in items:
-        sharing[_group_of(item)].append(item)
+    sharing: dict[str, list[_Item]] = defaultdict(list)
+    for item in (one for one in items if one.row["reference"]):
+        sharing[item.row["reference"]].append(item)
     reached = {item for item in items if item.row["id"] in ids}
     pending = [item for item in map(_Item, changed) if not item.is_routine]
     while pending:
         item = pending.pop()
-        same = (one for one in sharing[_group_of(item)] if item.row["reference"] or one.titles[0] == item.titles[0])
-        similar = (one for one in _around(item, items) if not item.words.isdisjoint(one.words) and _may_join(item, one))
-        found = {one for one in (*same, *similar) if not one.is_routine} - reached
+        near = (one for one in _around(item, items) if one not in reached and not item.words.isdisjoint(one.words))
+        similar = (one for one in near if not one.is_routine and _may_join(item, one))
+        found = {*sharing.get(item.row["reference"], ()), *similar} - reached
         reached |= found
         pending += found
     return [item.row for item in reached]
-
-
-def _group_of(item: _Item) -> tuple[str, str | None]:
-    """Items are related at any distance in time by a reference, or else by a title that recurs at their committee."""
-    return ("reference", item.row["reference"]) if item.row["reference"] else ("committee", item.row["committee"])
 
 
 def _may_join(one: _Item, other: _Item) -> bool:
@@ -165,19 +180,6 @@ def _matter_id(first: _Item) -> str:
     return hashlib.sha256(f"matter {first.row['id']}".encode()).hexdigest()[:ID_HASH_CHARS]
 
 
-def _standing(items: Sequence[_Item]) -> set[_Item]:
-    """The items that are on most agendas: by their title, or because their committee has them again and again."""
-    standing = {item for item in items if item.is_routine}
-    series: dict[tuple[str | None, _Title], list[_Item]] = defaultdict(list)
-    for item in (one for one in items if not one.row["reference"] and not one.is_routine):
-        series[item.row["committee"], item.titles[0]].append(item)
-    for same in series.values():
-        dates = sorted({item.date for item in same if not item.row["deferred"]})
-        if any(last - first < YEAR for first, last in zip(dates, dates[STANDING_MEETINGS - 1 :], strict=False)):
-            standing.update(same)
-    return standing
-
-
 def _by_reference(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
     groups: dict[str, list[_Item]] = defaultdict(list)
     for item in (one for one in items if one.row["reference"]):
@@ -185,8 +187,8 @@ def _by_reference(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
     return ((earlier, later, "reference") for same in groups.values() for earlier, later in pairwise(same))
 
 
-def _by_title(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
-    """Compare each item with those of the months around it that have one of its rarest words."""
+def _with_similar_titles(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, None]]:
+    """Pair each item with those of the months around it that have one of its rarest words."""
     with_word: dict[str, list[_Item]] = defaultdict(list)
     for item in (one for one in items if one.row["meeting_date"]):
         for word in item.words:
@@ -201,31 +203,38 @@ def _by_title(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
                     (other, item) if (other.date, other.row["id"]) < (item.date, item.row["id"]) else (item, other)
                 ] = None
     for earlier, later in sorted(pairs, key=lambda pair: (pair[1].date, pair[1].row["id"], pair[0].row["id"])):
-        if earlier.row["meeting"] != later.row["meeting"] and (reason := _title_evidence(earlier, later)):
-            yield earlier, later, reason
+        if earlier.row["meeting"] != later.row["meeting"]:
+            yield earlier, later, None
 
 
 def _title_evidence(earlier: _Item, later: _Item) -> str | None:
     """Why the titles of two items show that they are one matter; None if they do not."""
-    if _differ(earlier.titles[0].period, later.titles[0].period):
+    if _differ(earlier.titles[0].period, later.titles[0].period) or _name_different_places(earlier, later):
         return None
     pairs = [(a, b) for a in earlier.titles for b in later.titles if not _differ(a.period, b.period)]
+    pairs = [(a, b) for a, b in pairs if a.may_be_case_of(b)]
     # Without a report or a decision, the same title may be no more than the wording of the council's template.
     is_business = any(one.row["reports"] or one.row["decided"] for one in (earlier, later))
     if earlier.row["committee"] == later.row["committee"]:
         if earlier.row["deferred"] and any(_say_the_same(a, b) for a, b in pairs):
             return "title, deferred"
-        return (
-            "title"
-            if is_business and any(a == b and _is_distinctive(a) and not a.words & _PERIODIC_WORDS for a, b in pairs)
-            else None
-        )
+        is_discussed = is_business or earlier.row["minute"] or later.row["minute"]
+        recurs = any(a == b and not a.words <= _ROUTINE_WORDS and not a.words & _PERIODIC_WORDS for a, b in pairs)
+        return RECURRING if is_discussed and recurs else None
     if (earlier.refers_to(later) or later.refers_to(earlier)) and any(_contains(a, b) for a, b in pairs):
         return "title, referral"
     # Two service committees each have their own "Fees and Charges", but what goes to the cabinet is the same business.
     is_decided = any(terms_of(one.row["committee"]) & _DECIDING_BODIES for one in (earlier, later))
     same = (a for a, b in pairs if _say_the_same(a, b) and (len(a.words) > 1 or a.period & b.period))
     return "title" if is_business and any(is_decided or _is_distinctive(title) for title in same) else None
+
+
+def _name_different_places(one: _Item, other: _Item) -> bool:
+    """Whether each has a title with an address or a site that the other lacks, such as those of their reports."""
+    return all(
+        any(title.words & _PLACE_WORDS and title.words - _PLACE_WORDS - _CASE_WORDS - b.words for title in a.titles)
+        for a, b in ((one, other), (other, one))
+    ) and not any(a == b and a.words & _PLACE_WORDS for a in one.titles for b in other.titles)
 
 
 def _differ(a: Terms, b: Terms) -> bool:

@@ -217,7 +217,7 @@ class SearchIndex:
         since: dt.date | None = None,
         until: dt.date | None = None,
         kind: str | None = None,
-        limit: int = 20,
+        limit: float = 20,
         added: dt.datetime | None = None,
     ) -> SearchResults:
         """Search; see `Archive.search`. With `added`, search only the papers added at or after that time."""
@@ -236,7 +236,10 @@ class SearchIndex:
             packs = self._tables["files"].filter(pc.field("added") >= added).to_arrow("pack")["pack"].to_pylist()
             conditions.append(("pack in (select value from json_each(?))", json.dumps(packs)))
         matches = list(_without_repeats(self._ranked(conditions)))
-        return SearchResults(self._read_hits(matches[: max(0, limit)], terms), Counter(one.item for one in matches))
+        return SearchResults(
+            self._read_hits(matches[: int(max(0, min(limit, len(matches))))], terms),
+            Counter(one.item for one in matches),
+        )
 
     def _words_starting(self, prefix: str) -> list[str]:
         """The indexed words that start with a prefix. One that has an apostrophe gives phrases."""
@@ -389,6 +392,11 @@ def to_query(words: str, starting: Callable[[str], Iterable[str]] = lambda _: ()
     if unwanted:
         query = f"({query}) NOT ({' OR '.join(unwanted)})"
     return query, tuple(terms)
+
+
+def has_words(text: str | None, words: Iterable[str]) -> bool:
+    """Whether a text has all of `Hit.words`, in roughly any inflection."""
+    return all(_stem_pattern(word).search(text or "") for word in words)
 
 
 def _stem_pattern(word: str) -> regex.Pattern[str]:

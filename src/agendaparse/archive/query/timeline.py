@@ -1,26 +1,33 @@
-"""The timeline of a matter: its reports, recommendations, votes and decisions at each meeting."""
+"""The timeline of a matter or of a search: the reports, recommendations, votes and decisions at each meeting."""
 
 from __future__ import annotations
 
 import datetime as dt
-from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass
-from typing import TYPE_CHECKING, Any
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from itertools import islice
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
 from agendaparse.archive.query.results import NotebookDisplay
-from agendaparse.archive.query.search import Hit
+from agendaparse.archive.query.search import Hit, has_words
 from agendaparse.archive.query.tables import Tables
+from agendaparse.errors import UsageError
+from agendaparse.matching.titles import share_in, terms_of
 
 if TYPE_CHECKING:
     import pandas as pd
 
 Row = dict[str, Any]
+
+MAX_MENTIONS = 3  # of one item
+MIN_REPEATED_SHARE = 0.8  # of the words of a text that only repeats another
 
 _SIDES = {"ayes": "for", "noes": "against", "abstentions": "abstained"}
 
@@ -33,10 +40,14 @@ class TimelineEvent:
         date: Date of the meeting.
         committee: Body that met.
         item_id: The item at that meeting.
-        kind: `item` (its title), `report`, `recommendation`, `vote` (a motion that was put) or `decision`.
+        kind: `item` (its title), `report`, `recommendation`, `vote` (a motion that was put), `decision`, or
+            `mention` (the text around the words that were searched for).
         text: The title, or the wording as printed; None for a motion that is printed only by reference.
-        outcome: For a vote, the kind of motion, its outcome and the counts. For a decision, its kind.
+        outcome: For a vote, the kind of motion, its outcome and the counts. For a decision, its kind. For an item,
+            `cancelled` or `moved` if its meeting was not held.
         citation: The page.
+        matter_id: The matter of its item; None for a standing item.
+        council: Council of the meeting.
     """
 
     date: dt.date | None
@@ -46,23 +57,34 @@ class TimelineEvent:
     text: str | None
     outcome: str | None
     citation: Citation
+    matter_id: str | None = None
+    council: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Timeline(NotebookDisplay):
-    """One piece of business across meetings.
+    """One piece of business across meetings, or all items that match a search.
 
     Attributes:
-        matter_id: The matter. It is None for a standing item, whose timeline has only its own meeting.
-        council: The council.
-        title: The title of its first item.
+        matter_id: The matter, if all events have the same one. A standing item has none.
+        council: The council, if all events have the same one.
+        title: The title of its first item or, for several matters, the words that were searched for.
         events: Its steps, by date and then in the order of a meeting.
+        left_out: The number of matching texts that belong to no item, and so are not among the events.
     """
 
     matter_id: str | None
     council: str | None
     title: str | None
     events: tuple[TimelineEvent, ...]
+    left_out: int = 0
+
+    @property
+    def matter_numbers(self) -> dict[str, int]:
+        """A number from 1 for each `matter_id` that several of its items share, in order of date."""
+        counts = Counter(event.matter_id for event in self.events if event.kind == "item")
+        shared = (matter for matter, count in counts.items() if matter and count > 1)
+        return {matter: number for number, matter in enumerate(shared, 1)}
 
     def to_pandas(self) -> pd.DataFrame:
         """Return a data frame with one row for each event."""
@@ -71,31 +93,114 @@ class Timeline(NotebookDisplay):
         return pd.DataFrame([asdict(event) | {"citation": str(event.citation)} for event in self.events])
 
 
-def find_timeline(tables: Tables, subject: Hit | str) -> Timeline | None:
-    """Build the timeline of a hit, an item or a matter; see `Archive.timeline`."""
-    key = subject if isinstance(subject, str) else subject.item_id
+class _Step(NamedTuple):
+    kind: str
+    row: Row
+    text: str | None
+    outcome: str | None = None
+
+
+def find_timeline(tables: Tables, key: str | None) -> Timeline | None:
+    """Build the timeline of an item or a matter; see `Archive.timeline`."""
     items = tables["items"].filter((pc.field("id") == key) | (pc.field("matter_id") == key)).rows() if key else []
+    if items and (matter := items[0]["matter_id"]):
+        items = tables["items"].where(matter_id=matter).rows()
+    return _timeline(tables, items, {}) if items else None
+
+
+def timeline_of_hits(tables: Tables, words: str, hits: Sequence[Hit]) -> Timeline | None:
+    """Build the timeline of all items that have a hit, and of the other items of their matters.
+
+    An item of a running matter that only mentions the words does not bring in the rest of that matter.
+    """
+    by_item: dict[str | None, list[Hit]] = defaultdict(list)
+    for hit in hits:
+        by_item[hit.item_id].append(hit)
+    matching = tables["items"].filter(_is_in("id", by_item)).rows()
+    named = {item["matter_id"] for item in matching if _is_about(item, hits[0].words)}
+    related = tables["items"].filter(_is_in("matter_id", {item["matter_id"] for item in matching})).rows()
+    related = [item for item in related if item["matter_id"] in named or item["matter_evidence"] != RECURRING]
+    items = {item["id"]: item for item in (*matching, *related)}
     if not items:
         return None
-    if matter := items[0]["matter_id"]:
-        items = tables["items"].where(matter_id=matter).rows()
-    keys = pa.array([item["meeting_key"] for item in items], pa.string())
-    meetings = tables["all_meetings"].filter(pc.field("meeting_key").isin(keys)).rows("meeting_key", "time")
-    times = {row["meeting_key"]: row["time"] for row in meetings if row["time"]}
-    items.sort(key=lambda one: (one["meeting_date"] or dt.date.min, times.get(one["meeting_key"], ""), one["id"]))
+    found = _timeline(tables, list(items.values()), by_item)
+    title = found.title if found.matter_id or len(items) == 1 else words
+    return replace(found, title=title, left_out=sum(hit.item_id not in items for hit in hits))
+
+
+def check_linked(tables: Tables) -> None:
+    """Raise `UsageError` if an archive has minutes or agendas, but no items to make a timeline of."""
+    if not len(tables["items"]) and (len(tables["minutes"]) or len(tables["agenda_items"])):
+        raise UsageError(
+            "The archive is not linked yet, so it has no timelines.",
+            remedy="Run `agendaparse batch` on its papers again, with this archive as --out.",
+        )
+
+
+def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequence[Hit]]) -> Timeline:
+    meetings = tables["all_meetings"].filter(_is_in("meeting_key", {item["meeting_key"] for item in items}))
+    times = {row["meeting_key"]: row["time"] for row in meetings.rows("meeting_key", "time") if row["time"]}
+    items.sort(key=lambda one: _item_order(one, times.get(one["meeting_key"], "")))
     records = _records_of(tables, [one for item in items for one in (item["id"], item["taken_with"]) if one])
-    steps = [(item, *step) for item in items for step in _steps(item, records)]
-    files = cited_files(tables.catalogue, {row["pack"] for _, _, row, _, _ in steps})
-    events = (
-        TimelineEvent(item["meeting_date"], item["committee"], item["id"], kind, text, outcome, citation(row, files))
-        for item, kind, row, text, outcome in steps
-    )
-    return Timeline(matter, items[0]["council"], items[0]["title"], tuple(events))
+    steps = [
+        (item, step) for item in items for step in _with_hits(item, [*_steps(item, records)], hits.get(item["id"], ()))
+    ]
+    files = cited_files(tables.catalogue, {step.row["pack"] for _, step in steps})
+    events = tuple(
+        TimelineEvent(
+            item["meeting_date"], item["committee"], item["id"], step.kind, step.text, step.outcome,
+            citation(step.row, files), item["matter_id"], item["council"],
+        )
+        for item, step in steps
+    )  # fmt: skip
+    matters, councils = ({item[name] for item in items} for name in ("matter_id", "council"))
+    matter, council = (values.pop() if len(values) == 1 else None for values in (matters, councils))
+    return Timeline(matter, council, items[0]["title"], events)
+
+
+def _item_order(item: Row, time: str) -> tuple[dt.date, str, str, int, str]:
+    return item["meeting_date"] or dt.date.min, time, item["meeting"] or "", item["position"] or 0, item["id"]
+
+
+def _is_in(column: str, values: Collection[str | None]) -> pc.Expression:
+    return pc.field(column).isin(pa.array([value for value in values if value], pa.string()))
+
+
+def _is_about(item: Row, words: Sequence[str]) -> bool:
+    return any(has_words(title, words) for title in (item["title"], *(item["other_titles"] or ())))
+
+
+def _with_hits(item: Row, steps: list[_Step], hits: Sequence[Hit]) -> list[_Step]:
+    """Add the best hits of an item as mentions, unless its title and its steps already show why it is listed.
+
+    A standing item, such as the clerk's report, covers many subjects. So it keeps only the steps that match.
+    """
+    heading, *rest = steps
+    if not hits:
+        return steps
+    is_about = _is_about(item, hits[0].words)
+    if is_about and rest:
+        return steps
+    if not item["matter_id"]:
+        rest = [step for step in rest if step.text and any(step.text in hit.text for hit in hits)]
+    mentions = list(islice(_new_texts(hits, (heading, *rest)), 1 if is_about else MAX_MENTIONS))
+    mentions.sort(key=lambda hit: (hit.citation.pack, hit.citation.page or 0))
+    return [heading, *(_Step("mention", asdict(hit.citation), hit.snippet) for hit in mentions), *rest]
+
+
+def _new_texts(hits: Sequence[Hit], steps: Sequence[_Step]) -> Iterator[Hit]:
+    """The hits that repeat no step and no earlier hit. The longest text with the words comes first."""
+    shown = [terms_of(step.text) for step in steps]
+    with_words = [hit for hit in hits if hit.text != hit.title and has_words(hit.text, hit.words)]
+    for hit in sorted(with_words or hits, key=lambda hit: -len(hit.text)):
+        if all(share_in(terms_of(hit.text), terms) < MIN_REPEATED_SHARE for terms in shown):
+            shown.append(terms_of(hit.text))
+            yield hit
 
 
 def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], list[Row]]:
     """The rows of some items, by table and `item_id`."""
-    wanted = pc.field("item_id").isin(pa.array(items, pa.string()))
+    wanted = _is_in("item_id", items)
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
     rows["decisions"] = combine_decisions(
         rows, cited_files(tables.catalogue, {row["pack"] for row in rows["minutes"]})
@@ -109,11 +214,9 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
     return records
 
 
-def _steps(
-    item: Row, records: Mapping[tuple[str, str], list[Row]]
-) -> Iterator[tuple[str, Row, str | None, str | None]]:
-    """The kind, the row, the text and the outcome of each step at one meeting."""
-    yield "item", item, item["title"], None
+def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[_Step]:
+    """The steps of an item at its meeting."""
+    yield _Step("item", item, item["title"], item.get("not_held"))
     recommendations = records["recommendations", item["id"]]
     # An appendix in the form of a report is not a step, but a report that recommends nothing may be the only one.
     reports = [row for row in records["reports", item["id"]] if row["written_for"] or row["report_date"]]
@@ -122,17 +225,17 @@ def _steps(
         if row not in reports and any(one["report"] == row["id"] for one in recommendations)
     ]  # fmt: skip
     for report in sorted(reports or records["reports", item["id"]][:1], key=_report_order):
-        yield "report", report, report["title"], None
+        yield _Step("report", report, report["title"])
         yield from (
-            ("recommendation", one, one["text"], None) for one in recommendations if one["report"] == report["id"]
+            _Step("recommendation", one, one["text"]) for one in recommendations if one["report"] == report["id"]
         )
     minuted = item["taken_with"] or item["id"]
     for motion in records["motions", minuted]:
         if motion["outcome"] or motion["vote"]:
-            yield "vote", motion["vote"] or motion, motion["text"], _result(motion)
+            yield _Step("vote", motion["vote"] or motion, motion["text"], _result(motion))
     for decision in records["decisions", minuted]:
         if decision["kind"] != "procedural":
-            yield "decision", decision, decision["text"], decision["kind"]
+            yield _Step("decision", decision, decision["text"], decision["kind"])
 
 
 def _report_order(report: Row) -> tuple[dt.date, str]:
