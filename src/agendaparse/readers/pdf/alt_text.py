@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Box, Image, Page, Shape, Tag
+from agendaparse.grammar.text import normalise
 from agendaparse.readers.pdf.icons import is_icon_sized
 
 
@@ -21,7 +22,7 @@ def attach_alt_texts(pages: Iterable[Page], tags: Sequence[Tag]) -> None:
             mcids.setdefault(number, set()).add(mcid)
         for number, on_page in mcids.items():
             if number in by_number:
-                _attach(by_number[number], on_page, figure.alt or "")
+                _attach(by_number[number], on_page, normalise(figure.alt or ""))
     for page in by_number.values():
         if page.images:
             page.shapes.extend(_icons(page))
@@ -31,7 +32,7 @@ def _with_alt_text(children: Iterable[Tag | tuple[int, int]], found: list[Tag]) 
     """Append every element that has an alternative text to `found`. Word also gives them to shapes and formulas."""
     for child in children:
         if type(child) is Tag:
-            if child.alt and child.alt.strip():
+            if child.alt and normalise(child.alt):
                 found.append(child)
             _with_alt_text(child.children, found)
     return found

@@ -13,6 +13,7 @@ import pypdfium2.raw as c
 
 from agendaparse.document import OutlineEntry
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import normalise
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.links import page_of
 
@@ -36,7 +37,7 @@ def read_outline(document: c.FPDF_DOCUMENT) -> list[OutlineEntry]:
         seen.add(address)
         page = page_of(document, c.FPDFBookmark_GetDest(document, bookmark), c.FPDFBookmark_GetAction(bookmark))
         title = _ESCAPED.sub(" ", _utf16(partial(c.FPDFBookmark_GetTitle, bookmark)))
-        entries.append(OutlineEntry(" ".join(title.split()), level, page))
+        entries.append(OutlineEntry(normalise(title), level, page))
         stack.append((c.FPDFBookmark_GetNextSibling(document, bookmark), level))
         if level < MAX_DEPTH:
             stack.append((c.FPDFBookmark_GetFirstChild(document, bookmark), level + 1))
@@ -45,16 +46,16 @@ def read_outline(document: c.FPDF_DOCUMENT) -> list[OutlineEntry]:
 
 def page_label(document: c.FPDF_DOCUMENT, index: int) -> str | None:
     """The label that a viewer shows for the page at `index` (from 0), or None."""
-    return _utf16(partial(c.FPDF_GetPageLabel, document, index)) or None
+    return normalise(_utf16(partial(c.FPDF_GetPageLabel, document, index))) or None
 
 
 def read_properties(document: c.FPDF_DOCUMENT, structure: pikepdf.Pdf | None) -> dict[str, str]:
     """The document information: the standard keys as PDFium decodes them, and any others from pikepdf."""
     standard = {key: _utf16(partial(c.FPDF_GetMetaText, document, key.encode("ascii"))) for key in _PROPERTIES}
-    found = {key: " ".join(text.split()) for key, text in standard.items() if text.strip()}
+    found = {key: text for key, value in standard.items() if (text := normalise(value))}
     with suppress(*STRUCTURE_ERRORS):  # if the dictionary is damaged, keep what PDFium found
         for key, value in structure.docinfo.items() if structure is not None else ():
-            if isinstance(value, pikepdf.String) and (text := " ".join(str(value).split())):
+            if isinstance(value, pikepdf.String) and (text := normalise(str(value))):
                 found.setdefault(str(key).removeprefix("/"), text)
     return found
 
@@ -62,7 +63,7 @@ def read_properties(document: c.FPDF_DOCUMENT, structure: pikepdf.Pdf | None) ->
 def read_language(structure: pikepdf.Pdf | None) -> str | None:
     """The natural language that the file declares, such as "en-GB"."""
     language = structure.Root.get("/Lang") if structure is not None else None
-    return (str(language).strip() or None) if isinstance(language, pikepdf.String) else None
+    return (normalise(str(language)) or None) if isinstance(language, pikepdf.String) else None
 
 
 def _utf16(call: Callable[[Any, int], int]) -> str:
