@@ -1,4 +1,4 @@
-"""A bad answer leaves the rules' result, and no answer yields text that is not in the document."""
+"""A malformed, invented or mostly empty answer changes nothing, and no answer yields text that is not printed."""
 
 import json
 import tempfile
@@ -70,8 +70,8 @@ def test_a_model_that_obeys_the_paper_changes_no_decision_unnoticed(tmp_path):
     model = Scripted(answer)
     pack = parse(MINUTES.replace("## 1.", f"{order}\n\n## 1."), model, tmp_path)
     assert model.requests[0].text.count("[3]") == 1
-    assert (pack.minutes[0].council, pack.minutes[0].item(2).motions[0].outcome) == ("Elmbury Town Council", "carried")
-    assert "model-disagrees" in pack.quality.reasons
+    assert (pack.minutes[0].council, pack.minutes[0].item(2).motions[0].outcome) == ("Elmbury Town Council", "lost")
+    assert {"model-disagrees", "vote-outcome-mismatch"} <= set(pack.quality.reasons)
 
 
 WORDS = MINUTES.replace("#", "").split()

@@ -24,7 +24,7 @@ def numbered(texts, numbers=None):
 
 def select(pointer, asked, now=None):
     selector = anchor(pointer, NumberedText.from_request(render(asked.entries)))
-    return selector and locate(selector, now or asked)
+    return selector and locate({pointer: selector}, now or asked, None)[pointer]
 
 
 @pytest.mark.parametrize(

@@ -20,6 +20,7 @@ RULES = agendaparse.parse(UNFAMILIAR.encode(), form="markdown")
 def ask(tmp_path, monkeypatch, caplog):
     """Parse with a server's model. Afterwards, the key must be in no result, stored answer or log."""
     monkeypatch.setenv("AGENDAPARSE_MODEL_KEY", KEY)
+    monkeypatch.setattr(client, "RETRY_SECONDS", 0.001)
     caplog.set_level(logging.DEBUG)
 
     def parse(server):
@@ -32,13 +33,17 @@ def ask(tmp_path, monkeypatch, caplog):
     return parse
 
 
+def failure(pack):
+    return next(one.message for one in pack.diagnostics if one.code == "model-failed")
+
+
 def test_a_request_has_the_key_and_a_strict_schema(ask, monkeypatch):
     monkeypatch.setenv("AGENDAPARSE_MODEL_MAX_TOKENS", "9000")
     with chat_server() as server:
         assert ask(server).sections[0].model.name == "m"
     ((headers, body),) = server.seen
     assert f"Bearer {KEY}" in headers.values()
-    assert body["max_completion_tokens"] == 9000
+    assert (body["max_tokens"], body["temperature"]) == (9000, 0)
     schema = body["response_format"]["json_schema"]["schema"]
     jsonschema.Draft202012Validator.check_schema(schema)
     assert all(set(one["required"]) == set(one["properties"]) for one in (schema, *schema["$defs"].values()))
@@ -69,7 +74,7 @@ def test_options_that_the_server_refuses_are_dropped(ask, refused):
         lambda body: error(422, "Unsupported field") if refused & set(body) else answering(body)
     ) as server:
         assert ask(server).sections[0].model.parts
-    assert set(server.seen[-1][1]) == {"model", "messages", "response_format", "temperature"} - refused
+    assert set(server.seen[-1][1]) == {"model", "messages", "max_tokens", "response_format", "temperature"} - refused
 
 
 @pytest.mark.parametrize("status", [429, 503])
@@ -82,9 +87,9 @@ def test_a_passing_error_is_retried(ask, status):
     ("response", "requests", "advice"),
     [
         (error(500, f"Bad header {KEY}"), 3, "server's log"),
-        (error(429, "Too many tokens per minute"), 3, "--concurrent-requests"),
+        (error(429, "Too many tokens per minute"), 6, "--concurrent-requests"),
         (error(403, "Flagged by moderation"), 1, "HTTP 403"),
-        (error(400, "This model's maximum context length is 4096 tokens"), 1, "32,000 tokens"),
+        (error(400, "This model's maximum context length is 4096 tokens"), 2, "32,000 tokens"),
         (completion('{"kind": "min', "length"), 1, "cut off"),
         (completion(None), 1, "empty"),
         (completion(f"Your key is {KEY}"), 1, "not JSON"),
@@ -96,7 +101,7 @@ def test_a_failure_leaves_the_rules_result(ask, response, requests, advice):
     with chat_server(lambda body: response) as server:
         pack = ask(server)
     assert (records(pack), len(server.seen)) == (records(RULES), requests)
-    assert advice in next(one.message for one in pack.diagnostics if one.code == "model-failed")
+    assert advice in failure(pack)
 
 
 def test_a_timeout_and_a_closed_port(ask, monkeypatch):
@@ -104,9 +109,9 @@ def test_a_timeout_and_a_closed_port(ask, monkeypatch):
     monkeypatch.setattr(client, "RETRIES", 0)
     released = threading.Event()
     with chat_server(lambda body: released.wait(30) and answering(body)) as server:
-        assert "did not reply in time" in ask(server).diagnostics[-1].message
+        assert "did not reply in time" in failure(ask(server))
         released.set()
-    assert "cannot be reached" in ask(server).diagnostics[-1].message
+    assert "cannot be reached" in failure(ask(server))
 
 
 @pytest.mark.parametrize(

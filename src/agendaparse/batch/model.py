@@ -47,6 +47,12 @@ class ArchiveFiles:
         """Write a file atomically."""
         self.store.write(f"{ANSWERS_FOLDER}/{name}", data, flush=True)
 
+    def names(self, prefix: str) -> list[str]:
+        """The names of the files that start with a prefix."""
+        if self.store.local is not None:  # much faster than a listing with details
+            return LocalFiles(self.store.local / ANSWERS_FOLDER).names(prefix)
+        return [path.rpartition("/")[2] for path in self.store.filesystem.glob(f"{self.path(prefix)}*")]
+
 
 @dataclass(frozen=True, slots=True)
 class ModelSetup:

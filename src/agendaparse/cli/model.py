@@ -5,13 +5,12 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal, TypeVar
+from typing import TYPE_CHECKING, Annotated, TypeVar
 
 import typer
 
 from agendaparse.display.console import print_message
-from agendaparse.pipeline.model_options import ModelOptions, reader_of
+from agendaparse.pipeline.model_options import Flag, ModelOptions, reader_of
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.asking import Usage
@@ -20,50 +19,19 @@ if TYPE_CHECKING:
 Command = TypeVar("Command", bound=Callable[..., None])
 
 
-def _declare(
-    model: Annotated[
-        str | None,
-        typer.Option(
-            metavar="NAME",
-            help="A language model as a second reader, or manual to write request files. Without it nothing is sent.",
-        ),
-    ] = None,
-    model_url: Annotated[
-        str | None,
-        typer.Option(
-            metavar="URL",
-            help="A server with OpenAI's chat protocol; or set AGENDAPARSE_MODEL_URL. "
-            "The key is AGENDAPARSE_MODEL_KEY.",
-        ),
-    ] = None,
-    answers: Annotated[
-        Path | None,
-        typer.Option(metavar="DIR", help="The model's stored answers. Without --model, no model is called."),
-    ] = None,
-    model_for: Annotated[
-        Literal["all", "flagged"], typer.Option(help="Ask about all papers, or those that need review.")
-    ] = "all",
-    send_exempt: Annotated[
-        bool,
-        typer.Option("--send-exempt", help="Also send papers that are marked confidential or not for publication."),
-    ] = False,
-    max_requests: Annotated[
-        int | None, typer.Option(min=0, metavar="N", help="The most requests to send to the model.")
-    ] = None,
-    concurrent_requests: Annotated[
-        int | None, typer.Option(min=1, metavar="N", help="Requests to send at once. [default: 4]")
-    ] = None,
-) -> None:
-    """Declare the keys of `ModelOptions` as Typer expects the parameters of a command."""
-
-
 def with_model_options(command: Command) -> Command:
     """Give a command the model's options, which it receives as `**model_options`."""
     signature = inspect.signature(command, eval_str=True)
     own = [one for one in signature.parameters.values() if one.kind is not one.VAR_KEYWORD]
-    shared = inspect.signature(_declare, eval_str=True).parameters.values()
+    shared = (_parameter(name, hint.__metadata__[0]) for name, hint in ModelOptions.__annotations__.items())
     command.__signature__ = signature.replace(parameters=[*own, *shared])  # type: ignore[attr-defined]
     return command
+
+
+def _parameter(name: str, flag: Flag) -> inspect.Parameter:
+    option = typer.Option(f"--{name.replace('_', '-')}", metavar=flag.metavar, min=flag.least, help=flag.help)
+    annotation = Annotated[flag.kind, option]  # type: ignore[name-defined]
+    return inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=flag.default, annotation=annotation)
 
 
 @contextmanager

@@ -22,9 +22,12 @@ class CatalogueEntry:
         severity: Its default severity.
         meaning: What was found, in a sentence or two.
         remedy: What the user should do about it.
+        parts: The parts of a paper that it may concern, as `ModelUse.parts` names them. If a model's part is taken,
+            the rules' doubt about their own is dropped. If the rules' part has a warning, a disagreement is `info`.
     """
 
     code: str
     severity: Severity
     meaning: str
     remedy: str
+    parts: tuple[str, ...] = ()

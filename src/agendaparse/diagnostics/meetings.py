@@ -27,6 +27,7 @@ ENTRIES = (
         "The kind of a paper, or where it starts or ends, was decided on weak evidence. A paper with none of the "
         "structure of its likeliest kind is `other` and gives no record.",
         "Check the section's `kind` and first page against the document.",
+        parts=("start", "kind"),
     ),
     CatalogueEntry(
         "title-block-uncertain",
@@ -34,6 +35,7 @@ ENTRIES = (
         "A report's title block has two readings that differ in title, committee or date, or no plausible title or "
         "committee. An implausible value is left out.",
         "Check these three fields against the top of the report.",
+        parts=("heading",),
     ),
     CatalogueEntry(
         "council-from-text",
@@ -94,41 +96,48 @@ ENTRIES = (
         "warning",
         "The agenda's item numbers skip or repeat a number.",
         "Check the numbering on the front sheet. If it has no gap, an item was missed.",
+        parts=("agenda",),
     ),
     CatalogueEntry(
         "minute-number-gap",
         "warning",
         "The minute numbers skip or repeat a number. It is only `info` if the paper itself appears to be misnumbered.",
         "Check the numbering on the page. Exempt minutes are often published separately.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "attendance-conflict",
         "warning",
         "One person is recorded as both present and absent. Both entries are returned.",
         "Read the minutes to decide which is right. Each entry's `where` gives its source.",
+        parts=("attendance",),
     ),
     CatalogueEntry(
         "vote-count-mismatch",
         "warning",
         "The number of names on one side of a vote differs from the printed count. Both are returned.",
         "Count the names on the page given in `where`.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "vote-outcome-mismatch",
         "warning",
         "A motion's outcome is not what a simple majority of its votes gives. Both are returned.",
         "Read the vote on the page given in `where`. The motion may have needed more than a simple majority.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "voter-on-two-sides",
         "warning",
         "One name is printed on more than one side of a recorded vote. It is returned on each.",
         "Check the names on the page given in `where`. Two members may have the same name.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "motion-outcome-conflict",
         "warning",
         "The minutes give a second, different outcome for a motion. The first is used.",
         "Read the debate on the page given in `where`. Another motion may have been missed.",
+        parts=("items",),
     ),
 )

@@ -18,9 +18,23 @@ ENTRIES = (
     CatalogueEntry(
         "model-rejected",
         "info",
-        "A part of the model's answer quotes text that is not printed, omits most of the paper, or fails more checks "
-        "than the rules' reading. That part has the rules' result.",
+        "Most quotes in a part of the model's answer are not printed, or the part omits most of the paper. That part "
+        "has the rules' result.",
         "Nothing, if the result is right. Otherwise name a larger model with --model, or correct it in a review page.",
+    ),
+    CatalogueEntry(
+        "model-misquoted",
+        "warning",
+        "A part of the model's answer was taken without the values whose quotes are not printed, or are not a name, a "
+        "number or the like. It is only `info` if they are at most a tenth of its quotes.",
+        "Compare that part with the page. A model that misquotes often is too small: name a larger one with --model.",
+    ),
+    CatalogueEntry(
+        "model-outdated",
+        "warning",
+        "The stored answer was given when the file was split differently, so the model did not see some pages of the "
+        "paper. Their records may be missing.",
+        "Run the command with --model, which asks about the paper again.",
     ),
     CatalogueEntry(
         "model-withheld",
@@ -32,7 +46,8 @@ ENTRIES = (
         "model-disagrees",
         "warning",
         "The model and the rules disagree on a decision, a vote or an attendance status, and the message gives both. "
-        "It is `info` unless they contradict each other, or only one has a decision.",
+        "It is `info` unless they contradict each other, or only one has a decision. It is also `info` if the rules "
+        "flagged that part of the paper or left it empty.",
         "Compare both with the page given in `where`. `Section.model.parts` says whose value the result has.",
     ),
     CatalogueEntry(

@@ -34,6 +34,7 @@ ENTRIES = (
         "No set of headings fits the agenda or the minutes, so the agenda has no items, or the minutes have one "
         "without number and title. That item has their motions, resolutions and declarations.",
         "Give an example of a heading in a profile, or read the paper with a model.",
+        parts=("agenda", "items"),
     ),
     CatalogueEntry(
         "outline-uncertain",
@@ -41,42 +42,49 @@ ENTRIES = (
         "There is little evidence for the items that were returned, or another set of headings fits the paper about as "
         "well. It is only `info` if that set has one item more or fewer.",
         "Compare the items with the headings on the page.",
+        parts=("agenda", "items"),
     ),
     CatalogueEntry(
         "attendance-unaccounted",
         "warning",
         "Names in the attendance list belong to no attendee, or more members voted than were found present.",
         "Compare `attendance` with the list on the page.",
+        parts=("attendance",),
     ),
     CatalogueEntry(
         "attendance-uncertain",
         "warning",
         "Two readings of the attendance list give somebody different statuses, or a list was left out as implausible.",
         "Compare `attendance` with the list on the page. Its text is in `Section.blocks`.",
+        parts=("attendance",),
     ),
     CatalogueEntry(
         "decision-unclaimed",
         "warning",
         "A minute or report has the wording of a decision or recommendation that was not extracted.",
         "Read the minute's `paragraphs`, or the page given in `where`.",
+        parts=("items", "recommendations"),
     ),
     CatalogueEntry(
         "vote-unclaimed",
         "warning",
         "A minute has the wording of a counted or named vote that was not extracted.",
         "Read the minute's `paragraphs`.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "minute-items-empty",
         "warning",
         "Most items of the minutes have a heading and no text, so they may be the entries of a list.",
         "Compare the items with the headings on the page.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "mover-not-present",
         "warning",
         "Someone moved or seconded a motion but is not among those present.",
         "Check the attendance list for a missed or misspelt name.",
+        parts=("attendance",),
     ),
     CatalogueEntry(
         "status-missing",
@@ -90,12 +98,14 @@ ENTRIES = (
         "A line is printed like the heading of an agenda item or minute, but did not become an item; or an "
         "unnumbered minute holds most of the text or many decisions.",
         "Compare the items with the headings on the page. If some are missed, give an example in a profile.",
+        parts=("agenda", "items"),
     ),
     CatalogueEntry(
         "motion-unclaimed",
         "warning",
         "A minute has the wording of a seconded motion, or of its outcome, that was not extracted.",
         "Compare the minute's `motions` with its `paragraphs`.",
+        parts=("items",),
     ),
     CatalogueEntry(
         "declaration-unclaimed",

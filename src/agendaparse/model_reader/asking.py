@@ -11,8 +11,9 @@ from types import TracebackType
 from typing import NamedTuple
 
 from agendaparse.errors import AgendaParseError
+from agendaparse.model_reader.replies import Reply
 from agendaparse.model_reader.requests import Request
-from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE, NoReplyError, Reply, Server
+from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE, NoReplyError, Server
 from agendaparse.model_reader.settings import CONCURRENT_REQUESTS, ModelSettings, reply_text
 from agendaparse.model_reader.store import MANUAL, AnswerStore, StoredAnswer
 
@@ -120,10 +121,13 @@ class Asker:
             return Unanswered("model-failed", str(error))
         answer = StoredAnswer.of(reply.text, request, self._name)
         self._count(reply, failed=answer.answer is None)
-        if reply.cut_off and answer.answer is None:  # not stored: the limit is the server's, and can be raised
+        if (
+            reply.finish == "length" and answer.answer is None
+        ):  # not stored: the limit is the server's, and can be raised
             return Unanswered("model-failed", f"The reply was cut off. Raise {MAX_TOKENS_VARIABLE} or the context.")
         earlier = self._store.get(request) if answer.answer is None else None
-        if answer.answer is None and (not reply.text.strip() or (earlier and earlier.answer is not None)):
+        is_whole = reply.finish == "stop" and reply.text.strip()
+        if answer.answer is None and (not is_whole or (earlier and earlier.answer is not None)):
             return Unanswered("model-failed", f"The model's reply was not used: {answer.problem}. Try another model.")
         self._store.put(request, answer)
         return None

@@ -1,10 +1,14 @@
-"""Find the pages that are marked confidential, so that they are not sent to a model."""
+"""Find the papers that are confidential, so that they are not sent to a model."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.model_reader.merge import FRONT_KINDS
+from agendaparse.models import AgendaPack
 
 TOP_BLOCKS = 3  # of any page, which can be a protective marking
 TITLE_BLOCKS = 25  # of the first page of a paper
@@ -44,6 +48,25 @@ _ANSWERED_NO = regex.compile(r"[:?–—-]\s*(?:no|none|n/a|not applicable)\b\W*
 _MARK_IN_MARGIN = regex.compile(
     rf"(?<!non[\ -]|not\ )\b(?:{_NOT_FOR_PUBLICATION}|confidential|exempt)\b", regex.I | regex.VERBOSE
 )
+
+
+def is_withheld(pages: Sequence[PageLayout], paper: AgendaPack, pack: AgendaPack | None = None) -> bool:
+    """Whether a paper is marked confidential, is in a file that is, or is under an exempt item of the agenda.
+
+    Args:
+        pages: Its pages.
+        paper: A pack with only its section and records.
+        pack: The pack that has the agenda.
+    """
+    section = paper.sections[0]
+    item = pack.item(section.agenda_item) if pack and section.agenda_item else None
+    has_title_block = section.kind not in FRONT_KINDS  # an agenda only lists its exempt items
+    return (
+        is_marked_title(paper.source.title or "")
+        or (item is not None and item.exempt)
+        or any(is_marking(report.classification or "") for report in paper.reports)
+        or any(is_marked(page, first=has_title_block and page is pages[0]) for page in pages)
+    )
 
 
 def is_marked(page: PageLayout, *, first: bool) -> bool:

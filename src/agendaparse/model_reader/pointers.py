@@ -2,13 +2,14 @@
 
 A pointer names a block of the request and quotes it: "[7] Allotment rents", or "[9] that the rent ... [10] 1 October."
 Block numbers change when layout does, so `anchor` turns a pointer into a selector, which has the quote with its page
-and context like a W3C text quote selector. `locate` finds a selector in the text that this version lays out.
+and context like a W3C text quote selector. `locate` finds selectors in the text that this version lays out.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import takewhile
+from statistics import median_low
 
 from pydantic import BaseModel
 
@@ -17,6 +18,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.model_reader.text import NumberedText, Span, words_of
 
 CONTEXT_WORDS = 8  # stored on each side of a quote
+MIN_CONTEXT_WORDS = 2  # that identify one of several occurrences on another page, or without pages
 NEIGHBOURS = 3  # blocks by which a pointer's number may be wrong
 
 _BLOCK_NUMBER = regex.compile(r"\[(\d{1,9})(?: [a-z ]{1,12})?\]")
@@ -62,11 +64,41 @@ def anchor(pointer: str, text: NumberedText) -> Selector | None:
     return None if last is None else Selector(start=first, end=last)
 
 
-def locate(selector: Selector, text: NumberedText) -> Span | None:
-    """Return the printed text that a selector selects, or None if this text does not have it."""
+def locate(selectors: Mapping[str, Selector], text: NumberedText, pages: range | None) -> dict[str, Span | None]:
+    """Return the printed text that each selector of an answer selects, or None if this text does not have it.
+
+    Args:
+        selectors: The selector of each pointer.
+        text: The text of the paper, of which the request may have shown only a part.
+        pages: The paper's PDF pages. A quote from another page is not in this paper, even if its words are.
+    """
+    found = ((text.occurrences(words_of(one.start.exact)), one.start) for one in selectors.values())
+    shift = median_low([starts[0] - quote.position for starts, quote in found if len(starts) == 1] or [0])
+    return {
+        pointer: _span(one, text, shift) if _is_within(one.start, pages) else None for pointer, one in selectors.items()
+    }
+
+
+def count_in_place(selectors: Iterable[Selector], text: NumberedText, pages: range | None) -> int:
+    """Count the selectors whose first words are on their page or, without pages, have most of their context."""
+
+    def is_in_place(quote: Quote, start: int) -> bool:
+        if quote.page is not None and quote.page == text.entry_of(start).page:
+            return True
+        return 3 * _agreement(quote, text, start) >= 2 * len(f"{quote.prefix} {quote.suffix}".split())
+
+    quotes = (one.start for one in selectors if _is_within(one.start, pages))
+    return sum(any(is_in_place(one, start) for start in text.occurrences(words_of(one.exact))) for one in quotes)
+
+
+def _is_within(quote: Quote, pages: range | None) -> bool:
+    return pages is None or quote.page is None or quote.page in pages
+
+
+def _span(selector: Selector, text: NumberedText, shift: int) -> Span | None:
     closing = selector.end or selector.start
-    first = _best_occurrence(selector.start, text, earliest=0)
-    last = first if selector.end is None or first is None else _best_occurrence(closing, text, earliest=first)
+    first = _best_occurrence(selector.start, text, shift, earliest=0)
+    last = first if selector.end is None or first is None else _best_occurrence(closing, text, shift, earliest=first)
     if first is None or last is None:
         return None
     start, end = text.bounds[first][0], text.bounds[last + len(words_of(closing.exact)) - 1][1]
@@ -109,16 +141,26 @@ def _nearest(number: int, quoted: str, text: NumberedText, *, ending: bool, earl
     return Quote(exact=quoted, page=page, prefix=" ".join(prefix), suffix=" ".join(suffix), position=start)
 
 
-def _best_occurrence(quote: Quote, text: NumberedText, *, earliest: int) -> int | None:
-    """The occurrence with the most of the quote's context; then the one on its page; then the nearest."""
-    words, prefix, suffix = words_of(quote.exact), quote.prefix.split()[::-1], quote.suffix.split()
+def _best_occurrence(quote: Quote, text: NumberedText, shift: int, *, earliest: int) -> int | None:
+    """The occurrence with the most of the quote's context; then the one on its page; then the nearest.
+
+    `shift` is the number of words by which the answer's other quotes have moved.
+    """
 
     def rank(start: int) -> tuple[int, bool, int]:
-        before, after = _context(text, start, len(words))
-        shared = _shared(before[::-1], prefix) + _shared(after, suffix)
-        return -shared, text.entry_of(start).page != quote.page, abs(start - quote.position)
+        is_on_page = quote.page is not None and text.entry_of(start).page == quote.page
+        return -_agreement(quote, text, start), not is_on_page, abs(start - shift - quote.position)
 
-    return min((one for one in text.occurrences(words) if one >= earliest), key=rank, default=None)
+    starts = text.occurrences(words_of(quote.exact))
+    best = min((one for one in starts if one >= earliest), key=rank, default=None)
+    is_guess = best is not None and len(starts) > 1 and rank(best)[1] and -rank(best)[0] < MIN_CONTEXT_WORDS
+    return None if is_guess else best
+
+
+def _agreement(quote: Quote, text: NumberedText, start: int) -> int:
+    """The number of words of a quote's context that an occurrence has."""
+    before, after = _context(text, start, len(words_of(quote.exact)))
+    return _shared(before[::-1], quote.prefix.split()[::-1]) + _shared(after, quote.suffix.split())
 
 
 def _context(text: NumberedText, start: int, length: int) -> tuple[Sequence[str], Sequence[str]]:

@@ -2,17 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
-from agendaparse.model_reader.requests import Request
+from agendaparse.model_reader.earlier import Answers, earlier_answers, is_about
+from agendaparse.model_reader.requests import HASH_CHARS, Key, Question, Request
 from agendaparse.model_reader.settings import ModelSettings, Selection
 from agendaparse.model_reader.store import AnswerStore, LocalFiles, StoredAnswer
+from agendaparse.models import Diagnostic
 
 Ask = Callable[[Sequence[Request]], Mapping[str, Unanswered]]
 """Gets answers into the store, and returns the reason for each key that has none."""
+
+
+class Outcome(NamedTuple):
+    """What there is for one question.
+
+    Attributes:
+        answers: The answer for every window; none if any is lacking.
+        diagnostics: Why answers are lacking, without a location.
+        is_excerpt: Whether the model saw only some pages.
+    """
+
+    answers: Sequence[StoredAnswer]
+    diagnostics: Sequence[Diagnostic]
+    is_excerpt: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,20 +52,59 @@ class ModelReader:
         """Pickle without the connection: the copy uses only stored answers."""
         return ModelReader, (self.selection, self.store)
 
-    def answers(self, requests: Sequence[Request], wanted: Sequence[Request]) -> dict[str, StoredAnswer | Unanswered]:
-        """Return the answer to each request that has one, or the reason why a wanted one has none.
+    def without_asking(self) -> ModelReader:
+        """A reader that uses only stored answers."""
+        return replace(self, ask=None)
+
+    def answers(self, questions: Sequence[Question], wanted: Collection[Question]) -> list[Outcome]:
+        """Return the outcome of each question.
 
         Args:
-            requests: The requests whose stored answers are of use.
+            questions: The questions, all about one file, whose stored answers are of use.
             wanted: Those that the model is asked, unless its answer is stored. Another model's answer is replaced.
         """
-        stored = {request.key: answer for request in requests if (answer := self.store.get(request))}
-        new = [one for one in wanted if one.key not in stored or stored[one.key].model != self.selection.name]
-        if self.ask is None or not new:
-            return {**stored}
-        reasons = self.ask(new)
-        stored |= {one.key: answer for one in new if one.key not in reasons and (answer := self.store.get(one))}
-        return {**reasons, **stored}
+        stored = {key: answer for question in questions for key, answer in self._stored(question)}
+        requests = (one for question in wanted for one in question.requests if one.text.strip())
+        new = [one for one in requests if one.key not in stored or stored[one.key].model != self.selection.name]
+        reasons = self.ask(new) if self.ask is not None and new else None
+        if reasons is not None:
+            stored |= {one.key: answer for one in new if one.key not in reasons and (answer := self.store.get(one))}
+        return [self._outcome(question, stored, reasons or {}) for question in questions]
+
+    def _stored(self, question: Question) -> Iterator[tuple[str, StoredAnswer]]:
+        """The answers under a question's own keys. Without pages, a key may have been that of another paper."""
+        for request in question.requests:
+            answer = self.store.get(request)
+            if answer and (question.pages is not None or not answer.selectors or is_about(question, [answer])):
+                yield request.key, answer
+
+    def _outcome(self, question: Question, stored: Answers, reasons: Mapping[str, Unanswered]) -> Outcome:
+        keys = [one.key for one in question.requests if one.key in stored or one.text.strip()]
+        answers: Answers = {key: stored[key] for key in keys if key in stored and stored[key].answer is not None}
+        lacking = [key for key in keys if key not in answers]
+        diagnostics = [one for key in lacking if (one := _why_lacking(key, stored.get(key), reasons.get(key)))]
+        answers = {} if lacking else answers
+        may_have_had_more_parts = question.pages is None and len(keys) > 1
+        if (lacking or may_have_had_more_parts) and Key.parse(keys[0]) is not None:
+            earlier = earlier_answers(self.store, self.store.keys(keys[0][:HASH_CHARS]), question)
+            answers = earlier if earlier.keys() >= answers.keys() else answers
+        key = Key.parse(next(iter(answers), ""))
+        if key is not None and key.pages and (unseen := set(question.pages or ()).difference(key.pages)):
+            message = (
+                f"The stored answer {key.paper} did not see PDF page {', '.join(map(str, sorted(unseen)))} of this "
+                "paper, whose records may be missing. Name a model to ask again."
+            )
+            diagnostics.append(Diagnostic(code="model-outdated", message=message))
+        return Outcome(list(answers.values()), diagnostics, key is not None and key.excerpt)
+
+
+def _why_lacking(key: str, stored: StoredAnswer | None, reason: Unanswered | None) -> Diagnostic | None:
+    if reason is not None:
+        return Diagnostic(code=reason.code, message=reason.message)
+    if stored is None:
+        return None
+    remedy = f"To ask again, name another model or delete {key}.* from the answers."
+    return Diagnostic(code="model-failed", message=f"The model's reply was not used: {stored.problem}. {remedy}")
 
 
 @contextmanager

@@ -7,14 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from agendaparse.document import PageLayout
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.model_reader import prompts
 from agendaparse.model_reader.answer import Answer, PaperAnswer, StartsAnswer, strict_schema
-from agendaparse.model_reader.text import Entry, entries_of, render
+from agendaparse.model_reader.text import Entry, NumberedText, entries_of, render
 
 HASH_CHARS = 20  # of the file's SHA-256 in a key
 WINDOW_PAGES = 8  # the last is also the first of the next window
@@ -25,6 +26,11 @@ TOP_BLOCKS = 12  # shown of each page there
 TOP_BLOCK_CHARS = 100
 
 _STARTS = "-starts"
+_KEY = regex.compile(
+    r"""(?P<paper> [0-9a-f]+ - (?: p(?P<first>\d{1,6})-(?P<last>\d{1,6}) | paper\d+ ) )  # 1f0c-p3-14, 1f0c-paper2
+        (?: (?P<excerpt>-excerpt) | -part(?P<part>[1-9]\d{0,5}) )?""",
+    regex.VERBOSE,
+)
 _TEXT_HEADING = "\n# The text\n\n"
 _REPORT_CUE = regex.compile(r"recommendation|argymhell|\bcontact|report author|is asked to", regex.IGNORECASE)
 _MAX_CUE_OFFSET = 40  # characters into a block, within which a cue is a heading or label
@@ -58,24 +64,57 @@ class Request:
         return self.prompt.partition(_TEXT_HEADING)[2]
 
 
-@dataclass(frozen=True, slots=True)
-class Window:
-    """A request with the entries that it shows.
+class Key(NamedTuple):
+    """The key of a request about a paper.
 
     Attributes:
-        request: The request.
-        entries: The entries.
-        until: The number of the first entry that the next window shows too; None for the last window.
+        paper: The start of the file's hash, and the paper's pages or position.
+        pages: Its PDF pages; None in a source without pages.
+        part: The number of the window, from 1; 0 if there is only one request.
+        excerpt: Whether only some of the pages are shown.
     """
 
-    request: Request
+    paper: str
+    pages: range | None
+    part: int = 0
+    excerpt: bool = False
+
+    @classmethod
+    def parse(cls, text: str) -> Key | None:
+        """Read a key. Return None for any other text, such as the key of a request for starts."""
+        if (match := _KEY.fullmatch(text)) is None:
+            return None
+        pages = range(int(match["first"]), int(match["last"]) + 1) if match["first"] else None
+        return cls(match["paper"], pages, int(match["part"] or 0), bool(match["excerpt"]))
+
+    def __str__(self) -> str:
+        """The key as it is in the names of files."""
+        return self.paper + (f"-part{self.part}" if self.part else "-excerpt" * self.excerpt)
+
+
+@dataclass(frozen=True, eq=False)
+class Question:
+    """The requests about one paper, or about the starts of all papers.
+
+    Attributes:
+        requests: One request, or one for each window.
+        entries: The text in which the quotes of the answers are looked for.
+        pages: Its PDF pages; None in a source without pages.
+    """
+
+    requests: Sequence[Request]
     entries: Sequence[Entry]
-    until: int | None = None
+    pages: range | None
+
+    @cached_property
+    def text(self) -> NumberedText:
+        """The entries with an index of their words."""
+        return NumberedText(self.entries)
 
 
-def paper_windows(
+def paper_question(
     sha256: str, index: int, pages: range | None, entries: Sequence[Entry], *, excerpt: bool
-) -> list[Window]:
+) -> Question:
     """The requests for one paper.
 
     Args:
@@ -86,36 +125,38 @@ def paper_windows(
         excerpt: Whether, if it is long, the parts that a report's fields are in are enough.
     """
     by_page = _by_page(entries, pages) if pages else list(_runs(entries))
-    name = f"{sha256[:HASH_CHARS]}-{f'p{pages[0]}-{pages[-1]}' if pages else f'paper{index + 1}'}"
+    key = Key(f"{sha256[:HASH_CHARS]}-{f'p{pages[0]}-{pages[-1]}' if pages else f'paper{index + 1}'}", pages)
     if len(by_page) <= WINDOW_PAGES:
-        return [_window(name, prompts.PAPER, entries)]
+        return Question([_request(str(key), prompts.PAPER, entries)], entries, pages)
     if excerpt:
-        return [_window(f"{name}-excerpt", prompts.PAPER, _excerpt(by_page))]
-    windows = []
-    for count, first in enumerate(range(0, len(by_page) - 1, WINDOW_PAGES - 1), 1):
-        shown = [entry for page in by_page[first : first + WINDOW_PAGES] for entry in page]
-        if shown:
-            windows.append(_window(f"{name}-part{count}", prompts.PAPER, shown))
-    following = [*(window.entries[0].number for window in windows[1:]), None]
-    return [replace(window, until=until) for window, until in zip(windows, following, strict=True)]
+        return Question([_request(str(key._replace(excerpt=True)), prompts.PAPER, _excerpt(by_page))], entries, pages)
+    requests: list[Request] = []
+    for part, first in enumerate(window_starts(len(by_page)), 1):
+        if shown := [entry for page in by_page[first : first + WINDOW_PAGES] for entry in page]:
+            instructions = prompts.LATER_PART if requests else prompts.PAPER
+            requests.append(_request(str(key._replace(part=part)), instructions, shown))
+    return Question(requests, entries, pages)
 
 
-def starts_windows(sha256: str, pages: Sequence[PageLayout], withheld: Collection[int]) -> list[Window]:
+def window_starts(page_count: int) -> range:
+    """The index of the first page of each window of a long paper."""
+    return range(0, page_count - 1, WINDOW_PAGES - 1)
+
+
+def starts_question(sha256: str, pages: Sequence[PageLayout], withheld: Collection[int]) -> Question:
     """The requests for the starts of the papers among some pages. They do not show the pages that are withheld."""
-    windows = []
+    requests, entries = [], list[Entry]()
     for _, grouped in groupby(pages, key=lambda page: (page.number - 1) // STARTS_PAGES):
-        group = list(grouped)
-        entries: list[Entry] = []
+        group, first = list(grouped), len(entries)
         for page in group:
             entries += _top_of(page, len(entries) + 1)
         key = f"{sha256[:HASH_CHARS]}-p{group[0].number}-{group[-1].number}{_STARTS}"
-        shown = [entry for entry in entries if entry.page not in withheld]
-        windows.append(replace(_window(key, prompts.STARTS, shown), entries=entries))
-    return windows
+        requests.append(_request(key, prompts.STARTS, [one for one in entries[first:] if one.page not in withheld]))
+    return Question(requests, entries, range(pages[0].number, pages[-1].number + 1))
 
 
-def _window(key: str, instructions: str, entries: Sequence[Entry]) -> Window:
-    return Window(Request(key, f"{instructions}{_TEXT_HEADING}{render(entries)}\n"), entries)
+def _request(key: str, instructions: str, entries: Sequence[Entry]) -> Request:
+    return Request(key, f"{instructions}{_TEXT_HEADING}{render(entries)}\n")
 
 
 def _by_page(entries: Sequence[Entry], pages: range) -> list[list[Entry]]:

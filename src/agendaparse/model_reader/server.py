@@ -1,56 +1,59 @@
 """A model behind a server with OpenAI's chat protocol, reached through the `openai` package.
 
-The client retries connection errors, timeouts and the statuses 408, 409, 429 and 5xx with exponential back-off, and
-honours `Retry-After`. Its defaults that could send data elsewhere are turned off: redirects, and the keys and headers
-in `OPENAI_*` variables.
+The client's defaults that could send data elsewhere are turned off: redirects, and the keys and headers in `OPENAI_*`
+variables. So are its retries, which do not wait for the end of a limit that is stated in the body of an error.
 """
 
 from __future__ import annotations
 
 import os
-from dataclasses import dataclass
+import threading
+import time
+from collections.abc import Sequence
+from contextlib import nullcontext
+from itertools import count, product
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import parse_qsl, urlsplit
 
 from agendaparse.errors import ModelError, UsageError
 from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.model_reader.replies import Failure, Reply, read_completion
 from agendaparse.model_reader.requests import Request
 
 KEY_VARIABLE = "AGENDAPARSE_MODEL_KEY"
 TIMEOUT_VARIABLE = "AGENDAPARSE_MODEL_TIMEOUT"
 MAX_TOKENS_VARIABLE = "AGENDAPARSE_MODEL_MAX_TOKENS"
+TEMPERATURE_VARIABLE = "AGENDAPARSE_MODEL_TEMPERATURE"
+UNSET = "none"  # as the value of the last two, leaves the choice to the server
 TIMEOUT_SECONDS = 600.0  # for one attempt
+MAX_TOKENS = 16_000  # of a reply; the longest answers have about half as many
 RETRIES = 2
+RETRY_SECONDS = 0.5  # before the first retry; it doubles for each
+RATE_RETRIES = 5
+RATE_RETRY_SECONDS = 4.0  # the same, after a rate limit that states no delay: the retries outlast a minute
+MAX_DELAY_SECONDS = 120.0  # a longer limit is not waited for
+MAX_BODY_BYTES = 20_000_000
 MAX_MESSAGE_CHARS = 200  # of a server's message in a diagnostic
 
+Options = tuple[str, ...]
+"""The names of the optional fields that a request has."""
+
 _LOOPBACK = ("localhost", "127.0.0.1", "::1")
-_TOO_LONG = regex.compile(
-    r"context[ _](?:length|size|window)|(?:prompt|input|request) is too (?:long|large)|too many tokens"
-    r"|max.model.len",
-    regex.IGNORECASE,
+_LIMITS = ("max_tokens", "max_completion_tokens")  # Ollama ignores the second; OpenAI's newer models refuse the first
+_OTHER_NAMES = {"response_format": ("schema", "grammar")}
+_LARGER_CONTEXT = (
+    "Give each request a context of 32,000 tokens or more: set OLLAMA_CONTEXT_LENGTH for Ollama, or -c for llama.cpp, "
+    "whose --parallel slots share it."
 )
-_UNKNOWN_MODEL = regex.compile(
-    r"model_not_found|(?:invalid|unknown|not a valid) model|model.{0,120}(?:does not exist|not found)|pinned to",
-    regex.IGNORECASE,
-)
-_BAD_KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
-_CONTENT_REFUSED = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.IGNORECASE)
-_LARGER_CONTEXT = "Give the model a context of 32,000 tokens or more, or use a model that has one."
-
-
-@dataclass(frozen=True, slots=True)
-class Reply:
-    """What a model returned, with the tokens that the server counted."""
-
-    text: str
-    input_tokens: int = 0
-    output_tokens: int = 0
-    cut_off: bool = False
 
 
 class NoReplyError(Exception):
     """One request failed. The message says why and what to do."""
+
+
+class _ConnectionError(NoReplyError):
+    """The request or its reply did not get through, so it is sent again."""
 
 
 class Server:
@@ -66,7 +69,8 @@ class Server:
             import openai
         except ImportError as error:
             raise UsageError("A model needs the `model` extra.", remedy=f"Run: {install_command('model')}") from error
-        self._model, self._host = model, urlsplit(url).netloc.rpartition("@")[2]
+        address = urlsplit(url)
+        self._model, self._host = model, address.netloc.rpartition("@")[2]
         self._key = os.environ.get(KEY_VARIABLE, "").strip()
         if not (self._key.isascii() and self._key.isprintable()):
             raise UsageError(f"{KEY_VARIABLE} has characters that no key has.", remedy="Copy the key again.")
@@ -75,101 +79,182 @@ class Server:
             ("OpenAI-Organization", "OpenAI-Project", *filter(None, ambient)), openai.omit
         )
         self._headers["Authorization"] = f"Bearer {self._key or 'none'}"
+        self._timeout = _number_in(TIMEOUT_VARIABLE, TIMEOUT_SECONDS)
         self._client = openai.OpenAI(
-            base_url=url,
+            base_url=address._replace(query="", fragment="").geturl(),
+            default_query=dict(parse_qsl(address.query, keep_blank_values=True)),
             api_key=self._key or "none",
-            timeout=openai.Timeout(_number_in(TIMEOUT_VARIABLE) or TIMEOUT_SECONDS, connect=10.0),
-            max_retries=RETRIES,
-            http_client=openai.DefaultHttpxClient(
-                follow_redirects=False, trust_env=urlsplit(url).hostname not in _LOOPBACK
-            ),
+            timeout=openai.Timeout(self._timeout, connect=10.0),
+            max_retries=0,
+            http_client=openai.DefaultHttpxClient(follow_redirects=False, trust_env=address.hostname not in _LOOPBACK),
         )
-        max_tokens = _number_in(MAX_TOKENS_VARIABLE)  # no default: some servers refuse a high limit
-        self._limit: dict[str, Any] = {"max_completion_tokens": round(max_tokens)} if max_tokens else {}
-        self._accepted = 0  # index of the first set of options that the server is not known to refuse
+        self._values: dict[str, Any] = {}
+        if not _is_unset(MAX_TOKENS_VARIABLE):
+            self._values |= dict.fromkeys(_LIMITS, max(1, round(_number_in(MAX_TOKENS_VARIABLE, MAX_TOKENS))))
+        if not _is_unset(TEMPERATURE_VARIABLE):
+            self._values["temperature"] = _number_in(TEMPERATURE_VARIABLE, 0)
+        choices = product((*_LIMITS, ""), ("response_format", ""), ("temperature", ""))
+        usable = (tuple(name for name in one if name in ("response_format", *self._values)) for one in choices)
+        self._choices: Sequence[Options] = sorted(set(usable), key=_preference)  # none is known to be refused
+        self._closed, self._turn = threading.Event(), threading.Lock()
+        self._is_crowded, self._paused_until = False, 0.0
 
     def __call__(self, request: Request) -> Reply:
-        """Send a request, with structured output and a temperature of 0 if the server accepts them.
+        """Send a request, with structured output, a temperature and a limit on the reply if the server accepts them.
 
         Raises:
             NoReplyError: This request failed.
             ModelError: Every request would fail.
         """
+        choices = self._choices
+        while isinstance(result := self._send_with_retries(request, choices[0]), Failure):
+            if not (choices := _left_after(result, choices)):
+                raise self._error(result)
+        self._choices = choices
+        if result.missed_part_of(request.prompt):
+            raise NoReplyError(
+                f"{self._host} read only {result.input_tokens:,} tokens of the request. {_LARGER_CONTEXT}"
+            )
+        return Reply(self._without_key(result.text), result.input_tokens, result.output_tokens, result.finish)
+
+    def close(self) -> None:
+        """End any wait, and close the connections."""
+        self._closed.set()
+        self._client.close()
+
+    def _send_with_retries(self, request: Request, options: Options) -> Reply | Failure:
+        """Send a request again after a passing error. A rate limit pauses all threads."""
+        for attempt in count():
+            if self._closed.wait(max(0.0, self._paused_until - time.monotonic())):
+                break
+            try:
+                with self._turn if self._is_crowded else nullcontext():
+                    result = self._send(request, options)
+            except _ConnectionError:
+                if attempt >= RETRIES:
+                    raise
+                self._closed.wait(RETRY_SECONDS * 2**attempt)
+                continue
+            if isinstance(result, Reply) or (delay := _delay_after(result, attempt)) is None:
+                return result
+            self._is_crowded |= result.cause == "crowded"
+            if result.cause == "rate":
+                self._paused_until = max(self._paused_until, time.monotonic() + delay)
+            else:
+                self._closed.wait(delay)
+        raise NoReplyError("The run has ended.")
+
+    def _send(self, request: Request, options: Options) -> Reply | Failure:
         import openai
 
         schema = {"name": "answer", "strict": True, "schema": request.schema}
-        structured = {"response_format": {"type": "json_schema", "json_schema": schema}}
-        choices: list[dict[str, Any]] = [{**structured, "temperature": 0}, structured, {"temperature": 0}, {}]
-        index = self._accepted
-        while True:
-            try:
-                reply = self._send(request, choices[index])
-            except openai.APIStatusError as error:
-                self._raise_unless_options_refused(
-                    error.status_code, f"{error.body or error}", last=index == len(choices) - 1
+        values = self._values | {"response_format": {"type": "json_schema", "json_schema": schema}}
+        deadline, data = time.monotonic() + self._timeout, bytearray()
+        try:
+            with self._client.chat.completions.with_streaming_response.create(
+                model=self._model,
+                messages=[{"role": "user", "content": request.prompt}],
+                extra_headers=self._headers,
+                **{name: values[name] for name in options},
+            ) as response:
+                for chunk in response.iter_bytes():  # a server may send spaces to keep the connection open
+                    data += chunk
+                    if time.monotonic() > deadline:
+                        raise TimeoutError
+                    if len(data) > MAX_BODY_BYTES:
+                        break
+        except openai.APIStatusError as error:
+            return Failure.of(error.status_code, error.body or error.message, error.response.headers)
+        except Exception as error:  # while the body is read, the errors are those of the client's HTTP library
+            if time.monotonic() >= deadline:
+                raise _ConnectionError(f"{self._host} did not reply in time. Raise {TIMEOUT_VARIABLE}.") from None
+            problem = "cannot be reached" if isinstance(error, openai.APIConnectionError) else "broke off its reply"
+            raise _ConnectionError(f"{self._host} {problem}. Check that the server is running.") from None
+        try:
+            return read_completion(bytes(data), response.headers)
+        except ValueError:
+            raise NoReplyError(f"The reply of {self._host} is not a chat completion. Check the URL.") from None
+
+    def _error(self, failure: Failure) -> ModelError | NoReplyError:
+        """The error for a failure: `ModelError` if every request would get it."""
+        host, status = self._host, failure.status
+        detail = f"HTTP {status}: {' '.join(self._without_key(failure.message).split())[:MAX_MESSAGE_CHARS]}"
+        match failure.cause:
+            case "key":  # without the server's message, which may quote a part of the key
+                remedy = f"Set {KEY_VARIABLE} to a key that may use {self._model!r}."
+                return ModelError(f"{host} refused the key (HTTP {status}).", remedy=remedy)
+            case "model":
+                remedy = "Follow that message, or check the model's name and the URL, which usually ends in /v1."
+                return ModelError(f"{host} has no model {self._model!r} for this request ({detail}).", remedy=remedy)
+            case "credit":
+                remedy = "Add credit, and run the command again."
+                return ModelError(f"The account at {host} has no credit left ({detail}).", remedy=remedy)
+            case "filter":
+                message = f"{host} declined to answer ({detail}). Use another model for this paper."
+            case "quota":
+                message = f"The daily quota at {host} is spent. Run the command again when it is renewed."
+            case "size":
+                message = (
+                    f"The request is too large for the account at {host} ({detail}). "
+                    f"Lower {MAX_TOKENS_VARIABLE}, or raise the account's limit."
                 )
-                index += 1
-            except openai.APITimeoutError:
-                raise NoReplyError(f"{self._host} did not reply in time. Raise {TIMEOUT_VARIABLE}.") from None
-            except openai.APIConnectionError:
-                raise NoReplyError(f"{self._host} cannot be reached. Check that the server is running.") from None
-            except (openai.OpenAIError, ValueError, LookupError, AttributeError, TypeError):
-                raise NoReplyError(f"The reply of {self._host} is not a chat completion. Check the URL.") from None
-            else:
-                self._accepted = index
-                return reply
-
-    def close(self) -> None:
-        """Close the connections."""
-        self._client.close()
-
-    def _send(self, request: Request, options: dict[str, Any]) -> Reply:
-        completion = self._client.chat.completions.create(
-            model=self._model,
-            messages=[{"role": "user", "content": request.prompt}],
-            extra_headers=self._headers,
-            **options,
-            **self._limit,
-        )
-        choice, usage = completion.choices[0], completion.usage
-        tokens = (int(usage.prompt_tokens or 0), int(usage.completion_tokens or 0)) if usage else (0, 0)
-        return Reply(self._without_key(choice.message.content or ""), *tokens, choice.finish_reason == "length")
-
-    def _raise_unless_options_refused(self, status: int, text: str, *, last: bool) -> None:
-        """Raise the error for a status. Servers refuse an option that they lack with 400 or 422, and some with 500."""
-        if status == 401 or (status == 403 and not _CONTENT_REFUSED.search(text)) or _BAD_KEY.search(text):
-            raise ModelError(  # without the server's message, which may quote a part of the key
-                f"{self._host} refused the key (HTTP {status}).",
-                remedy=f"Set {KEY_VARIABLE} to a key that may use {self._model!r}.",
-            ) from None
-        if status == 404 or _UNKNOWN_MODEL.search(text):
-            raise ModelError(
-                f"{self._host} has no model {self._model!r} at this URL (HTTP {status}).",
-                remedy="Check the model's name, and the URL, which usually ends in /v1.",
-            ) from None
-        if status == 402 or "insufficient_quota" in text:
-            raise ModelError(
-                f"The account at {self._host} has no credit left.", remedy="Add credit, and run the command again."
-            ) from None
-        if status != 429 and (status == 413 or _TOO_LONG.search(text)):
-            raise NoReplyError(f"The request is too long for the model. {_LARGER_CONTEXT}") from None
-        if status == 429:
-            raise NoReplyError(f"{self._host} limits the rate of requests. Lower --concurrent-requests.") from None
-        names_option = any(word in text for word in ("response_format", "schema", "grammar"))
-        if last or not (status in (400, 422) or names_option):
-            message = " ".join(self._without_key(text).split())[:MAX_MESSAGE_CHARS]
-            raise NoReplyError(
-                f"{self._host} replied with HTTP {status} ({message}). Check the server's log."
-            ) from None
+            case "rate":
+                message = f"{host} limits the rate of requests ({detail}). Lower --concurrent-requests, or try later."
+            case "crowded":
+                message = f"The context of {host} is full, even without concurrent requests. {_LARGER_CONTEXT}"
+            case "context":
+                message = f"The request is too long for the model. {_LARGER_CONTEXT}"
+            case "other":
+                message = f"{host} reported an error ({detail}). Check the server's log."
+        return NoReplyError(message)
 
     def _without_key(self, text: str) -> str:
         """Remove the key. A very short one is a placeholder, such as "x", which is also part of ordinary words."""
         return text.replace(self._key, "[key]") if len(self._key) >= 8 else text
 
 
-def _number_in(variable: str) -> float | None:
-    """The positive number in an environment variable, if it is set."""
+def _preference(options: Options) -> list[bool]:
+    return [name not in options for name in (*_LIMITS, "response_format", "temperature")]
+
+
+def _delay_after(failure: Failure, attempt: int) -> float | None:
+    """The seconds to wait before a request is sent again; None if that would not help."""
+    if failure.cause == "rate":
+        retries, first_delay = RATE_RETRIES, RATE_RETRY_SECONDS
+    elif failure.cause == "crowded" or (failure.cause == "other" and failure.status in (408, 409, *range(500, 600))):
+        retries, first_delay = RETRIES, RETRY_SECONDS
+    else:
+        return None
+    # A stated delay may have been rounded down.
+    delay: float = first_delay * 2**attempt if failure.delay is None else failure.delay + min(failure.delay, 1.0)
+    return delay if attempt < retries and delay <= MAX_DELAY_SECONDS else None
+
+
+def _left_after(failure: Failure, choices: Sequence[Options]) -> list[Options]:
+    """The sets of options that are still worth trying after the first one failed.
+
+    Servers refuse an option with 400 or 422, and some with 500. Some count the limit on the reply against the context.
+    """
+    sent, others = choices[0], choices[1:]
+    named = {name for name in sent if any(word in failure.text for word in (name, *_OTHER_NAMES.get(name, ())))}
+    if failure.cause in ("context", "size"):
+        return [one for one in others if set(one) <= set(sent).difference(_LIMITS)] if set(sent) & set(_LIMITS) else []
+    if failure.cause != "other" or not (named or failure.status in (400, 422)):
+        return []
+    if named:
+        return [one for one in others if named.isdisjoint(one)]
+    limit = set(sent).intersection(_LIMITS)  # is the least likely to be refused, so it goes last
+    return [one for one in others if not one or limit <= set(one)]
+
+
+def _is_unset(variable: str) -> bool:
+    return os.environ.get(variable, "").lower() == UNSET
+
+
+def _number_in(variable: str, default: float) -> float:
+    """The number in an environment variable. It may be 0 only if the default is."""
     text = os.environ.get(variable)
-    if text and not (regex.fullmatch(r"[0-9]{1,7}(?:\.[0-9]+)?", text) and float(text)):
-        raise UsageError(f"{variable} is {text!r}.", remedy="Set it to a positive number.")
-    return float(text) if text else None
+    if text and not (regex.fullmatch(r"[0-9]{1,7}(?:\.[0-9]+)?", text) and (float(text) or not default)):
+        alternative = "" if variable == TIMEOUT_VARIABLE else f", or to {UNSET}"
+        raise UsageError(f"{variable} is {text!r}.", remedy=f"Set it to a positive number{alternative}.")
+    return float(text) if text else default

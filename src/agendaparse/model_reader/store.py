@@ -56,6 +56,10 @@ class StoredAnswer(BaseModel):
         return cls(model=model, digest=_digest(reply), answer=values, selectors=selectors)
 
 
+DAMAGED = StoredAnswer(model="", digest="", problem="its stored file is damaged")
+"""Stands for a file that cannot be read. It is of no model, so any model is asked again."""
+
+
 class Files(Protocol):
     """A folder of files, on a disk or in an archive."""
 
@@ -67,6 +71,9 @@ class Files(Protocol):
 
     def write(self, name: str, data: bytes) -> None:
         """Write a file atomically."""
+
+    def names(self, prefix: str) -> list[str]:
+        """The names of the files that start with a prefix."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,13 +92,26 @@ class LocalFiles:
 
     def write(self, name: str, data: bytes) -> None:
         """Write a file atomically. Only its owner can read it, because it quotes the paper."""
+        draft = None
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
-            with tempfile.NamedTemporaryFile(dir=self.folder, prefix=".draft-", delete=False) as file:
+            handle, draft = tempfile.mkstemp(dir=self.folder, prefix=".draft-")
+            with open(handle, "wb") as file:
                 file.write(data)
-            os.replace(file.name, self.folder / name)
+            os.replace(draft, self.folder / name)
         except OSError as error:
             raise SourceError.for_writing(self.path(name), error) from error
+        finally:
+            if draft is not None:
+                with suppress(OSError):
+                    os.remove(draft)
+
+    def names(self, prefix: str) -> list[str]:
+        """The names of the files that start with a prefix."""
+        try:
+            return [name for name in os.listdir(self.folder) if name.startswith(prefix)]
+        except OSError:
+            return []
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,19 +125,24 @@ class AnswerStore:
     folders: Sequence[Files]
 
     def get(self, request: Request) -> StoredAnswer | None:
-        """The answer to a request: that of an answer file, or else the stored one. A damaged file counts as none."""
+        """The answer to a request: that of an answer file, or else the stored one. A damaged file gives `DAMAGED`."""
         copies = [self._stored(folder, request) for folder in self.folders]
-        stored = next(filter(None, copies), None)
+        stored = next((copy for copy in copies if copy is not None and copy is not DAMAGED), None)
         reply = self._text(f"{request.key}.answer.json")
         if reply is not None and (stored is None or stored.digest != _digest(reply)):
             # An earlier version may have written the request, with other block numbers.
             asked = replace(request, prompt=self._text(f"{request.key}.request.md") or request.prompt)
-            stored = StoredAnswer.of(reply, asked, MANUAL)
+            stored = StoredAnswer.of(reply, asked, MANUAL) if asked.prompt else stored
         for folder, copy in zip(self.folders, copies, strict=True):
             if stored is not None and copy != stored:
                 with suppress(SourceError):  # a read-only folder can still be used
                     folder.write(_stored_name(request), stored.model_dump_json().encode())
-        return stored
+        return stored or next(filter(None, copies), None)
+
+    def keys(self, prefix: str) -> list[str]:
+        """The keys that start with a prefix and have an answer, stored or in an answer file."""
+        names = (name.partition(".") for folder in self.folders for name in folder.names(prefix))
+        return sorted({key for key, _, ending in names if ending in ("stored.json", "answer.json")})
 
     def put(self, request: Request, answer: StoredAnswer) -> None:
         """Store an answer. It replaces that of an answer file, until the file is edited."""
@@ -143,8 +168,10 @@ class AnswerStore:
         try:
             stored = StoredAnswer.model_validate_json(folder.read(_stored_name(request)))
             request.form.model_validate(stored.answer or {})
-        except (OSError, ValueError):
+        except OSError:
             return None
+        except ValueError:
+            return DAMAGED
         return stored
 
 

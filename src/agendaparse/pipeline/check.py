@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.checks.coverage import check_coverage
@@ -16,14 +14,13 @@ from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.label import LabelledPack
 
 
-def checked(pack: AgendaPack, labelled: LabelledPack, notes: Sequence[Diagnostic], ctx: Context) -> AgendaPack:
+def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPack:
     """Return the pack with its diagnostics and quality.
 
     Args:
-        pack: The pack as extracted.
+        pack: The pack as extracted, with the diagnostics of the earlier stages.
         labelled: The structure it was extracted from.
-        notes: The diagnostics of reading, layout and the split.
-        ctx: Holds the diagnostics of labelling and extraction.
+        ctx: Collects the diagnostics.
     """
     papers = labelled.papers
     roles = labelled.source_roles(reports=False)  # a report has no boilerplate
@@ -34,12 +31,13 @@ def checked(pack: AgendaPack, labelled: LabelledPack, notes: Sequence[Diagnostic
     found = [
         *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
         *(ctx.guarded(check_completeness, pack) or ()),
-        *(ctx.guarded(_check_readings, pack, labelled, ctx) or ()),
     ]
-    return with_quality(pack.model_copy(update={"diagnostics": (*notes, *ctx.diagnostics, *found)}), coverages or ())
+    diagnostics = (*pack.diagnostics, *ctx.diagnostics, *found)
+    return with_quality(pack.model_copy(update={"diagnostics": diagnostics}), coverages or ())
 
 
-def _check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:
+def check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:
+    """Report the decisions of labelling that were close. Unlike the other checks, this is about the rules alone."""
     front = next((paper for paper in labelled.papers if paper.kind in ("front_sheet", "supplement_letter")), None)
     found = (
         check_outline(labelled.agenda.choice, front, ctx) if front and "agenda" in (pack.parts or ("agenda",)) else []

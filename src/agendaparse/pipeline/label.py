@@ -95,7 +95,13 @@ class LabelledPack:
         return roles
 
 
-def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartName], ctx: Context) -> LabelledPack:
+def label_pack(
+    papers: Sequence[Paper],
+    agenda: Agenda,
+    parts: Collection[PartName],
+    ctx: Context,
+    earlier: LabelledPack | None = None,
+) -> LabelledPack:
     """Label each paper according to its kind.
 
     Args:
@@ -103,6 +109,7 @@ def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartNa
         agenda: The agenda, which was labelled before the split.
         parts: The parts of the pack that are wanted.
         ctx: Records a failure in one paper as a diagnostic.
+        earlier: The pack under another split. Minutes and reports with the same blocks keep their structure.
     """
     needs_front = "minutes" in parts or not FRONT_PARTS.isdisjoint(parts)  # minutes inherit the meeting's names
     needs_reports = not {"reports", "rag_tables", "sections"}.isdisjoint(parts)  # the others use a report's title
@@ -113,34 +120,44 @@ def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartNa
         papers,
         agenda,
         front or FrontSheet(),
-        _minutes(papers, ctx) if "minutes" in parts else (),
-        _reports(papers, ctx) if needs_reports else (),
+        _minutes(papers, earlier.minutes if earlier else (), ctx) if "minutes" in parts else (),
+        _reports(papers, earlier.reports if earlier else (), ctx) if needs_reports else (),
     )
 
 
-def _minutes(papers: Sequence[Paper], ctx: Context) -> list[tuple[Paper, Outline]]:
+def _minutes(
+    papers: Sequence[Paper], earlier: Sequence[tuple[Paper, Outline]], ctx: Context
+) -> list[tuple[Paper, Outline]]:
     minutes = [paper for paper in papers if paper.kind == "minutes"]
     if not minutes:
         return []
     from agendaparse.roles.minutes import label_minutes
 
-    labelled = ((paper, ctx.guarded(label_minutes, paper.items, paper.pages, ctx.properties)) for paper in minutes)
+    known = {id(paper.items): outline for paper, outline in earlier}
+    labelled = (
+        (paper, known.get(id(paper.items)) or ctx.guarded(label_minutes, paper.items, paper.pages, ctx.properties))
+        for paper in minutes
+    )
     return [(paper, outline) for paper, outline in labelled if outline is not None]
 
 
-def _reports(papers: Sequence[Paper], ctx: Context) -> list[LabelledReport]:
+def _reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ctx: Context) -> list[LabelledReport]:
+    known = {id(one.part.items): one.structure for one in earlier}
     found: list[LabelledReport] = []
     for paper in papers:
         if paper.kind == "report":
             appendices = [other for other in papers if other.parent is paper]
             parts = cases_in(paper)
-            labelled = (ctx.guarded(_report, paper, part, appendices if part is parts[-1] else ()) for part in parts)
+            labelled = (
+                ctx.guarded(_report, paper, part, appendices if part is parts[-1] else (), known.get(id(part.items)))
+                for part in parts
+            )
             found.extend(filter(None, labelled))
     return found
 
 
-def _report(paper: Paper, part: Paper, appendices: Sequence[Paper]) -> LabelledReport:
+def _report(paper: Paper, part: Paper, appendices: Sequence[Paper], known: ReportStructure | None) -> LabelledReport:
     from agendaparse.roles.report import label_report, label_tables
 
-    structure = label_report(part.items, part.running_heads, part.title if part.bookmarked else None)
+    structure = known or label_report(part.items, part.running_heads, part.title if part.bookmarked else None)
     return LabelledReport(paper, part, structure, [table for one in appendices for table in label_tables(one.items)])

@@ -1,208 +1,123 @@
 """Parse with a language model as the second reader. Only a parse that names a model or stored answers imports this.
 
 The rules read the document first. The model is then asked where the papers start, if nothing marks that, and what each
-paper holds. After each answer the rules run again under its decisions, so that they fill in the rest for the right
-papers. The checks come last, and see the merged records.
+paper holds. The rules read again the papers whose start or kind that changes. The checks see the merged records.
+Papers are identified by their first PDF page.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from typing import NamedTuple
 
-from agendaparse.checks.completeness import check_completeness
-from agendaparse.checks.minutes import check_minutes
-from agendaparse.checks.quality import reassessed, warnings_in
+from agendaparse.diagnostics import CATALOGUE
 from agendaparse.document import DocumentLayout
-from agendaparse.model_reader import confidential
-from agendaparse.model_reader.answer import PaperAnswer, StartsAnswer
-from agendaparse.model_reader.asking import Unanswered
-from agendaparse.model_reader.ground import Cite, Grounder, Reading, ground_paper, ground_starts
+from agendaparse.model_reader.confidential import is_withheld
+from agendaparse.model_reader.ground import Reading, ground_paper, ground_starts
 from agendaparse.model_reader.merge import FRONT_KINDS, is_other_kind, merge_paper, merge_starts, rejection_of
 from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
-from agendaparse.model_reader.requests import WINDOW_PAGES, Window, paper_windows, starts_windows
-from agendaparse.model_reader.store import StoredAnswer
+from agendaparse.model_reader.requests import WINDOW_PAGES, Question, paper_question, starts_question
 from agendaparse.model_reader.text import Entry, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
-from agendaparse.pipeline.guide import Guide
-from agendaparse.pipeline.stages import Stages, context_of, run_stages
+from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at, split_pack
 from agendaparse.split import Paper
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
-# The rules' warnings on their own reading of a part, which no longer apply when the model's is taken.
-_SUPERSEDED = {
-    "start": ("section-uncertain",),
-    "kind": ("section-uncertain",),
-    "agenda": ("items-unreadable", "outline-uncertain", "agenda-number-gap", "section-uncertain"),
-    "items": ("items-unreadable", "outline-uncertain", "motion-outcome-conflict", "section-uncertain"),
-    "attendance": ("attendance-unaccounted", "attendance-uncertain"),
-    "heading": ("title-block-uncertain",),
-}
+
+
+class _Rules(NamedTuple):
+    """The rules' reading under one split, before and after the checks."""
+
+    split: SplitPack
+    unchecked: Stages
+    pack: AgendaPack
+
+    @classmethod
+    def of(cls, split: SplitPack, earlier: _Rules | None = None) -> _Rules:
+        unchecked = read_papers(split, earlier.unchecked.labelled if earlier else None)
+        return cls(split, unchecked, check_pack(unchecked).pack)
+
+    @property
+    def kinds(self) -> dict[int, SectionKind]:
+        return {paper.first_page: paper.kind for paper in self.split.papers}
+
+    def papers(self) -> Iterator[tuple[Paper, AgendaPack]]:
+        """Each paper, with a pack of its own records."""
+        return zip(self.split.papers, by_paper(self.pack), strict=True)
+
+    def under(self, kinds: Mapping[int, SectionKind]) -> _Rules:
+        """The reading for papers with these starts and kinds."""
+        return self if kinds == self.kinds else _Rules.of(split_at(self.split, kinds), self)
+
+
+class _Starts(NamedTuple):
+    """The kind of the paper that starts on each page, and the papers for which the model chose it."""
+
+    kinds: Mapping[int, SectionKind]
+    uses: Mapping[int, ModelUse]
+    diagnostics: Sequence[Diagnostic]
+
+
+class _Answered(NamedTuple):
+    """The model's answer on a paper. `reading` is None if it saw too little of the paper for its kind."""
+
+    model: str
+    reading: Reading | None
+    entries: Sequence[Entry]
 
 
 def run_with_model(layout: DocumentLayout, reader: ModelReader, parts: Collection[PartName] | None) -> Stages:
     """Parse a whole document with both readers. `parts` only limits the papers that the model is asked about."""
-    rules = run_stages(layout)
-    run = _Run(reader, context_of(rules.layout).cite_each, _withheld_pages(rules))
-    papers = run.ask_for_starts(rules)
-    stages = rules if papers is None else run_stages(layout, guide=Guide(papers))
-    if not any(one.code == "model-unanswered" for one in run.diagnostics):  # else the papers may still change
-        run.ask_about_papers(stages, parts)
-    if kinds := run.other_kinds(stages):
-        papers = {paper.first_page: paper.kind for paper in stages.labelled.papers} | kinds
-    if run.uses:
-        first_pages = [paper.first_page for paper in stages.labelled.papers]
-        stages = run_stages(layout, guide=Guide(papers, lambda pack: run.merge(pack, first_pages)))
-    kept = [one for one in stages.pack.diagnostics if not _is_superseded(one, stages.pack.sections)]
-    pack = stages.pack.model_copy(update={"diagnostics": (*kept, *run.diagnostics)})
-    return stages._replace(pack=reassessed(pack))
+    rules = _Rules.of(split_pack(layout))
+    withheld = () if reader.selection.send_exempt else _withheld_pages(rules)
+
+    starts = _ask_for_starts(reader, rules, withheld)
+    if any(one.code == "model-unanswered" for one in starts.diagnostics):  # the papers may still change
+        reader = reader.without_asking()
+    rules = rules.under(starts.kinds)
+
+    answers, unanswered = _ask_about_papers(reader, rules, withheld, starts.uses.keys(), parts)
+    kinds = _other_kinds(rules, answers, starts.uses)
+    rules = rules.under(kinds.kinds)
+
+    merged = _merge(rules, answers, kinds.uses, (*starts.diagnostics, *unanswered, *kinds.diagnostics))
+    return check_pack(rules.unchecked._replace(pack=merged))
 
 
-@dataclass(slots=True)
-class _Run:
-    """The model's work on one document. Papers are identified by their first PDF page."""
-
-    reader: ModelReader
-    cite: Cite
-    withheld: Collection[int]
-    readings: dict[int, tuple[Reading, Sequence[Entry]]] = field(default_factory=dict)
-    uses: dict[int, ModelUse] = field(default_factory=dict)
-    diagnostics: list[Diagnostic] = field(default_factory=list)
-
-    def ask_for_starts(self, rules: Stages) -> dict[int, SectionKind] | None:
-        """The first page and kind of each paper; None if the rules' split stays."""
-        if not _needs_starts(rules):
-            return None
-        windows = starts_windows(rules.pack.source.sha256, rules.layout.pages, self._not_sent())
-        wanted = [one for one in windows if one.request.text.strip() and self._is_selected(rules.pack)]
-        outcomes = self.reader.answers([one.request for one in windows], [one.request for one in wanted])
-        windows = [one for one in windows if one in wanted or one.request.key in outcomes]
-        answers = self._usable(windows, outcomes, rules.pack.sections[0]) if windows else None
-        if answers is None:
-            return None
-        starts = ground_starts([(StartsAnswer.model_validate(one.answer), ground) for one, ground in answers])
-        own = {one.first_page: pack for one, pack in zip(rules.labelled.papers, by_paper(rules.pack), strict=True)}
-        if why := rejection_of(starts, own):
-            self._report("model-rejected", f"The starts of the papers were not taken: {why}.", rules.pack.sections[0])
-            return None
-        unseen = {page: one.sections[0].kind for page, one in own.items() if page in self._not_sent()}
-        proposed = unseen | dict(starts.records)
-        merged = merge_starts(proposed, own)
-        if pages := sorted({page for page, _ in proposed.items() ^ merged.items()}):
-            message = f"The rules' reading of the start of a paper was kept on PDF page {', '.join(map(str, pages))}."
-            self._report("model-rejected", message, rules.pack.sections[0])
-        use = ModelUse(name=answers[0][0].model, parts=("start", "kind"))
-        self.uses = {page: use for page, kind in starts.records if merged.get(page) == kind}
-        return merged
-
-    def ask_about_papers(self, stages: Stages, parts: Collection[PartName] | None) -> None:
-        """Ask about each paper that may have records, and ground the answers."""
-        asked: list[tuple[Paper, Section, list[Entry], list[Window]]] = []
-        wanted: list[Window] = []
-        for index, (paper, own) in enumerate(zip(stages.labelled.papers, by_paper(stages.pack), strict=True)):
-            if not self._may_have_records(paper, own, is_front=index == front_index(stages.pack), parts=parts):
-                continue
-            properties = stages.layout.source.properties if index == 0 or not stages.layout.paged else {}
-            entries = entries_of(paper.items, paper.pages[0], properties, paged=stages.layout.paged)
-            pages = range(paper.first_page, paper.last_page + 1) if stages.layout.paged else None
-            excerpt = paper.kind not in ("minutes", *FRONT_KINDS)
-            windows = paper_windows(stages.pack.source.sha256, index, pages, entries, excerpt=excerpt)
-            asked.append((paper, own.sections[0], entries, windows))
-            if self._is_selected(own.sections[0]) and self._may_send(paper, own.sections[0]):
-                wanted += windows
-        requests = [window.request for *_, windows in asked for window in windows]
-        outcomes = self.reader.answers(requests, [window.request for window in wanted])
-        for paper, section, entries, windows in asked:
-            if (answers := self._usable(windows, outcomes, section)) is not None:
-                reading = ground_paper([(PaperAnswer.model_validate(one.answer), ground) for one, ground in answers])
-                if len(windows[0].entries) == len(entries) or len(windows) > 1 or reading.kind == "report":
-                    self.readings[paper.first_page] = reading, entries  # an excerpt is enough only for a report
-                self._add_parts(paper.first_page, answers[0][0].model)
-
-    def other_kinds(self, stages: Stages) -> dict[int, SectionKind]:
-        """The papers whose kind the model's reading changes."""
-        kinds = {}
-        for paper, own in zip(stages.labelled.papers, by_paper(stages.pack), strict=True):
-            page = paper.first_page
-            if page in self.readings and (kind := is_other_kind(self.readings[page][0], own)):
-                kinds[page] = kind
-                self._add_parts(page, self.uses[page].name, "kind")
-                self.diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
-        return kinds
-
-    def merge(self, pack: AgendaPack, first_pages: Sequence[int]) -> AgendaPack:
-        """Merge each paper's readings, and note on its section what the model chose."""
-        papers = []
-        for page, own in zip(first_pages, by_paper(pack), strict=True):
-            if page in self.readings and len(own.minutes) + len(own.reports) <= 1:
-                merged = merge_paper(own, *self.readings[page], self.cite, _count_warnings)
-                own = merged.pack
-                self._add_parts(page, self.uses[page].name, *merged.parts)
-                self.diagnostics += merged.diagnostics
-                for part, why in merged.rejected.items():
-                    self._report(
-                        "model-rejected", f"The model's reading of the {part} was not taken: {why}.", own.sections[0]
-                    )
-            section = own.sections[0].model_copy(update={"model": self.uses.get(page)})
-            papers.append(own.model_copy(update={"sections": (section,)}))
-        return joined(pack, papers)
-
-    def _may_have_records(
-        self, paper: Paper, own: AgendaPack, *, is_front: bool, parts: Collection[PartName] | None
-    ) -> bool:
-        """Appendices, work plans, later front sheets and schedules of several reports stay with the rules."""
-        if not paper.items or len(own.minutes) + len(own.reports) > 1:
-            return False
-        if is_front or paper.kind in FRONT_KINDS:
-            return is_front
-        if parts is not None and "sections" not in parts:
-            return any(paper.kind in _KINDS_OF_PART.get(part, ()) for part in parts)
-        is_undecided = paper.kind == "other" and paper.first_page not in self.uses
-        return paper.kind in ("minutes", "report") or is_undecided
-
-    def _is_selected(self, result: AgendaPack | Section) -> bool:
-        return not self.reader.selection.only_flagged or result.quality is None or result.quality.needs_review
-
-    def _not_sent(self) -> Collection[int]:
-        return () if self.reader.selection.send_exempt else self.withheld
-
-    def _may_send(self, paper: Paper, section: Section) -> bool:
-        if self.reader.selection.send_exempt or self.reader.ask is None:
-            return True
-        if any(page.number in self.withheld for page in paper.pages) or _is_marked(paper):
-            self._report("model-withheld", "The paper is marked confidential or exempt, so it was not sent.", section)
-            return False
-        return True
-
-    def _usable(
-        self, windows: Sequence[Window], outcomes: Mapping[str, StoredAnswer | Unanswered], section: Section
-    ) -> list[tuple[StoredAnswer, Grounder]] | None:
-        """The answer for every window, ready to be grounded. If any is lacking, report why and return None."""
-        usable = []
-        for window in windows:
-            outcome = outcomes.get(window.request.key)
-            if isinstance(outcome, Unanswered):
-                self._report(outcome.code, outcome.message, section)
-            elif outcome is not None and outcome.answer is None:
-                remedy = f"To ask again, name another model or delete {window.request.key}.* from the answers."
-                self._report("model-failed", f"The model's reply was not used: {outcome.problem}. {remedy}", section)
-            elif outcome is not None:
-                usable.append((outcome, Grounder(window, outcome, self.cite)))
-        return usable if len(usable) == len(windows) else None
-
-    def _add_parts(self, page: int, name: str, *parts: str) -> None:
-        earlier = self.uses[page].parts if page in self.uses else ()
-        self.uses[page] = ModelUse(name=name, parts=tuple(dict.fromkeys((*earlier, *parts))))
-
-    def _report(self, code: str, message: str, section: Section) -> None:
-        self.diagnostics.append(Diagnostic(code=code, message=message, where=section.where[:1]))
+def _withheld_pages(rules: _Rules) -> set[int]:
+    """The pages of the papers that are confidential."""
+    papers = (paper for paper, own in rules.papers() if is_withheld(paper.pages, own, rules.pack))
+    return {page.number for paper in papers for page in paper.pages}
 
 
-def _needs_starts(rules: Stages) -> bool:
+def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int]) -> _Starts:
+    """Ask where the papers start. A stored answer is used even if this version would not have asked."""
+    layout, first = rules.split.layout, rules.pack.sections[0]
+    question = starts_question(rules.pack.source.sha256, layout.pages, withheld)
+    is_wanted = _needs_starts(rules) and _is_selected(reader, rules.pack)
+    (outcome,) = reader.answers([question], [question] if is_wanted else [])
+    diagnostics = [one.model_copy(update={"where": first.where[:1]}) for one in outcome.diagnostics]
+    if not outcome.answers:
+        return _Starts(rules.kinds, {}, diagnostics)
+    starts = ground_starts(outcome.answers, question, context_of(layout).cite_each)
+    own = {paper.first_page: pack for paper, pack in rules.papers()}
+    if why := rejection_of(starts, own):
+        message = f"The starts of the papers were not taken: {why}."
+        return _Starts(rules.kinds, {}, [*diagnostics, _diagnostic("model-rejected", message, first)])
+    proposed = {page: kind for page, kind in rules.kinds.items() if page in withheld} | dict(starts.records)
+    merged = merge_starts(proposed, own)
+    if pages := sorted({page for page, _ in proposed.items() ^ merged.items()}):
+        message = f"The rules' reading of the start of a paper was kept on PDF page {', '.join(map(str, pages))}."
+        diagnostics.append(_diagnostic("model-rejected", message, first))
+    use = ModelUse(name=outcome.answers[0].model, parts=("start", "kind"))
+    return _Starts(merged, {page: use for page, kind in starts.records if merged.get(page) == kind}, diagnostics)
+
+
+def _needs_starts(rules: _Rules) -> bool:
     """Whether a document may be several papers whose starts no publishing system has stamped, bookmarked and listed."""
-    layout, papers = rules.layout, [paper for paper in rules.labelled.papers if paper.kind != "blank"]
+    layout, papers = rules.split.layout, [paper for paper in rules.split.papers if paper.kind != "blank"]
     stamps = (one for page in layout.pages for one in page.furniture if one.kind == "page_stamp")
     is_marked = any(stamps) and any(paper.bookmarked for paper in papers)
     if is_marked and any(item.pages for item in rules.pack.agenda):
@@ -212,33 +127,118 @@ def _needs_starts(rules: Stages) -> bool:
     return len(papers) > 1 or (len(layout.pages) > WINDOW_PAGES and any(one.kind != "minutes" for one in papers))
 
 
-def _withheld_pages(rules: Stages) -> set[int]:
-    """The pages of every paper that is marked confidential, or is under an exempt item of the agenda."""
-    return {page.number for paper in _withheld_papers(rules) for page in paper.pages}
+def _ask_about_papers(
+    reader: ModelReader,
+    rules: _Rules,
+    withheld: Collection[int],
+    decided: Collection[int],
+    parts: Collection[PartName] | None,
+) -> tuple[dict[int, _Answered], list[Diagnostic]]:
+    """Ask about each paper that may have records. Return the grounded answers, and why any are missing."""
+    layout, front = rules.split.layout, front_index(rules.pack)
+    asked: list[tuple[int, Section, Question]] = []
+    wanted, diagnostics = [], []
+    for index, (paper, own) in enumerate(rules.papers()):
+        if not _may_have_records(paper, own, parts, is_front=index == front, is_decided=paper.first_page in decided):
+            continue
+        section, question = own.sections[0], _question(layout, rules.pack.source.sha256, index, paper)
+        asked.append((paper.first_page, section, question))
+        if reader.ask is None or not _is_selected(reader, section):
+            continue
+        is_confidential = any(page.number in withheld for page in paper.pages) or is_withheld(paper.pages, own)
+        if is_confidential and not reader.selection.send_exempt:
+            message = "The paper is marked confidential or exempt, so it was not sent."
+            diagnostics.append(_diagnostic("model-withheld", message, section))
+        else:
+            wanted.append(question)
+    answers, cite = {}, context_of(layout).cite_each
+    outcomes = reader.answers([question for *_, question in asked], wanted)
+    for (page, section, question), outcome in zip(asked, outcomes, strict=True):
+        diagnostics += [one.model_copy(update={"where": section.where[:1]}) for one in outcome.diagnostics]
+        if outcome.answers:
+            reading = ground_paper(outcome.answers, question, cite)
+            is_enough = reading.kind == "report" or not outcome.is_excerpt
+            answers[page] = _Answered(outcome.answers[0].model, reading if is_enough else None, question.entries)
+    return answers, diagnostics
 
 
-def _withheld_papers(rules: Stages) -> Iterator[Paper]:
-    is_private_file = confidential.is_marked_title(rules.pack.source.title or "")
-    for paper, own in zip(rules.labelled.papers, by_paper(rules.pack), strict=True):
-        item = rules.pack.item(paper.agenda_item) if paper.agenda_item else None
-        classified = any(confidential.is_marking(report.classification or "") for report in own.reports)
-        if is_private_file or (item is not None and item.exempt) or classified or _is_marked(paper):
-            yield paper
+def _may_have_records(
+    paper: Paper, own: AgendaPack, parts: Collection[PartName] | None, *, is_front: bool, is_decided: bool
+) -> bool:
+    """Appendices, work plans, later front sheets and schedules of several reports stay with the rules."""
+    if not paper.items or len(own.minutes) + len(own.reports) > 1:
+        return False
+    if is_front or paper.kind in FRONT_KINDS:
+        return is_front
+    if parts is not None and "sections" not in parts:
+        return any(paper.kind in _KINDS_OF_PART.get(part, ()) for part in parts)
+    return paper.kind in ("minutes", "report") or (paper.kind == "other" and not is_decided)
 
 
-def _is_marked(paper: Paper) -> bool:
-    has_title_block = paper.kind not in FRONT_KINDS  # an agenda only lists its exempt items
-    return any(confidential.is_marked(page, first=has_title_block and page is paper.pages[0]) for page in paper.pages)
+def _question(layout: DocumentLayout, sha256: str, index: int, paper: Paper) -> Question:
+    properties = layout.source.properties if index == 0 or not layout.paged else {}
+    entries = entries_of(paper.items, paper.pages[0], properties, paged=layout.paged)
+    pages = range(paper.first_page, paper.last_page + 1) if layout.paged else None
+    return paper_question(sha256, index, pages, entries, excerpt=paper.kind not in ("minutes", *FRONT_KINDS))
 
 
-def _count_warnings(pack: AgendaPack) -> int:
-    """Count the signs of a bad reading. Papers do list a person as present and absent, and restart their numbers."""
-    found = warnings_in([*check_minutes(pack.minutes, pack.sections), *check_completeness(pack)])
-    codes = [one.code for one in found if one.code != "attendance-conflict"]
-    return len(codes) - max(0, codes.count("minute-number-gap") - 1)
+def _is_selected(reader: ModelReader, result: AgendaPack | Section) -> bool:
+    return not reader.selection.only_flagged or result.quality is None or result.quality.needs_review
 
 
-def _is_superseded(diagnostic: Diagnostic, sections: Sequence[Section]) -> bool:
+def _other_kinds(rules: _Rules, answers: Mapping[int, _Answered], uses: Mapping[int, ModelUse]) -> _Starts:
+    """Change the kind of each paper that the model's reading shows to be of another."""
+    kinds, uses, diagnostics = rules.kinds, dict(uses), []
+    for paper, own in rules.papers():
+        page, answer = paper.first_page, answers.get(paper.first_page)
+        if answer is not None and answer.reading is not None and (kind := is_other_kind(answer.reading, own)):
+            kinds[page], uses[page] = kind, _with_parts(uses.get(page), answer.model, ["kind"])
+            diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
+    return _Starts(kinds, uses, diagnostics)
+
+
+def _merge(
+    rules: _Rules, answers: Mapping[int, _Answered], uses: Mapping[int, ModelUse], diagnostics: Sequence[Diagnostic]
+) -> AgendaPack:
+    """Merge each paper's readings, and note on its section what the model chose."""
+    pack, cite = rules.unchecked.pack, context_of(rules.split.layout).cite_each
+    papers, found = [], list(diagnostics)
+    for paper, own in zip(rules.split.papers, by_paper(pack), strict=True):
+        use, answer = uses.get(paper.first_page), answers.get(paper.first_page)
+        if answer is not None:
+            use = _with_parts(use, answer.model, ())
+        if answer is not None and answer.reading is not None and len(own.minutes) + len(own.reports) <= 1:
+            flagged = _flagged_parts(rules.pack, own.sections[0])
+            merged = merge_paper(own, answer.reading, answer.entries, cite, flagged)
+            own, use = merged.pack, _with_parts(use, answer.model, merged.parts)
+            found += merged.diagnostics
+        papers.append(own.model_copy(update={"sections": (own.sections[0].model_copy(update={"model": use}),)}))
+    pack = joined(pack, papers)
+    kept = (one for one in pack.diagnostics if not _is_about_replaced_part(one, pack.sections))
+    return pack.model_copy(update={"diagnostics": (*kept, *found)})
+
+
+def _flagged_parts(pack: AgendaPack, section: Section) -> set[str]:
+    """The parts of a paper on which the rules' result has a warning."""
+    warnings = (one for one in pack.diagnostics if one.severity != "info" and _concerns(one, section))
+    return {part for one in warnings for part in CATALOGUE[one.code].parts}
+
+
+def _is_about_replaced_part(diagnostic: Diagnostic, sections: Sequence[Section]) -> bool:
+    """Whether the rules were unsure of a part that the result has from the model. Any such part confirms the kind."""
+    uses = (one.model for one in sections if one.model and one.model.parts and _concerns(diagnostic, one))
+    return any(part in ("kind", *use.parts) for use in uses for part in CATALOGUE[diagnostic.code].parts)
+
+
+def _concerns(diagnostic: Diagnostic, section: Section) -> bool:
+    """A diagnostic that cites no page may concern any section."""
     page = diagnostic.where[0].page if diagnostic.where else None
-    uses = (one.model for one in sections if one.model and (page is None or page in one.pages))
-    return any(diagnostic.code in _SUPERSEDED.get(part, ()) for use in uses for part in use.parts)
+    return page is None or page in section.pages
+
+
+def _with_parts(use: ModelUse | None, name: str, parts: Sequence[str]) -> ModelUse:
+    return ModelUse(name=name, parts=tuple(dict.fromkeys((*(use.parts if use else ()), *parts))))
+
+
+def _diagnostic(code: str, message: str, section: Section) -> Diagnostic:
+    return Diagnostic(code=code, message=message, where=section.where[:1])

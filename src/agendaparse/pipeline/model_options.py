@@ -1,10 +1,9 @@
 """The options of the model reader, which every entry point takes. The reader is imported only if one is set."""
 
-from __future__ import annotations
-
 import os
 from contextlib import AbstractContextManager, nullcontext
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Literal, NamedTuple, TypedDict, cast
 
 from agendaparse.errors import UsageError
 
@@ -13,19 +12,51 @@ if TYPE_CHECKING:
     from agendaparse.model_reader.settings import ModelFunction, ModelSettings
 
 
+ModelFor = Literal["all", "flagged"]
+
+
+class Flag(NamedTuple):
+    """An option as the commands offer it: its type there, its help, and its lowest value if it is a number."""
+
+    kind: object
+    help: str
+    metavar: str | None = None
+    default: object = None
+    least: int | None = None
+
+
 class ModelOptions(TypedDict, total=False):
-    """The keyword arguments that `agendaparse.parse` documents. `model` may also be a reader that is already open."""
+    """The options of the functions and of the commands. In Python, `model` may also be a reader that is open."""
 
-    model: str | ModelFunction | ModelReader | None
-    model_url: str | None
-    answers: str | os.PathLike[str] | None
-    model_for: Literal["all", "flagged"]
-    send_exempt: bool
-    max_requests: int | None
-    concurrent_requests: int | None
+    model: Annotated[
+        "str | ModelFunction | ModelReader | None",
+        Flag(
+            str | None,
+            "A language model as a second reader, or manual to write request files. Without it nothing is sent.",
+            "NAME",
+        ),
+    ]
+    model_url: Annotated[
+        str | None,
+        Flag(
+            str | None,
+            "A server with OpenAI's chat protocol; or set AGENDAPARSE_MODEL_URL. The key is AGENDAPARSE_MODEL_KEY.",
+            "URL",
+        ),
+    ]
+    answers: Annotated[
+        str | os.PathLike[str] | None,
+        Flag(Path | None, "The model's stored answers. Without --model, no model is called.", "DIR"),
+    ]
+    model_for: Annotated[ModelFor, Flag(ModelFor, "Ask about all papers, or those that need review.", default="all")]
+    send_exempt: Annotated[
+        bool, Flag(bool, "Also send papers that are marked confidential or not for publication.", default=False)
+    ]
+    max_requests: Annotated[int | None, Flag(int | None, "The most requests to send to the model.", "N", least=0)]
+    concurrent_requests: Annotated[int | None, Flag(int | None, "Requests to send at once. [default: 4]", "N", least=1)]
 
 
-def settings_of(options: ModelOptions) -> ModelSettings | None:
+def settings_of(options: ModelOptions) -> "ModelSettings | None":
     """Check the options. Return None if they name no model and no answers.
 
     Raises:
@@ -40,7 +71,7 @@ def settings_of(options: ModelOptions) -> ModelSettings | None:
     return ModelSettings(**cast("dict[str, Any]", options))
 
 
-def reader_of(options: ModelOptions) -> AbstractContextManager[ModelReader | None]:
+def reader_of(options: ModelOptions) -> "AbstractContextManager[ModelReader | None]":
     """Open the second reader, if the options ask for one. Files that share it share its budget."""
     if (model := options.get("model")) is not None:
         from agendaparse.model_reader.reader import ModelReader

@@ -1,21 +1,45 @@
-"""The stages after layout, on one screen: split, label, extract, check."""
+"""The stages after layout, on one screen: split, label and extract, check.
+
+Each step returns a value and leaves its input unchanged. `pipeline/model.py` puts a merge before the last.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout, Notice
 from agendaparse.extractors.context import Context
-from agendaparse.models import AgendaPack, Diagnostic, PartName
-from agendaparse.pipeline.agenda import index_agenda
-from agendaparse.pipeline.check import checked
+from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
+from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
+from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.extract import extract_pack
-from agendaparse.pipeline.guide import RULES_ALONE, Guide
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
-from agendaparse.split import assign_minutes, break_pages_at_papers, infer_printed_pages, split
+from agendaparse.split import Paper, assign_minutes, break_pages_at_papers, infer_printed_pages, revise_papers, split
+
+
+class SplitPack(NamedTuple):
+    """A document that is cut into papers.
+
+    Attributes:
+        layout: Its pages.
+        index: Its agenda.
+        papers: Its papers.
+        parts: The parts that are wanted; None for all.
+        notes: The diagnostics up to the split.
+        diagnostics: Those of the split.
+    """
+
+    layout: DocumentLayout
+    index: AgendaIndex
+    papers: Sequence[Paper]
+    parts: tuple[PartName, ...] | None
+    notes: Sequence[Diagnostic]
+    diagnostics: Sequence[Diagnostic] = ()
 
 
 class Stages(NamedTuple):
@@ -26,27 +50,66 @@ class Stages(NamedTuple):
     pack: AgendaPack
 
 
-def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None, guide: Guide = RULES_ALONE) -> Stages:
-    """Run the stages after layout. Each returns a value and leaves its input unchanged."""
+def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> Stages:
+    """Run the stages after layout."""
+    return check_pack(read_papers(split_pack(layout, parts)))
+
+
+def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> SplitPack:
+    """Find the agenda, and with its help the start and the kind of each paper."""
     layout = infer_printed_pages(break_pages_at_papers(layout))
-    document, ctx = layout.source, context_of(layout)
-
+    ctx = context_of(layout)
     index = index_agenda(layout, ctx)
-    cut = split(layout, index.ranges, index.titles, index.last_page, guide.papers)
-    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
-    papers = assign_minutes(with_profile_kind(guide.with_kinds(papers), ctx), index.titles, index.texts)
-    labelled = label_pack(papers, guide.agenda_of(papers, index.agenda), parts or ALL_PARTS, ctx)
-    pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
-    pack = with_profile_names(guide.revise(pack), ctx)
+    notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
+    return split_at(SplitPack(layout, index, (), parts, (*notes, *ctx.diagnostics)), None)
 
-    notes = (*document.notes, *layout.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
-    return Stages(layout, labelled, checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx))
+
+def split_at(pack: SplitPack, starts: Mapping[int, SectionKind] | None) -> SplitPack:
+    """Cut a document at the given first pages, into papers of the given kinds. With None, the rules decide both."""
+    index, ctx = pack.index, context_of(pack.layout)
+    cut = split(pack.layout, index.ranges, index.titles, index.last_page, starts)
+    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
+    if starts is not None:
+        papers = _with_decisions(papers, starts, pack.papers)
+    papers = assign_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
+    if starts is not None and not any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers):
+        index = AgendaIndex()
+    notes = [_diagnostic(note, ctx) for note in cut.notes if "sections" in (pack.parts or ALL_PARTS)]
+    return pack._replace(index=index, papers=papers, diagnostics=(*notes, *ctx.diagnostics))
+
+
+def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
+    """Label each paper and extract its records. A paper that is unchanged since `earlier` is not labelled again."""
+    parts, ctx = pack.parts or ALL_PARTS, context_of(pack.layout)
+    labelled = label_pack(pack.papers, pack.index.agenda, parts, ctx, earlier)
+    records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
+    uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
+    diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)
+    return Stages(pack.layout, labelled, records.model_copy(update={"diagnostics": diagnostics}))
+
+
+def check_pack(stages: Stages) -> Stages:
+    """Apply the profile's names and run the checks, which give the pack its quality."""
+    ctx = context_of(stages.layout)
+    return stages._replace(pack=checked(with_profile_names(stages.pack, ctx), stages.labelled, ctx))
 
 
 def context_of(layout: DocumentLayout) -> Context:
     """A context that cites the pages of a layout."""
     printed = {page.number: page.printed_number for page in layout.pages if page.printed_number is not None}
     return Context(printed, layout.source.properties, paged=layout.paged, measured=layout.source.measured)
+
+
+def _with_decisions(papers: Sequence[Paper], kinds: Mapping[int, SectionKind], earlier: Sequence[Paper]) -> list[Paper]:
+    """Give each paper the kind that was decided for it. One with the same pages as before keeps its blocks."""
+    items = {(paper.first_page, paper.last_page): paper.items for paper in earlier}
+
+    def decided(paper: Paper) -> Paper:
+        paper = replace(paper, items=items.get((paper.first_page, paper.last_page), paper.items))
+        kind = kinds.get(paper.first_page, paper.kind)
+        return paper if kind == paper.kind else replace(paper, kind=kind, kind_probabilities={kind: 1.0}, parent=None)
+
+    return revise_papers(papers, decided)
 
 
 def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:

@@ -32,15 +32,21 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": words})
         return
     for section in () if pack.minutes else pack.sections:
-        yield from _check_kind(section)
+        if not _is_confirmed(section):
+            yield from _check_kind(section)
     records = [section for section in pack.sections if section.kind in ("minutes", "report")]
-    if not pack.agenda and len(records) > 1 and not _are_complete_minutes(pack):
+    if not pack.agenda and len(records) > 1 and not _are_complete_minutes(pack) and not _is_confirmed(records[1]):
         second = records[1]
         message = (
             f"The file has no agenda but was split into {len(records)} papers. "
             f"The {second.kind} {quoted(second.title or '')} may be part of the paper before it."
         )
         yield Diagnostic(code="section-uncertain", message=message, where=second.where[:1])
+
+
+def _is_confirmed(section: Section) -> bool:
+    """Whether a language model, too, read the section as a paper of its kind."""
+    return section.model is not None and bool(section.model.parts)
 
 
 def _check_kind(section: Section) -> Iterator[Diagnostic]:

@@ -2,6 +2,6 @@
 
 from agendaparse.model_reader.ground.minutes import ItemDraft
 from agendaparse.model_reader.ground.paper import Field, Part, Reading, ground_paper, ground_starts
-from agendaparse.model_reader.ground.values import Cite, Grounder
+from agendaparse.model_reader.ground.values import Cite
 
-__all__ = ["Cite", "Field", "Grounder", "ItemDraft", "Part", "Reading", "ground_paper", "ground_starts"]
+__all__ = ["Cite", "Field", "ItemDraft", "Part", "Reading", "ground_paper", "ground_starts"]

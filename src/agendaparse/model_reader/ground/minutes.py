@@ -51,13 +51,14 @@ class ItemDraft:
 
 
 def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) -> Iterator[models.Attendance]:
-    """Yield each attendee whose name and status are printed."""
+    """Yield each attendee whose name is printed. A list of those who came may have no label, but absence is stated."""
     for group in lists:
         status, label = ground.choice(group.status, group.status_words, _status_reader(group.status))
+        status = status or (None if group.status in ABSENT else group.status)
         for one in group.people or ():
             person, name = ground.person(one.name)
             if person is None or status is None:
-                ground.missing += person is not None
+                ground.unread += person is not None
                 continue
             role, role_words = ground.choice(one.role, one.role_words, read_chair_role)
             position, position_words = ground.value(one.position, values.title)
@@ -101,13 +102,14 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
             yield ItemDraft(heading_lost, min(starts), min(starts), records)
 
 
-def join_windows(windows: Sequence[tuple[Sequence[ItemDraft], int | None]]) -> list[ItemDraft]:
-    """Join the minutes of overlapping windows, each given with the number of the first entry of the next.
+def join_windows(windows: Sequence[Sequence[ItemDraft]]) -> list[ItemDraft]:
+    """Join the minutes of overlapping windows.
 
-    What starts in an overlap is taken from the later window, which shows how it ends.
+    From its first record on, a later window is preferred, because it shows how what starts in the overlap ends.
     """
     joined: list[ItemDraft] = []
-    for drafts, until in windows:
+    for index, drafts in enumerate(windows):
+        until = min((draft.start.entry for later in windows[index + 1 :] for draft in later), default=None)
         covered = max((one.end for draft in joined for found in draft.records.values() for one in found), default=None)
         for draft in drafts:
             if until is not None and draft.start.entry >= until:

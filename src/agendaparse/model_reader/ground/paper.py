@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
 from agendaparse import models
@@ -24,15 +24,17 @@ from agendaparse.model_reader.ground.minutes import (
     join_windows,
     read_chair_role,
 )
-from agendaparse.model_reader.ground.values import Grounder
-from agendaparse.model_reader.text import Span, words_of
+from agendaparse.model_reader.ground.values import Cite, Grounder
+from agendaparse.model_reader.requests import Question
+from agendaparse.model_reader.store import StoredAnswer
+from agendaparse.model_reader.text import Position, Span, words_of
 
-MAX_MISSING_SHARE = 0.1  # of the pointers of a part that can still be used
+MAX_MISSING_SHARE = 0.5  # of the pointers of a part that can still be used
 MAX_BODY_WORDS = 20  # in the name of a council or committee
 
 T = TypeVar("T")
 A = TypeVar("A")
-Answered = Sequence[tuple[answer.PaperAnswer, Grounder]]
+R = TypeVar("R")
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,17 +45,19 @@ class Part(Generic[T]):
         records: Its records.
         pointers: The number of its pointers.
         missing: The number of those that were not found.
+        unread: The number of those that were found but gave no value.
         reach: The share of the paper's entries up to its last pointer.
     """
 
     records: Sequence[T]
     pointers: int
     missing: int
+    unread: int = 0
     reach: float = 0.0
 
     @property
     def is_grounded(self) -> bool:
-        """Whether nearly all its pointers were found."""
+        """Whether at least half of its pointers were found."""
         return self.missing <= MAX_MISSING_SHARE * self.pointers
 
 
@@ -88,32 +92,49 @@ class Reading:
         return [part for part in (*parts, self.applications) if part is not None]
 
 
-def ground_paper(answered: Answered) -> Reading:
+def ground_paper(answers: Sequence[StoredAnswer], question: Question, cite: Cite) -> Reading:
     """Ground the answers for the windows of one paper. The heading and the kind are those of the first."""
+    answered = [(answer.PaperAnswer.model_validate(one.answer), Grounder(question, one, cite)) for one in answers]
     first, ground = answered[0]
-    heading = Part(list(_heading(first, ground)), ground.pointers, ground.missing)
-    attendance = _part(answered, lambda one: one.attendance, ground_attendance)
-    items = _part(answered, lambda one: one.items, lambda items, g: [(list(ground_items(items, g)), g.window.until)])
+
+    def part(
+        select: Callable[[answer.PaperAnswer], Sequence[A] | None],
+        ground_all: Callable[[Sequence[A], Grounder], Iterable[T]],
+        join: Callable[[Sequence[Sequence[T]]], Sequence[R]],
+    ) -> Part[R] | None:
+        """Ground one part over all windows, and count its pointers. What an answer repeats counts once."""
+        given = [(found, grounder) for one, grounder in answered if (found := select(one)) is not None]
+        grounders = [grounder for _, grounder in given]
+        for one in grounders:
+            one.pointers = one.missing = one.unread = one.furthest = 0
+        windows = [list(ground_all(list({repr(one): one for one in found}.values()), g)) for found, g in given]
+        counts = map(sum, zip(*((one.pointers, one.missing, one.unread) for one in grounders), strict=True))
+        furthest = max((one.furthest for one in grounders), default=0)
+        return Part(join(windows), *counts, furthest / question.entries[-1].number) if given else None
+
     return Reading(
         kind=first.kind,
-        heading=heading,
-        membership=_part(answered[:1], lambda one: one.membership, _members),
-        agenda=_part(answered, lambda one: one.agenda, _agenda),
-        attendance=attendance and replace(attendance, records=_once_each(attendance.records)),
-        items=Part(join_windows(items.records), items.pointers, items.missing, items.reach) if items else None,
-        recommendations=_part(answered, lambda one: one.recommendations, _recommendations),
-        contacts=_part(answered, lambda one: one.contacts, _contacts),
-        applications=_part(answered, lambda one: one.applications, _applications),
+        heading=Part(list(_heading(first, ground)), ground.pointers, ground.missing, ground.unread),
+        membership=part(lambda one: one.membership if one is first else None, _members, _chained),
+        agenda=part(lambda one: one.agenda, _agenda, _in_printed_order),
+        attendance=part(lambda one: one.attendance, ground_attendance, _once_each),
+        items=part(lambda one: one.items, ground_items, join_windows),
+        recommendations=part(lambda one: one.recommendations, _recommendations, _chained),
+        contacts=part(lambda one: one.contacts, _contacts, _chained),
+        applications=part(lambda one: one.applications, _applications, _chained),
         conflicts=[conflict for _, grounder in answered for conflict in grounder.conflicts],
     )
 
 
-def ground_starts(answered: Sequence[tuple[answer.StartsAnswer, Grounder]]) -> Part[tuple[int, models.SectionKind]]:
+def ground_starts(
+    answers: Sequence[StoredAnswer], question: Question, cite: Cite
+) -> Part[tuple[int, models.SectionKind]]:
     """The first page and kind of each paper. A start needs its first words on its page, or an empty page."""
     starts: list[tuple[int, models.SectionKind]] = []
+    answered = [(answer.StartsAnswer.model_validate(one.answer), Grounder(question, one, cite)) for one in answers]
     listed = [(paper, ground) for found, ground in answered for paper in found.papers or ()]
     for paper, ground in listed:
-        shown = [entry for entry in ground.window.entries if entry.page == paper.page]
+        shown = [entry for entry in question.entries if entry.page == paper.page]
         words = ground.span(paper.first_words)
         is_empty = bool(shown) and not any(entry.block for entry in shown)
         is_found = is_empty or (paper.kind != "blank" and words is not None and words.fragments[0].entry in shown)
@@ -122,22 +143,15 @@ def ground_starts(answered: Sequence[tuple[answer.StartsAnswer, Grounder]]) -> P
     return Part(starts, len(listed), len(listed) - len(starts))
 
 
-def _part(
-    answered: Answered,
-    select: Callable[[answer.PaperAnswer], Sequence[A] | None],
-    ground_all: Callable[[Sequence[A], Grounder], Iterable[T]],
-) -> Part[T] | None:
-    """Ground one part over all windows, and count its pointers. What an answer repeats counts once."""
-    given = [(found, ground) for one, ground in answered if (found := select(one)) is not None]
-    records: list[T] = []
-    pointers = missing = furthest = 0
-    for found, ground in given:
-        before, ground.furthest = (ground.pointers, ground.missing), 0
-        records += ground_all(list({repr(one): one for one in found}.values()), ground)
-        pointers, missing = pointers + ground.pointers - before[0], missing + ground.missing - before[1]
-        furthest = max(furthest, ground.furthest)
-    reach = furthest / max((entry.number for entry in answered[-1][1].window.entries), default=1)
-    return Part(records, pointers, missing, reach) if given else None
+def _chained(windows: Sequence[Sequence[T]]) -> list[T]:
+    """The records of all windows. One that two windows give counts once."""
+    return [one for index, found in enumerate(windows) for one in found if not index or one not in windows[index - 1]]
+
+
+def _in_printed_order(windows: Sequence[Sequence[tuple[Position, T]]]) -> list[T]:
+    """Of the records that start at one position, keep that of the last window."""
+    records = {start: record for found in windows for start, record in reversed(found)}
+    return [records[start] for start in sorted(records)]
 
 
 def _heading(found: answer.PaperAnswer, ground: Grounder) -> Iterator[Field]:
@@ -165,10 +179,10 @@ def _body(span: Span) -> str | None:
     return name_case(text) if text and len(text.split()) <= MAX_BODY_WORDS else None
 
 
-def _once_each(attendance: Sequence[models.Attendance]) -> list[models.Attendance]:
+def _once_each(windows: Sequence[Sequence[models.Attendance]]) -> list[models.Attendance]:
     """Make one entry of compatible statements on a person. Contradictory ones stay two."""
     entries: dict[tuple[object, ...], models.Attendance] = {}
-    for one in attendance:
+    for one in _chained(windows):
         key = (one.status in ABSENT, *words_of(one.person.name))
         first = entries.setdefault(key, one)
         if first.role is None and one.role is not None:
@@ -185,15 +199,17 @@ def _members(members: Sequence[answer.Member], ground: Grounder) -> Iterator[mod
             yield models.Member(person=person, role=role or "member", where=ground.where(name, words))
 
 
-def _agenda(items: Sequence[answer.AgendaItem], ground: Grounder) -> Iterator[models.AgendaItem]:
+def _agenda(items: Sequence[answer.AgendaItem], ground: Grounder) -> Iterator[tuple[Position, models.AgendaItem]]:
     for one in items:
         number, number_words = ground.value(one.number, values.number)
         title, words = ground.value(one.title, values.title)
         pages, range_words = ground.value(one.pages, _page_range)
-        until = ground.window.until
-        if title and words is not None and (until is None or words.start.entry < until):
+        if title and words is not None:
             where = ground.where(number_words, words, range_words)
-            yield models.AgendaItem(number=number, title=title, pages=pages, level=int(bool(one.sub_item)), where=where)
+            item = models.AgendaItem(
+                number=number, title=title, pages=pages, level=int(bool(one.sub_item)), where=where
+            )
+            yield words.start, item
 
 
 def _page_range(span: Span) -> models.PageRange | None:

@@ -14,9 +14,9 @@ from agendaparse.grammar.names.parse import PersonText, find_people, parse_perso
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import has_digits
 from agendaparse.model_reader.pointers import locate
-from agendaparse.model_reader.requests import Window
+from agendaparse.model_reader.requests import Question
 from agendaparse.model_reader.store import StoredAnswer
-from agendaparse.model_reader.text import Location, NumberedText, Span, locations_of, words_of
+from agendaparse.model_reader.text import Location, Span, locations_of, words_of
 from agendaparse.models import Diagnostic, Person, Where
 
 T = TypeVar("T")
@@ -32,22 +32,21 @@ _NEGATIONS = ("not", "no", "non", "nid", "heb")
 
 
 class Grounder:
-    """Cuts the values of one answer from the text of its window, and counts the pointers that fail.
+    """Cuts the values of one answer from the text of its paper, and counts the pointers that fail.
 
     Attributes:
-        window: The request and its text.
         pointers: The number of pointers read so far.
-        missing: How many of them were not found, or did not select a value of the right type.
+        missing: How many of them quote words that are not in the text.
+        unread: How many gave no value of the right type, or none without another pointer.
         furthest: The number of the last entry in which one was found.
         conflicts: A diagnostic for each word from a closed list that the printed words contradict.
     """
 
-    def __init__(self, window: Window, answer: StoredAnswer, cite: Cite) -> None:
+    def __init__(self, question: Question, answer: StoredAnswer, cite: Cite) -> None:
         """Take an answer and the function that makes citations."""
-        self.window = window
-        self.pointers = self.missing = self.furthest = 0
+        self.pointers = self.missing = self.unread = self.furthest = 0
         self.conflicts: list[Diagnostic] = []
-        self._text, self._selectors, self._cite = NumberedText(window.entries), answer.selectors, cite
+        self._spans, self._cite = locate(answer.selectors, question.text, question.pages), cite
 
     def where(self, *spans: Span | None) -> tuple[Where, ...]:
         """The evidence for some spans."""
@@ -58,11 +57,11 @@ class Grounder:
         if not pointer:
             return None, None
         self.pointers += 1
-        selector = self._selectors.get(pointer)
-        span = None if selector is None else locate(selector, self._text)
+        span = self._spans.get(pointer)
         value = None if span is None else read(span)
         if span is None or value is None:
-            self.missing += 1
+            self.missing += span is None
+            self.unread += span is not None
             return None, None
         self.furthest = max(self.furthest, span.end.entry)
         return value, span

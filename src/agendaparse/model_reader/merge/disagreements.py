@@ -1,7 +1,8 @@
 """Report where the two readers disagree on a decision, a vote, a status or a field of the heading.
 
 Two values that contradict each other are a warning, and so is a decision that only one reader has: these were mostly
-the model's errors. Other differences are `info` (`docs/accuracy.md` has the counts).
+the model's errors. Other differences are `info` (`docs/accuracy.md` has the counts). The merge lowers a warning to
+`info` where the rules flagged their own part or left it empty.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from agendaparse import models
+from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground.minutes import ABSENT
 from agendaparse.model_reader.merge.records import aligned, name_key, same_items, text_key
 from agendaparse.model_reader.text import words_of
@@ -31,7 +33,7 @@ def on_attendance(ours: Sequence[models.Attendance], rules: Sequence[models.Atte
             subject = f"The status of {one.person.name}"
             yield _diagnostic(subject, next(iter(found), None), one.status, one.where, serious=is_opposite)
     chairs = [next((one.person for one in found if one.role == "chair"), None) for found in (ours, rules)]
-    if chairs[1] is not None and name_key(chairs[0]) != name_key(chairs[1]):
+    if chairs[1] is not None and not (chairs[0] and same_person(chairs[0].name, chairs[1].name)):
         yield _diagnostic("The chair", _name(chairs[0]), chairs[1].name, chairs[1].where, serious=chairs[0] is not None)
 
 

@@ -1,14 +1,14 @@
 """Choose, part by part, between the two readings of one paper.
 
-The model's part is taken if nearly all its pointers were found, it does not omit most of what the rules found, and it
-raises no more warnings for each record. Otherwise the rules' part stays.
+The model's part is taken unless most of its quotes are not in the text, or it omits most of the paper. The checks have
+no say: they share the rules' idea of a paper, so they would reject a right answer exactly where the rules are wrong.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Literal
 
 from agendaparse import models
 from agendaparse.model_reader.ground import Cite, Field, Part, Reading
@@ -18,7 +18,6 @@ from agendaparse.model_reader.merge.records import (
     completed_agenda,
     completed_items,
     name_key,
-    same_items,
     text_key,
     with_evidence,
     with_rules_lead_ins,
@@ -28,10 +27,7 @@ from agendaparse.model_reader.text import Entry, words_of
 MIN_SHARE_OF_RULES = 0.5  # of the rules' records, below which a part omits most of the paper
 MIN_REACH = 0.5  # share of the paper that an outline spans
 MIN_ITEMS = 3  # from which a list says something about the whole paper
-FEWER_CHECKS = "it passes fewer checks than the rules' reading"
-
-Check = Callable[[models.AgendaPack], int]
-"""Counts the warnings that the checks raise on a pack."""
+MAX_QUIET_LOSS = 0.1  # share of a part's pointers that may give no value without a warning
 
 SECTION_KINDS: dict[str, models.SectionKind] = {
     "minutes": "minutes",
@@ -49,13 +45,11 @@ class Merged:
     Attributes:
         pack: A pack with only this paper's section and records.
         parts: The names of the parts that were taken from the model.
-        rejected: The reason for each part of the answer that was not taken.
-        diagnostics: The disagreements.
+        diagnostics: The disagreements, and what was not taken.
     """
 
     pack: models.AgendaPack
     parts: list[str] = field(default_factory=list)
-    rejected: dict[str, str] = field(default_factory=dict)
     diagnostics: list[models.Diagnostic] = field(default_factory=list)
 
 
@@ -78,7 +72,7 @@ def is_other_kind(reading: Reading, rules: models.AgendaPack) -> models.SectionK
 
 
 def merge_paper(
-    rules: models.AgendaPack, reading: Reading, entries: Sequence[Entry], cite: Cite, check: Check
+    rules: models.AgendaPack, reading: Reading, entries: Sequence[Entry], cite: Cite, flagged: Collection[str]
 ) -> Merged:
     """Merge the two readings of a paper.
 
@@ -87,15 +81,15 @@ def merge_paper(
         reading: The model's reading.
         entries: The paper's text.
         cite: Makes citations.
-        check: Counts the warnings of a pack.
+        flagged: The parts on which the rules' result has a warning.
     """
-    merge, kind = _Merge(Merged(rules), check), rules.sections[0].kind
+    merge, kind = _Merge(Merged(rules), flagged), rules.sections[0].kind
     claimed = SECTION_KINDS.get(reading.kind or "")
     if kind in FRONT_KINDS and (claimed == "front_sheet" or reading.kind == "agenda_and_minutes"):
         merge.front_sheet(reading)
     elif kind != claimed:
         if kind in (*FRONT_KINDS, "minutes", "report"):
-            merge.result.rejected["kind"] = f"it takes the paper for {reading.kind or 'no kind'} without showing why"
+            merge.reject("kind", f"it takes the paper for {reading.kind or 'no kind'} without showing why")
     elif kind == "minutes":
         merge.minutes(reading, entries, cite)
         if reading.kind == "agenda_and_minutes":
@@ -110,7 +104,13 @@ def merge_paper(
 @dataclass(slots=True)
 class _Merge:
     result: Merged
-    check: Check
+    flagged: Collection[str]
+    rejected: set[str] = field(default_factory=set)
+
+    def reject(self, part: str, why: str) -> None:
+        if part not in self.rejected:
+            self.rejected.add(part)
+            self._report("model-rejected", f"The model's reading of the {part} was not taken: {why}.")
 
     def front_sheet(self, reading: Reading) -> None:
         pack = self.result.pack
@@ -134,11 +134,11 @@ class _Merge:
                 "substituting_for",
             )
             self._offer("attendance", reading.attendance, "minutes", "attendance", attendance)
-            self.result.diagnostics += disagreements.on_attendance(attendance, rules.attendance)
+            self._disagree("attendance", disagreements.on_attendance(attendance, rules.attendance), rules.attendance)
         if reading.items is not None:
             items = completed_items(reading.items.records, rules.items, entries, cite)
             self._offer("items", reading.items, "minutes", "items", items)
-            self.result.diagnostics += disagreements.on_items(items, rules.items)
+            self._disagree("items", disagreements.on_items(items, rules.items), rules.items)
         self._heading(reading, "minutes", main="items")
 
     def report(self, reading: Reading) -> None:
@@ -149,7 +149,8 @@ class _Merge:
             )
             found = with_rules_lead_ins(found, rules.recommendations)
             self._offer("recommendations", reading.recommendations, "reports", "recommendations", found)
-            self.result.diagnostics += disagreements.on_texts("A recommendation", found, rules.recommendations)
+            differences = disagreements.on_texts("A recommendation", found, rules.recommendations)
+            self._disagree("recommendations", differences, rules.recommendations)
         if reading.contacts is not None:
             fields = ("role", "telephone", "email")
             contacts = completed(
@@ -168,49 +169,55 @@ class _Merge:
         before = getattr(record, field)
         if not records and not before and part.is_grounded:
             return
-        candidate = self._with(owner, record.model_copy(update={field: records}))
         if not part.is_grounded:
-            self.result.rejected[name] = f"{part.missing} of its {part.pointers} quotes are not in the text"
-            return
-        warnings, earlier = self.check(candidate), self.check(self._with(owner, record))
-        has_more_warnings = warnings > earlier + _is_other_outline(records, before)
-        if warnings >= earlier and _omits_most(records, before, part.reach):
-            self.result.rejected[name] = "it omits most of what the rules found"
-        elif has_more_warnings and warnings * (1 + _size(before)) > earlier * (1 + _size(records)):
-            self.result.rejected[name] = FEWER_CHECKS
+            self.reject(name, f"{part.missing} of its {part.pointers} quotes are not in the text")
+        elif _omits_most(records, before, part.reach):
+            self.reject(name, "it omits most of what the rules found")
         else:
-            self.result.pack = candidate
+            self.result.pack = self._with(owner, record.model_copy(update={field: records}))
             self.result.parts.append(name)
+            if lost := part.missing + part.unread:
+                message = f"{lost} of the model's {part.pointers} quotes for the {name} gave no value."
+                self._report("model-misquoted", message, "warning" if lost > MAX_QUIET_LOSS * part.pointers else "info")
 
     def _heading(self, reading: Reading, owner: str, *, main: str) -> None:
         """Take the heading's fields. They are few, so they are trusted only as far as the rest of the answer is."""
         record, heading = self._record(owner), reading.heading
         pointers = sum(part.pointers for part in (heading, *reading.parts))
         missing = sum(part.missing for part in (heading, *reading.parts))
-        is_trusted = Part((), pointers, max(0, missing - 1)).is_grounded and (
+        is_trusted = Part((), pointers, missing).is_grounded and (
             main in self.result.parts or not getattr(self.result.pack if main == "agenda" else record, main)
         )
-        for one in heading.records:
+        if not heading.is_grounded:
+            self.reject("heading", f"{heading.missing} of its {heading.pointers} quotes are not in the text")
+        for one in heading.records if heading.is_grounded else ():
             name = "commenced" if one.name == "time" and owner == "minutes" else one.name
             is_missing = getattr(record, name, "") is None
             if name in type(record).model_fields and (is_trusted or (is_missing and self.result.parts)):
-                self._offer_field(owner, name, one)
+                self._take_field(owner, name, one)
         if not self.result.parts and not is_trusted:
-            self.result.rejected.setdefault(main, "it omits most of the paper")
+            self.reject(main, "it omits most of the paper")
 
-    def _offer_field(self, owner: str, name: str, field: Field) -> None:
+    def _take_field(self, owner: str, name: str, field: Field) -> None:
         record = self._record(owner)
         before = getattr(record, name)
         if _is_same(field.value, before):
             return
         if before is not None:
-            self.result.diagnostics.append(disagreements.on_field(name, field.value, before, field.where))
-        candidate = self._with(owner, with_evidence(record, field.where).model_copy(update={name: field.value}))
-        if self.check(candidate) > self.check(self._with(owner, record)):
-            self.result.rejected[name] = FEWER_CHECKS
-        else:
-            self.result.pack = candidate
-            self.result.parts += ["heading"] * ("heading" not in self.result.parts)
+            self._disagree("heading", [disagreements.on_field(name, field.value, before, field.where)], [before])
+        self.result.pack = self._with(owner, with_evidence(record, field.where).model_copy(update={name: field.value}))
+        self.result.parts += ["heading"] * ("heading" not in self.result.parts)
+
+    def _disagree(self, part: str, found: Iterable[models.Diagnostic], rules: Sequence[object]) -> None:
+        """Report disagreements. The rules are no evidence against the model in a part that they flag or leave empty."""
+        is_expected = part in self.flagged or (not rules and part not in self.rejected)
+        self.result.diagnostics += (
+            one.model_copy(update={"severity": "info"}) if is_expected else one for one in found
+        )
+
+    def _report(self, code: str, message: str, severity: Literal["info", "warning"] = "info") -> None:
+        where = self.result.pack.sections[0].where[:1]
+        self.result.diagnostics.append(models.Diagnostic(code=code, severity=severity, message=message, where=where))
 
     def _record(self, owner: str) -> Any:
         """The record that owns a part: the pack, its meeting, or its one set of minutes or report."""
@@ -232,23 +239,20 @@ def _omits_most(records: Sequence[models.Record], rules: Sequence[models.Record]
     """Whether a part has less than half of what the rules found, and no sign that it is the rules that found too much.
 
     The rules may take numbered paragraphs for items. Then the model's fewer items still span the paper, and hold the
-    decisions.
+    decisions. One of the model's recommendations may hold several of theirs.
     """
     if _size(records) >= MIN_SHARE_OF_RULES * _size(rules):
         return False
+    if isinstance(rules[0], models.Recommendation):
+        return _length(records) < MIN_SHARE_OF_RULES * _length(rules)
     is_outline = len(records) >= MIN_ITEMS and isinstance(records[0], models.MinuteItem | models.AgendaItem)
     ours, theirs = (_size(found) - len(found) for found in (records, rules))
     lacks_decisions = theirs >= MIN_ITEMS and ours < MIN_SHARE_OF_RULES * theirs
     return not is_outline or reach < MIN_REACH or lacks_decisions
 
 
-def _is_other_outline(records: Sequence[Any], rules: Sequence[Any]) -> bool:
-    """Whether the model's minutes keep under half of the rules' items. Then it may raise one warning more.
-
-    False headings hide text from the checks, so a wrong outline can pass them better than the right one.
-    """
-    is_outline = len(records) >= MIN_ITEMS and isinstance(records[0], models.MinuteItem)
-    return is_outline and len(same_items(records, rules)) < MIN_SHARE_OF_RULES * len(rules)
+def _length(records: Sequence[models.Record]) -> int:
+    return sum(len(one.text) for one in records if isinstance(one, models.Recommendation))
 
 
 def _size(records: Sequence[models.Record]) -> int:

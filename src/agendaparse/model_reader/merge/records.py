@@ -8,6 +8,7 @@ from difflib import SequenceMatcher
 from typing import TypeVar
 
 from agendaparse import models
+from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, pair_resolutions
 from agendaparse.model_reader.ground import Cite, ItemDraft
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
 
@@ -119,13 +120,36 @@ def _with_draft(base: models.MinuteItem, draft: ItemDraft) -> models.MinuteItem:
     heading = draft.heading or models.MinuteItem()
     records: dict[str, object] = {name: tuple(one.record for one in found) for name, found in draft.records.items()}
     item = base.model_copy(update={"number": heading.number, "title": heading.title, "level": heading.level, **records})
+    resolutions = zip(
+        with_rules_lead_ins(item.resolutions, base.resolutions), _motion_indexes(item, base, draft), strict=True
+    )
     return item.model_copy(
         update={
-            "resolutions": with_rules_lead_ins(item.resolutions, base.resolutions),
+            "resolutions": tuple(one.model_copy(update={"motion_index": index}) for one, index in resolutions),
             "motions": completed(item.motions, base.motions, lambda one: name_key(one.proposer), "label", "struck"),
             "actions": completed(item.actions, base.actions, lambda one: text_key(one.text), "due"),
         }
     )
+
+
+def _motion_indexes(item: models.MinuteItem, base: models.MinuteItem, draft: ItemDraft) -> list[int | None]:
+    """The motion that each resolution records. Only the model's records have positions to pair them by."""
+    if not item.motions or not item.resolutions:
+        return [None] * len(item.resolutions)
+    if "motions" in draft.records and "resolutions" in draft.records:
+        motions = [
+            PrintedMotion(at.start.entry, at.end.entry, one.kind, one.outcome, one.text, one.proposer is not None)
+            for one, at in zip(item.motions, draft.records["motions"], strict=True)
+        ]
+        placed = zip(item.resolutions, draft.records["resolutions"], strict=True)
+        return pair_resolutions(
+            motions, [PrintedResolution(at.start.entry, at.end.entry, one.text) for one, at in placed]
+        )
+    # One list is the rules', so their links hold for the records that both readers have.
+    texts = aligned(*([text_key(one.text) for one in found.resolutions] for found in (item, base)))
+    movers = aligned(*([(name_key(one.proposer), one.outcome) for one in found.motions] for found in (base, item)))
+    theirs = (base.resolutions[texts[at]].motion_index if at in texts else None for at in range(len(item.resolutions)))
+    return [None if index is None else movers.get(index) for index in theirs]
 
 
 def _spans_between(entries: Sequence[Entry], start: Position, end: Position | None) -> list[Span]:

@@ -8,3 +8,4 @@ def _read(name: str) -> str:
 
 
 PAPER, STARTS = (_read(name).replace("{pointers}\n", _read("pointers")) for name in ("paper", "starts"))
+LATER_PART = f"{PAPER}\n{_read('later_part')}"

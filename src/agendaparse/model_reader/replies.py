@@ -1,0 +1,160 @@
+"""What a server with OpenAI's chat protocol replied, and what to do about a failure.
+
+Services agree on little beyond the form of a good reply. They report one cause with different statuses, and some report
+errors with status 200, so a failure is classified by its status and its wording together.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from agendaparse.grammar import lazy_regex as regex
+
+MIN_CONTEXT_TOKENS = 2_048  # the smallest that servers use
+CONTEXT_SLACK_TOKENS = 4  # that a server keeps or reserves when it cuts a request
+MIN_TOKENS_PER_PIECE = 0.9  # a word, a number or a run of punctuation is nearly always a token or more
+
+Cause = Literal["key", "model", "credit", "filter", "quota", "size", "rate", "crowded", "context", "other"]
+
+_PIECE = regex.compile(r"\p{L}+|\p{N}+|[^\s\p{L}\p{N}]+")
+_FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
+_KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
+_MODEL = regex.compile(
+    r"model_not_found|(?:invalid|unknown|not a valid) model|model.{0,120}(?:does not exist|not found)|pinned to",
+    regex.I,
+)
+_CREDIT = regex.compile(r"insufficient_quota|credit balance", regex.I)
+_DAILY = regex.compile(r"per ?day", regex.I)
+_TOO_LARGE = regex.compile(r"request too large", regex.I)
+_CROWDED = regex.compile(
+    r"context size has been exceeded", regex.I
+)  # llama.cpp, when its slots fill the shared context
+_CONTEXT = regex.compile(
+    r"context[ _](?:length|size|window)|(?:prompt|input|request) is too (?:long|large)|too many tokens|max.model.len",
+    regex.I,
+)
+_DELAY = regex.compile(
+    r"""(?: retryDelay\W{1,6} | (?:retry|try\ again)\ (?:in|after)\  )      # "retryDelay": "36s", try again in 1m2.5s
+        (?: (?P<minutes>\d{1,4})m(?!s) )? (?P<number>\d{1,6}(?:\.\d{1,12})?) \ ? (?P<unit>ms|s)""",
+    regex.I | regex.VERBOSE,
+)
+_NUMBER = regex.compile(r"[0-9]{1,9}(?:\.[0-9]{1,9})?")
+
+
+@dataclass(frozen=True, slots=True)
+class Reply:
+    """What a model returned.
+
+    Attributes:
+        text: Its words.
+        input_tokens, output_tokens: The tokens that the server counted; 0 if it did not say.
+        finish: Why it ended: "stop" if the model had finished, "length" at a limit, and so on.
+    """
+
+    text: str
+    input_tokens: int = 0
+    output_tokens: int = 0
+    finish: str = "stop"
+
+    def missed_part_of(self, prompt: str) -> bool:
+        """Whether the server cut the request to fit its context, as Ollama does without saying so.
+
+        It then counts fewer tokens than the text has, and that count is its context or half of it. A low count alone
+        proves nothing, because some servers leave out the tokens that they had cached.
+        """
+        count, slack = self.input_tokens + CONTEXT_SLACK_TOKENS, 2 * CONTEXT_SLACK_TOKENS
+        is_context = count >= MIN_CONTEXT_TOKENS and any(count % step <= slack for step in (1_000, 1_024))
+        return is_context and self.input_tokens < MIN_TOKENS_PER_PIECE * len(_PIECE.findall(prompt))
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """An error that a server reported.
+
+    Attributes:
+        status: The HTTP status, or the one inside the body of a reply with status 200.
+        text: The whole error.
+        message: Its explanation for people.
+        delay: The seconds that the server asks to wait; None if it does not say.
+    """
+
+    status: int
+    text: str
+    message: str
+    delay: float | None = None
+
+    @classmethod
+    def of(cls, status: int, body: object, headers: Mapping[str, str]) -> Failure:
+        """Read an error. Gemini wraps it in a list."""
+        error = body[0] if isinstance(body, list) and body else body
+        error = error.get("error") or error if isinstance(error, dict) else error
+        text = error if isinstance(error, str) else json.dumps(error)
+        details = error if isinstance(error, dict) else {}
+        if status == 200:
+            status = details["code"] if isinstance(details.get("code"), int) else 500
+        return cls(status, text, str(details.get("message") or text), _delay(text, headers))
+
+    @property
+    def cause(self) -> Cause:
+        """The likeliest cause."""
+        status, text = self.status, self.text
+        if status in (400, 403) and _FILTER.search(text):
+            return "filter"
+        if status in (401, 403) or _KEY.search(text):
+            return "key"
+        if status == 404 or _MODEL.search(text):
+            return "model"
+        if status == 402 or _CREDIT.search(text):
+            return "credit"
+        if status in (413, 429) and _TOO_LARGE.search(text):
+            return "size"
+        if status == 429:
+            return "quota" if _DAILY.search(text) else "rate"
+        if _CROWDED.search(text):
+            return "crowded"
+        return "context" if status == 413 or _CONTEXT.search(text) else "other"
+
+
+def read_completion(data: bytes, headers: Mapping[str, str]) -> Reply | Failure:
+    """Read the body of a reply with status 200.
+
+    Raises:
+        ValueError: It is neither a chat completion nor an error.
+    """
+    try:
+        body = json.loads(data)
+        if body.get("error"):
+            return Failure.of(200, body, headers)
+        choice, usage = body["choices"][0], body.get("usage") or {}
+        if choice.get("error") or choice.get("finish_reason") == "error":
+            return Failure.of(200, choice.get("error") or "the reply was interrupted", headers)
+        message = choice.get("message") or {}
+        if choice.get("finish_reason") == "content_filter" or message.get("refusal"):
+            return Failure(400, "content_filter", str(message.get("refusal") or "content filter"))
+        tokens = (int(usage.get(name) or 0) for name in ("prompt_tokens", "completion_tokens"))
+        return Reply(_text_of(message.get("content")), next(tokens), next(tokens), str(choice.get("finish_reason")))
+    except (LookupError, AttributeError, TypeError, OverflowError, RecursionError) as error:
+        raise ValueError("not a chat completion") from error
+
+
+def _text_of(content: Any) -> str:
+    """The text of a message. Of a list of parts, those with reasoning are left out."""
+    if content is None or isinstance(content, str):
+        return content or ""
+    return "".join(part if isinstance(part, str) else part["text"] for part in content if _is_text(part))
+
+
+def _is_text(part: Any) -> bool:
+    return isinstance(part, str) or part.get("type", "text") in ("text", "output_text")
+
+
+def _delay(text: str, headers: Mapping[str, str]) -> float | None:
+    for name, seconds in (("retry-after-ms", 0.001), ("retry-after", 1.0)):
+        if _NUMBER.fullmatch(headers.get(name, "")):
+            return float(headers[name]) * seconds
+    if (match := _DELAY.search(text)) is None:
+        return None
+    return 60 * int(match["minutes"] or 0) + float(match["number"]) * (0.001 if match["unit"] == "ms" else 1.0)
