@@ -24,6 +24,8 @@ from agendaparse.grammar.text import fold
 Aliases = Mapping[str, Mapping[str, str]]
 """Council, or "" for any → a spelling → the name of the person that a profile says it is."""
 
+_Forms = Mapping[str, Sequence[str]]
+
 TERM: Final = dt.timedelta(days=4 * 366)
 """A term of office. After a longer gap, a name without a given name may belong to someone else."""
 
@@ -42,10 +44,22 @@ _FULLNESS: Final = {"surname": 0, "initials": 1, "given name": 2}
 def namesakes_key(row: Mapping[str, Any], aliases: Aliases) -> tuple[str, str]:
     """Return the council and surname of a row that names a person. People are resolved among the rows that share these.
 
-    A document without a council is treated as a council of its own.
+    A document without a council is treated as a council of its own. Surnames that a profile joins count as one.
     """
-    name = stated_names(row["council"], aliases).get(_plain(row["name"]), row["name"]) if aliases else row["name"]
-    return _scope(row["council"], row["pack"]), surname_of(name)
+    surname = surname_of(row["name"])
+    if aliases:
+        surname = _joined_surnames(tuple(stated_names(row["council"], aliases).items())).get(surname, surname)
+    return _scope(row["council"], row["pack"]), surname
+
+
+@lru_cache(maxsize=64)
+def _joined_surnames(stated: tuple[tuple[str, str], ...]) -> dict[str, str]:
+    """Map each surname in a profile to the first of those that the profile connects it with."""
+    groups: dict[str, set[str]] = {}
+    for pair in stated:
+        joined = {one for name in pair for one in groups.get(surname_of(name), {surname_of(name)})}
+        groups |= dict.fromkeys(joined, joined)
+    return {surname: min(group) for surname, group in groups.items()}
 
 
 def stated_names(council: str | None, aliases: Aliases) -> Mapping[str, str]:
@@ -131,6 +145,11 @@ class _Spelling:
     fullness: str
     mentions: list[Mention]
     evidence: list[MergeEvidence] = field(default_factory=list)
+    stated_forms: Sequence[str] = ()
+
+    def agreement(self, other: _Spelling) -> str | None:
+        """What it agrees with another spelling in, by its name or by a form of it that a profile gives."""
+        return next(filter(None, (_agree(name, other.name) for name in (self.name, *self.stated_forms))), None)
 
     @cached_property
     def capacities(self) -> set[str]:
@@ -197,7 +216,7 @@ class _Cluster:
     def is_compatible(self, spelling: _Spelling) -> bool:
         """Whether nothing rules a spelling out: a different name or capacity, or a list that has both."""
         for own in self.spellings:
-            if _agree(own.name, spelling.name) is None or own.rosters & spelling.rosters:
+            if own.agreement(spelling) is None or own.rosters & spelling.rosters:
                 return False
             both_have_given_names = own.fullness == spelling.fullness == "given name"
             capacities_differ = own.capacities and spelling.capacities and not own.capacities & spelling.capacities
@@ -208,7 +227,7 @@ class _Cluster:
     def evidence_for(self, spelling: _Spelling) -> MergeEvidence | None:
         """Return the evidence for merging a spelling into this person, or None if there is too little."""
         for own in self.spellings:
-            kind = _agree(own.name, spelling.name)
+            kind = own.agreement(spelling)
             shared = [name for key, name in own.committees.items() if key in spelling.committees]
             is_linked = bool(shared) or _are_one_councillor(own, spelling, kind)
             if kind is None or (kind != "name" and not (is_linked and own.within_term(spelling))):
@@ -255,7 +274,10 @@ def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> b
 def _spellings(mentions: list[Mention], stated: Mapping[str, str]) -> Iterator[_Spelling]:
     mentions.sort(key=_order)
     groups: dict[tuple[str, bool], _Spelling] = {}
-    for mention, name in zip(mentions, _names_in_meeting(mentions, stated), strict=True):
+    forms: dict[str, list[str]] = defaultdict(list)  # a profile's name → the printed names that it gives for it
+    for printed in sorted({mention.name for mention in mentions if _plain(mention.name) in stated}):
+        forms[stated[_plain(printed)]].append(printed)
+    for mention, name in zip(mentions, _names_in_meeting(mentions, stated, forms), strict=True):
         fullness = _fullness(name)
         # A full name identifies one person. Initials and surnames are separated by capacity and by term.
         key = (_plain(name), mention.part in _OFFICER_ROLES and not mention.office and fullness != "given name")
@@ -264,7 +286,7 @@ def _spellings(mentions: list[Mention], stated: Mapping[str, str]) -> Iterator[_
             continue
         if key in groups:
             yield _with_evidence(groups.pop(key), stated)
-        groups[key] = _Spelling(name, fullness, [mention])
+        groups[key] = _Spelling(name, fullness, [mention], stated_forms=forms.get(name, ()))
     for spelling in groups.values():
         yield _with_evidence(spelling, stated)
 
@@ -275,7 +297,7 @@ def _within_term(earlier: Mention, later: Mention) -> bool:
     return later.date - earlier.date <= TERM
 
 
-def _names_in_meeting(mentions: Sequence[Mention], stated: Mapping[str, str]) -> Iterator[str]:
+def _names_in_meeting(mentions: Sequence[Mention], stated: Mapping[str, str], forms: _Forms) -> Iterator[str]:
     """Yield the fullest name that its own meeting gives for each mention.
 
     The "Cllr. Clark" who moved a motion is the only Clark on the attendance list, and the Clark on that list is the
@@ -296,16 +318,16 @@ def _names_in_meeting(mentions: Sequence[Mention], stated: Mapping[str, str]) ->
         listed = attending.get(_minutes_id(mention), set())
         if mention.record_table in _MINUTED_TABLES:
             with_office = councillors[_minutes_id(mention)] if mention.office else ()
-            name = _only_match(name, listed) or _only_match(name, with_office) or name
+            name = _only_match(name, listed, forms) or _only_match(name, with_office, forms) or name
         if mention.part in _COUNCILLOR_ROLES and mention.record_table in (*_MINUTED_TABLES, "attendance"):
-            member = _only_match(name, members.get(mention.meeting_key, set()))
+            member = _only_match(name, members.get(mention.meeting_key, set()), forms)
             name = member if member and not any(_agree(member, other) for other in listed - {name}) else name
         yield name
 
 
-def _only_match(name: str, listed: Iterable[str]) -> str | None:
+def _only_match(name: str, listed: Iterable[str], forms: _Forms) -> str | None:
     """The only name on a list that agrees with a name, unless it says less."""
-    found = [other for other in listed if _agree(other, name)]
+    found = [other for other in listed if any(_agree(form, name) for form in (other, *forms.get(other, ())))]
     return found[0] if len(found) == 1 and _FULLNESS[_fullness(found[0])] >= _FULLNESS[_fullness(name)] else None
 
 
