@@ -59,7 +59,7 @@ def test_the_documented_queries_give_the_printed_answers(folder, tmp_path):
 
     attended = dict(answers["Who attended how often?"])
     assert (attended[she], attended[he]) == (4, 3)
-    rates = {name: tuple(rest) for name, *rest in answers["Attendance rates"]}
+    rates = {name: tuple(rest[:3]) for name, *rest in answers["Attendance rates"]}
     assert (rates[she], rates[he]) == ((4, 4, 100), (3, 4, 75))
     decided = Counter(str(date) for date, _ in answers["What did a committee decide in a year?"])
     assert decided == {"2025-01-09": 5, "2025-01-30": 6}

@@ -17,6 +17,22 @@ from tests.docs.test_examples import NEED_AN_ARCHIVE
 from tests.text.papers import MINUTES
 
 FLAGS = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
+BUDGET = """# Elmbury District Council
+
+Minutes of the meeting of the Cabinet held on 4 June 2030
+
+Present: Councillors Ann Reed (Chair) and Tom Hale
+
+## 1. Pier
+
+It was moved by Councillor Hale that the pier be rebuilt. The motion was carried by 5 votes to 2.
+
+RESOLVED that the pier be rebuilt for £1.2m, with a grant of £250,000.
+
+## 2. Lamps
+
+RESOLVED that £900 be spent on lamps.
+"""
 
 
 def read_page(name):
@@ -64,6 +80,7 @@ def test_examples_run_in_page_order(samples, tmp_path, monkeypatch):
     ashcombe.make(tmp_path / "ashcombe")
     shutil.copy(FIXTURES / "packs/wickmere-parish/agenda.pdf", tmp_path / "pack.pdf")
     (tmp_path / "payments.md").write_text(MINUTES, encoding="utf-8")
+    (tmp_path / "budget.md").write_text(BUDGET, encoding="utf-8")
     failures = []
     for name in NEED_AN_ARCHIVE:
         run_page(name, failures)

@@ -55,7 +55,7 @@ def _listing(found: ResultList) -> HtmlElement:  # type: ignore[type-arg]
     if not found:
         return E.p("Nothing was found.")
     if isinstance(found[0], ArchivedPerson):
-        heading = ("name", "council", "committees", "meetings", "first", "last")
+        heading = ("name", "council", "committees", "meetings", "first", "last", "attendance")
         return table(heading, [_person_row(person) for person in found])
     return E.div(*map(_view, found))
 
@@ -93,7 +93,8 @@ def _hit(hit: Hit) -> Sequence[HtmlElement | str | None]:
 
 def _person_row(person: ArchivedPerson) -> Sequence[str | None]:
     dates = (str(person.first or ""), str(person.last or ""))
-    return person.name, person.council, ", ".join(person.committees), str(len(person.meetings)), *dates
+    attendance = str(person.attendance or "")
+    return person.name, person.council, ", ".join(person.committees), str(len(person.meetings)), *dates, attendance
 
 
 @_view.register
@@ -106,7 +107,9 @@ def _person(person: ArchivedPerson) -> HtmlElement:
     spellings = (
         [collapsible(f"Spellings ({len(person.spellings)})", E.p("; ".join(person.spellings)), *notes)] if notes else []
     )
-    return E.div(E.h4(joined((person.name, person.council))), table(("date", "body", "part", "page"), rows), *spellings)
+    rate = [E.p(f"{str(person.attendance).capitalize()}.")] if person.attendance else []
+    heading = E.h4(joined((person.name, person.council)))
+    return E.div(heading, *rate, table(("date", "body", "part", "page"), rows), *spellings)
 
 
 @_view.register

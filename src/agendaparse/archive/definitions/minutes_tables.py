@@ -17,6 +17,8 @@ from agendaparse.archive.definitions.columns import (
 
 ATTENDING: Final = ("present", "virtual")
 """The values of `attendance.status` for a member who attended."""
+MEMBER_STATUSES: Final = (*ATTENDING, "apologies", "absent")
+"""Those for a member who was expected."""
 
 MINUTES_TABLES: Final = (
     define_record_table(

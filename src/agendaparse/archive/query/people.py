@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime as dt
 import re
 from collections import defaultdict
 from dataclasses import replace
@@ -9,12 +10,13 @@ from dataclasses import replace
 import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.definitions.minutes_tables import ATTENDING, MEMBER_STATUSES
 from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
 from agendaparse.archive.query.citations import cited_files, from_row
-from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvidence
+from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, Mention, MergeEvidence
 from agendaparse.archive.query.results import ResultList
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
@@ -30,9 +32,8 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
         raise UsageError("There is no name to look for.", remedy='Give a surname or a whole name, such as "Teal".')
     aliases = LinkState.load(tables.catalogue.store).aliases
     # All namesakes are resolved, as for `person_id`, because they decide what the surname alone can mean.
-    stated = [pair for names in aliases.values() for pair in names.items()]
-    surnames = {surname_of(wanted), *(surname_of(own) for other, own in stated if same_person(other, wanted))}
-    surnames |= {surname_of(other) for other, own in stated if surname_of(own) in surnames}
+    stated = {surname_of(name) for names in aliases.values() for pair in names.items() for name in pair}
+    surnames = stated if surname_of(wanted) in stated else {surname_of(wanted)}
     people = tables["all_people"].named("council", council)
     printed = [one for one in pc.unique(people.to_arrow("name")["name"]).to_pylist() if surname_of(one) in surnames]
     rows = people.filter(pc.field("name").isin(pa.array(printed, pa.string()))).rows()
@@ -47,8 +48,34 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
         for person in resolve_people(mentions, stated_names(mentions[0].council, aliases))
         if _is_named(person, wanted)
     ]
-    found = [person for person in found if person.mentions]
+    similar = {row["id"]: row["warnings"] for row in tables["persons"].rows("id", "warnings")} if found else {}
+    found = [
+        replace(
+            person,
+            doubts=tuple(dict.fromkeys((*person.doubts, *similar.get(person.id, ())))),
+            attendance=_attendance(tables, person),
+        )
+        for person in found
+        if person.mentions
+    ]
     return ResultList(sorted(found, key=lambda person: (-len(person.mentions), person.name, person.council or "")))
+
+
+def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None:
+    records = [one.record for one in person.mentions if one.record_table == "attendance" and one.part != "substituted"]
+    listed = pc.field("id").isin(pa.array(records, pa.string())) & pc.field("status").isin(MEMBER_STATUSES)
+    rows = tables["attendance"].filter(listed).rows("meeting", "meeting_key", "status")
+    if not rows:
+        return None
+    bodies = {row["meeting_key"].rpartition("|")[0] for row in rows if row["meeting_key"]}
+    first, last = person.first or dt.date.min, person.last or dt.date.max
+    unread = {
+        row["id"]
+        for row in tables["meetings"].where(attendance_read=False).rows("id", "meeting_date")
+        if row["id"].rpartition("|")[0] in bodies and first <= row["meeting_date"] <= last
+    }
+    attended = {row["meeting"] for row in rows if row["status"] in ATTENDING}
+    return AttendanceRate(len(attended), len({row["meeting"] for row in rows} - unread), len(unread))
 
 
 def _is_named(person: ArchivedPerson, wanted: str) -> bool:

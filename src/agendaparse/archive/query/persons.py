@@ -66,6 +66,27 @@ class MergeEvidence:
 
 
 @dataclass(frozen=True, slots=True)
+class AttendanceRate:
+    """How often a member attended.
+
+    Attributes:
+        attended: Number of meetings at which they were present, in person or not.
+        expected: Number of meetings that list them as present or absent.
+        not_read: Number of meetings left out because nobody was read as present. These are the meetings of their
+            committees, from their first mention to their last.
+    """
+
+    attended: int
+    expected: int
+    not_read: int
+
+    def __str__(self) -> str:
+        """Format as "attended 5 of 7 meetings; 2 left out because their attendance was not read"."""
+        text = f"attended {self.attended} of {self.expected} meeting{'s' * (self.expected != 1)}"
+        return f"{text}; {self.not_read} left out because their attendance was not read" if self.not_read else text
+
+
+@dataclass(frozen=True, slots=True)
 class ArchivedPerson(NotebookDisplay):
     """A person of one council, as far as the documents show.
 
@@ -77,6 +98,7 @@ class ArchivedPerson(NotebookDisplay):
         doubts: The original name of `warnings`.
         mentions: Every mention, in order of date.
         id: Their `person_id`; None for a spelling that may be any of several people.
+        attendance: Their attendance as a member; None if no minutes list them as one.
     """
 
     name: str
@@ -86,6 +108,7 @@ class ArchivedPerson(NotebookDisplay):
     doubts: tuple[str, ...]
     mentions: tuple[Mention, ...] = field(repr=False)
     id: str | None = None
+    attendance: AttendanceRate | None = None
 
     @property
     def warnings(self) -> tuple[str, ...]:
