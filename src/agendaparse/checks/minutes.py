@@ -59,7 +59,7 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
     It is a warning if an item may have been missed or invented, and `info` if the paper itself is misnumbered.
     """
     items = (item for item in minutes.items if not item.level)  # sub-items may count from 1 under each item
-    numbered = [_Numbered(item, *parts) for item in items if (parts := _stem_and_count(item.number))]
+    numbered = [_Numbered(item, *parts) for item in items if (parts := stem_and_count(item.number))]
     breaks = [one.serial - before.serial for before, one in pairwise(numbered) if one.serial != before.serial + 1]
     is_slip = breaks == [0] and len(numbered) >= MIN_ITEMS_AROUND_REPEAT
     for at, (before, one) in enumerate(pairwise(numbered)):
@@ -104,7 +104,7 @@ def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
             )
 
 
-def _stem_and_count(number: str | None) -> tuple[str, int] | None:
+def stem_and_count(number: str | None) -> tuple[str, int] | None:
     """Split a minute number into its fixed pattern and the integer that counts up: ("24/#", 56) for "24/056"."""
     if number is None:
         return None

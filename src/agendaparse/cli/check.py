@@ -43,6 +43,7 @@ def check(
 
     Papers of one council with the same main reason form one group, shown with its worst example. The csv, json and
     jsonl formats list every paper that needs review. Papers are parsed first; archives and JSON are only read.
+    The minutes in an archive are also compared with the council's others, and lost records come first.
 
     \b
     Examples:
@@ -64,8 +65,11 @@ def check(
             if output_format == "text":
                 stream.write(f"{report}\n{'' if review else _next_steps(report, sources)}")
             else:
-                rows = ([getattr(paper, name) for name in _COLUMNS] for paper in report.needing_review)
-                write_rows(stream, _COLUMNS, rows, output_format)
+                rows = (
+                    [*(getattr(paper, name) for name in _COLUMNS), [one.message for one in paper.findings]]
+                    for paper in report.needing_review
+                )
+                write_rows(stream, (*_COLUMNS, "findings"), rows, output_format)
         if review is not None:
             _write_reviews(report, Output(f"{review}/"))
 

@@ -10,7 +10,7 @@ from difflib import get_close_matches
 from types import MappingProxyType
 
 from agendaparse.arguments import checks_types
-from agendaparse.diagnostics import corrections, files, meetings, model, quality, tables
+from agendaparse.diagnostics import archives, corrections, files, meetings, model, quality, tables
 from agendaparse.diagnostics.entry import CatalogueEntry, Severity
 from agendaparse.errors import UsageError
 
@@ -23,6 +23,7 @@ SUBJECTS: Mapping[str, tuple[CatalogueEntry, ...]] = {
     "RAG tables and work plans": tables.ENTRIES,
     "The language model": model.ENTRIES,
     "Saved corrections": corrections.ENTRIES,
+    "Comparisons within an archive": archives.ENTRIES,
 }
 """The entries grouped by subject."""
 

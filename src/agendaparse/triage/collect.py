@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import codecs
 import os
+import re
 import shutil
 import stat
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -23,10 +24,10 @@ from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.checks.profile_entries import UnmatchedEntries, unmatched_in
 from agendaparse.checks.quality import warnings_in
 from agendaparse.errors import AgendaParseError, DamagedError, NotAPdfError, SourceError, UsageError, failure_reason
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
-from agendaparse.triage.report import CheckedPaper, CheckReport
+from agendaparse.triage.report import CheckedPaper, CheckReport, with_findings
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -37,8 +38,10 @@ Parser = Callable[[str], AgendaPack]
 
 _STORED_RESULTS = (".json", ".jsonl")
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
+_BEFORE_VOTE_LINKS = re.compile(rb'"schema_version"\s*:\s*"1\.[0-3]"')
 _FILE_COLUMNS = (
     "pack", "source", "status", "reason", "form", "message", "council", "needs_review", "review_reasons", "coverage",
+    "version",
 )  # fmt: skip
 
 
@@ -50,7 +53,7 @@ def check(
     profile: ProfileLike | None = None,
     **model_options: Unpack[ModelOptions],
 ) -> CheckReport:
-    """Find out which results need review.
+    """Find out which results need review. The minutes in an archive are also compared with the council's others.
 
     Args:
         *sources: Archives (open, or a path or URL), parsed packs, `.json` or `.jsonl` files that `parse` wrote, papers
@@ -187,9 +190,15 @@ def _on_disk(function: Callable[[str], T], file: FoundFile) -> T:
 
 
 def _from_archive(archive: Archive) -> Iterator[CheckedPaper]:
+    from agendaparse.archive.query.stored_files import has_vote_links  # these need pyarrow
+    from agendaparse.triage.comparisons import compare_meetings
+
+    findings = compare_meetings(archive)
+    deciding = set(archive.tables["resolutions"].to_arrow("pack")["pack"].unique().to_pylist())
     for row in archive.tables["files"].rows(*_FILE_COLUMNS):
         if row["status"] == "parsed":
-            yield _from_row(archive, row)
+            lacks_links = row["pack"] in deciding and not has_vote_links(row["version"])
+            yield with_findings(replace(_from_row(archive, row), lacks_vote_links=lacks_links), findings[row["pack"]])
         elif row["status"] == "failed" and not (row["reason"] == "not-a-pdf" and row["form"]):
             yield CheckedPaper(row["source"], needs_review=True, reasons=(row["reason"],), error=row["message"] or "")
 
@@ -220,9 +229,12 @@ def _json_texts(file: FoundFile) -> Iterator[tuple[str, bytes]]:
 def _from_json(text: bytes, source: str) -> CheckedPaper | None:
     """Check a stored result. Return None for valid JSON that is something else."""
     try:
-        return _from_stored(AgendaPack.from_json(text.removeprefix(codecs.BOM_UTF8)))
+        pack = AgendaPack.from_json(text.removeprefix(codecs.BOM_UTF8))
     except ValidationError as error:
         problems = error.errors()
+    else:
+        decides = any(item.resolutions for minutes in pack.minutes for item in minutes.items)
+        return replace(_from_stored(pack), lacks_vote_links=decides and bool(_BEFORE_VOTE_LINKS.search(text)))
     if problems[0]["type"] != "json_invalid" and any(one["loc"] in _NOT_A_RESULT for one in problems):
         return None
     return _failed(source, DamagedError(f"The stored result is damaged: {problems[0]['msg']}."))
@@ -240,10 +252,17 @@ def _from_pack(
     quality = pack.quality
     if quality is None:
         return CheckedPaper(source, council, load=load, review=review)
-    return CheckedPaper(
+    paper = CheckedPaper(
         source, council, quality.needs_review, quality.reasons, quality.coverage,
         load=load, review=review, _warnings=tuple(warnings_in(pack.diagnostics)),
     )  # fmt: skip
+    unread = [
+        one for one in pack.minutes if not any(entry.status in ("present", "virtual") for entry in one.attendance)
+    ]
+    findings = [
+        Diagnostic(code="nobody-present", message="Nobody was read as present.", where=one.where) for one in unread
+    ]
+    return with_findings(paper, findings if "field-missing" in quality.reasons else ())
 
 
 def _failed(source: str, error: Exception) -> CheckedPaper:

@@ -3,13 +3,22 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.models import AgendaPack, Diagnostic
+
+MAX_FINDINGS_SHOWN = 12  # of one group
+
+# These mean that records are lost. They come after errors, and before the other warnings.
+_LOST_RECORDS = (
+    "nothing-recognised", "items-unreadable", "nobody-present", "member-unlisted", "editions-conflict",
+    "minutes-missing", "minute-series-gap", "attendance-unaccounted", "decision-unclaimed", "payments-unclaimed",
+    "heading-unclaimed", "motion-unclaimed", "vote-unclaimed",
+)  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -25,6 +34,9 @@ class CheckedPaper:
         error: Why the file could not be parsed, or None if it was.
         load: Returns the result; None if there is none.
         review: Returns the review page as HTML; None if there is no result.
+        findings: The warnings that are not in its result, such as those from comparing it with the other papers of its
+            archive. Their codes are among the `reasons`.
+        lacks_vote_links: Whether it has resolutions and was stored before JSON 1.4, which links them to their votes.
     """
 
     source: str
@@ -36,13 +48,21 @@ class CheckedPaper:
     load: Callable[[], AgendaPack] | None = field(default=None, repr=False, compare=False)
     review: Callable[[], str] | None = field(default=None, repr=False, compare=False)
     _warnings: tuple[Diagnostic, ...] | None = field(default=None, repr=False, compare=False)
+    findings: tuple[Diagnostic, ...] = ()
+    lacks_vote_links: bool = False
 
     @cached_property
     def warnings(self) -> tuple[Diagnostic, ...]:
         """Its errors and warnings, most serious first. For an archive, this reads the stored result."""
-        if self._warnings is not None or self.load is None:
-            return self._warnings or ()
-        return tuple(warnings_in(self.load().diagnostics))
+        own = self._warnings if self._warnings is not None or self.load is None else self.load().diagnostics
+        return tuple(sorted(warnings_in((*self.findings, *(own or ()))), key=lambda one: _rank(one.code)))
+
+
+def with_findings(paper: CheckedPaper, findings: Sequence[Diagnostic]) -> CheckedPaper:
+    """Add findings to a paper, and put its reasons in the order of the report."""
+    reasons = sorted(dict.fromkeys((*paper.reasons, *(one.code for one in findings))), key=_rank)
+    needs_review = bool(findings) or paper.needs_review
+    return replace(paper, needs_review=needs_review, reasons=tuple(reasons), findings=tuple(findings))
 
 
 @dataclass(frozen=True)
@@ -111,6 +131,9 @@ class CheckReport:
             lines += ["", *_describe(group)]
         if count := len(self.not_assessed):
             lines += ["", f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again."]
+        if count := sum(paper.lacks_vote_links for paper in self.papers):
+            advice = "`decisions` leaves out their votes where an item has several decisions. Parse them again."
+            lines += ["", f"Stored before JSON 1.4: {count:,}. {advice}"]
         if self.skipped:
             lines += ["", f"Skipped because they are not papers or results: {len(self.skipped):,}."]
         if self.unmatched_entries:
@@ -118,19 +141,34 @@ class CheckReport:
         return "\n".join(lines)
 
 
-def _worst_first(paper: CheckedPaper) -> tuple[bool, int, int, float]:
+def _rank(code: str) -> tuple[int, int]:
+    """A sort key: errors, then lost records, then the other warnings."""
+    lost = _LOST_RECORDS.index(code) if code in _LOST_RECORDS else len(_LOST_RECORDS)
+    return min(seriousness(code), 0) or lost, seriousness(code)
+
+
+def _worst_first(paper: CheckedPaper) -> tuple[bool, tuple[int, int], int, float]:
     coverage = 1.0 if paper.coverage is None else paper.coverage
-    return paper.error is None, seriousness(paper.reasons[0]), -len(paper.reasons), coverage
+    return paper.error is None, _rank(paper.reasons[0]), -len(paper.reasons), coverage
 
 
 def _describe(group: ReviewGroup) -> list[str]:
+    """The heading of a group, and its findings or else its worst example."""
     worst = group.papers[0]
     others = ", ".join(f"{reason} {count}" for reason, count in group.other_reasons.items())
     heading = f"{len(group.papers):>5}  {group.reason} · {group.council or 'council not known'}"
-    example = next(iter(worst.warnings), None)
-    page = next((citation.page for citation in example.where if citation.page), None) if example else None
+    lines = [f"{heading} (also {others})" if others else heading]
+    found = [(paper, one) for paper in sorted(group.papers, key=lambda one: one.source) for one in paper.findings]
+    if all(one.code != group.reason for _, one in found):
+        lines += _example(worst, next(iter(worst.warnings), None))
+    lines += (line for paper, one in found[:MAX_FINDINGS_SHOWN] for line in _example(paper, one))
+    more = len(found) - MAX_FINDINGS_SHOWN
+    return lines + [f"{'':7}{more:,} more; the csv and json formats list them all."] * (more > 0)
+
+
+def _example(paper: CheckedPaper, warning: Diagnostic | None) -> list[str]:
+    page = next((citation.page for citation in warning.where if citation.page), None) if warning else None
     return [
-        f"{heading} (also {others})" if others else heading,
-        f"{'':7}{worst.source}{f', PDF page {page}' if page else ''}",
-        f"{'':7}{example.message if example else worst.error}",
+        f"{'':7}{paper.source}{f', PDF page {page}' if page else ''}",
+        f"{'':7}{warning.message if warning else paper.error}",
     ]

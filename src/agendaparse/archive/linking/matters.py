@@ -215,7 +215,7 @@ def _title_evidence(earlier: _Item, later: _Item) -> str | None:
     pairs = [(a, b) for a, b in pairs if a.may_be_case_of(b)]
     # Without a report or a decision, the same title may be no more than the wording of the council's template.
     is_business = any(one.row["reports"] or one.row["decided"] for one in (earlier, later))
-    if earlier.row["committee"] == later.row["committee"]:
+    if (earlier.row["committee"] or "").casefold() == (later.row["committee"] or "").casefold():
         if earlier.row["deferred"] and any(_say_the_same(a, b) for a, b in pairs):
             return "title, deferred"
         is_discussed = is_business or earlier.row["minute"] or later.row["minute"]

@@ -1,0 +1,30 @@
+"""What `check` finds by comparing the meetings of an archive. `parse` never reports these."""
+
+from agendaparse.diagnostics.entry import CatalogueEntry
+
+ENTRIES = (
+    CatalogueEntry(
+        "nobody-present",
+        "warning",
+        "Nobody was read as present at a meeting. Attendance rates leave the meeting out.",
+        "Look for the list on the page. If it is printed, give its label in a profile or save a correction.",
+    ),
+    CatalogueEntry(
+        "member-unlisted",
+        "warning",
+        "A regular member is printed at the top of the minutes, but is in no list of their attendance.",
+        "Compare `attendance` with the list on the page, and save a correction. A letterhead may name an absent chair.",
+    ),
+    CatalogueEntry(
+        "minutes-missing",
+        "warning",
+        "A meeting approved earlier minutes that are not in the archive. Totals and timelines lack that meeting.",
+        "Add those minutes to the archive. If they are there, check their date and council in `meetings`.",
+    ),
+    CatalogueEntry(
+        "minute-series-gap",
+        "warning",
+        "The minute numbers continue from meeting to meeting, but some are missing between two meetings.",
+        "Look for a meeting in between. Else check the last items of the earlier minutes, and the first of the later.",
+    ),
+)

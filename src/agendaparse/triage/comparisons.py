@@ -1,0 +1,207 @@
+"""Compare each set of minutes in an archive with the others of its council, to find records that are lost."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any, Final
+
+import pyarrow.compute as pc
+
+from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
+from agendaparse.archive.people import surname_of
+from agendaparse.checks.completeness.values import is_plausible_name
+from agendaparse.checks.minutes import stem_and_count
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.sentences import first_sentence
+from agendaparse.grammar.text import fold, folded_words
+from agendaparse.models import AgendaPack, Diagnostic, Where
+from agendaparse.text.passages import passages_of
+
+if TYPE_CHECKING:
+    from agendaparse.archive.reader import Archive
+
+Row = dict[str, Any]
+
+MIN_REGULAR_MEETINGS = 2  # other meetings within a year that list a regular member
+MAX_TOP_CHARS = 2000  # before the first item; more than that is business whose headings were not found
+MAX_MISSING_NUMBERS = 300  # a longer jump is a new series
+MAX_APPROVAL_CHARS = 600  # at the start of an item; corrections to the minutes follow
+MAX_MISPRINT: Final = dt.timedelta(days=6)  # between the printed date of the last meeting and its real date
+YEAR: Final = dt.timedelta(days=365)
+
+_BEFORE_SURNAME: Final = r"(?:^|[,;:&|]|\b(?:and|cllrs?|councillors?|mrs?|ms|miss|dr|\p{L}|%s)\b\.?)\s*"
+_APPROVED = regex.compile(r"\b(?:approv|confirm|sign|agree|accept|adopt|(?:true|correct|accurate)\b)", regex.IGNORECASE)
+_MINUTES = regex.compile(r"\bminutes?\b", regex.IGNORECASE)
+_END_OF_PHRASE = regex.compile(r"\n|\b(?:agreed|approved|signed|circulated) on\b", regex.IGNORECASE)
+
+
+@dataclass(eq=False)
+class _Meeting:
+    """A row of `meetings` that has minutes, with its rows of `attendance` and `minutes`."""
+
+    row: Row
+    attendance: list[Row] = field(default_factory=list)
+    minutes: list[Row] = field(default_factory=list)
+
+    @property
+    def date(self) -> dt.date:
+        return self.row["meeting_date"] or dt.date.min
+
+    @property
+    def numbers(self) -> list[tuple[str, int]]:
+        """The pattern and the serial number of each minute."""
+        return [parts for minute in self.minutes if (parts := stem_and_count(minute["number"]))]
+
+
+_Finding = tuple[_Meeting, Diagnostic]
+
+
+def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
+    """Return what is missing from each pack of an archive, or before it. A pack without findings has an empty list."""
+    meetings = _meetings(archive)
+    councils = _grouped((one for one in meetings if one.row["meeting_key"]), "council")
+    # Minutes without a council may be any council's, and a meeting that was not held has no minutes.
+    excused = {one.date for one in meetings if not one.row["meeting_key"]}
+    excused |= {row["meeting_date"] for row in archive.tables["all_meetings"].rows() if row.get("not_held")}
+    findings = list(_nobody_present(meetings, archive))
+    for council in councils:
+        findings += (*_unlisted_members(council, archive.pack), *_missing_minutes(council, excused))
+        findings += _number_gaps(council)
+    by_pack: dict[str, list[Diagnostic]] = defaultdict(list)
+    for row in archive.tables["diagnostics"].where(code="editions-conflict").rows("pack", "code", "message"):
+        by_pack[row.pop("pack")].append(Diagnostic(**row))  # linking finds it, so it is in no stored result
+    for meeting, diagnostic in findings:
+        by_pack[meeting.row["pack"]].append(diagnostic)
+    return by_pack
+
+
+def _meetings(archive: Archive) -> list[_Meeting]:
+    """The meetings that have minutes, by date."""
+    tables = archive.tables
+    meetings = {row["id"]: _Meeting(row) for row in tables["meetings"].where(source="minutes").rows()}
+    for row in tables["attendance"].rows("meeting", "name", "status", "substituting_for"):
+        meetings.get(row["meeting"], _Meeting({})).attendance.append(row)
+    texts = tables["minutes"].filter(pc.match_substring(pc.field("title"), "minute", ignore_case=True))
+    text_of = {row["id"]: row["text"] for row in texts.rows("id", "text")}
+    for row in tables["minutes"].rows("id", "meeting", "number", "title", "page", "label"):
+        meetings.get(row["meeting"], _Meeting({})).minutes.append(row | {"text": text_of.get(row["id"])})
+    return sorted(meetings.values(), key=lambda one: (one.date, one.row["id"]))
+
+
+def _grouped(meetings: Iterable[_Meeting], *columns: str) -> list[list[_Meeting]]:
+    groups: dict[tuple[str, ...], list[_Meeting]] = defaultdict(list)
+    for meeting in meetings:
+        groups[tuple(fold(meeting.row[column] or "") for column in columns)].append(meeting)
+    return list(groups.values())
+
+
+def _finding(meeting: _Meeting, code: str, message: str, row: Row | None = None) -> _Finding:
+    place = row or meeting.row
+    where = (Where(page=place["page"], label=place["label"]),) if place["page"] else ()
+    return meeting, Diagnostic(code=code, message=message, where=where)
+
+
+def _nobody_present(meetings: Sequence[_Meeting], archive: Archive) -> Iterator[_Finding]:
+    """Some bodies publish no list. So the parser must have expected one, or the body's other minutes must have one."""
+    files = archive.tables["files"].rows("pack", "review_reasons")
+    incomplete = {row["pack"] for row in files if "field-missing" in (row["review_reasons"] or ())}
+    for body in _grouped(meetings, "council", "committee"):
+        has_lists = any(one.row["attendance_read"] and one.row["council"] for one in body)
+        for meeting in body:
+            if not meeting.row["attendance_read"] and (has_lists or meeting.row["pack"] in incomplete):
+                yield _finding(meeting, "nobody-present", "Nobody was read as present.")
+
+
+def _unlisted_members(council: Sequence[_Meeting], load: Callable[[str], AgendaPack]) -> Iterator[_Finding]:
+    """The regular members whose surname is at the top of a set of minutes, and in none of its lists."""
+    members: dict[str, list[tuple[dt.date, str]]] = defaultdict(list)
+    for meeting in council:
+        for row in meeting.attendance:
+            if row["status"] in MEMBER_STATUSES and is_plausible_name(row["name"]):
+                members[surname_of(row["name"])].append((meeting.date, row["name"]))
+    for meeting in (one for one in council if one.row["attendance_read"]):
+        listed = [name for row in meeting.attendance for name in (row["name"], row["substituting_for"]) if name]
+        top, missed = _top_of(meeting, load), []
+        for surname in (one for one in members if len(one) > 1 and one in top.replace("'", "")):
+            near = [(date, name) for date, name in members[surname] if dt.timedelta() < abs(date - meeting.date) < YEAR]
+            if len({date for date, _ in near}) >= MIN_REGULAR_MEETINGS:
+                missed += _unlisted(surname, sorted({name for _, name in near}, key=_longest_first), listed, top)[:1]
+        if missed:
+            yield _finding(meeting, "member-unlisted", f"Printed at the top, but in no list: {', '.join(missed)}.")
+
+
+def _longest_first(name: str) -> tuple[int, str]:
+    return -len(name), name
+
+
+def _unlisted(surname: str, spellings: Sequence[str], listed: Sequence[str], top: str) -> list[str]:
+    """The spellings of a surname that the top of some minutes has, and that no listed name accounts for."""
+    if namesakes := [name for name in listed if surname == surname_of(name) or surname in folded_words(name)]:
+        others = (name for name in spellings if not any(same_person(name, one) or name in one for one in namesakes))
+        return [name for name in others if regex.search(rf"(?<![\w.]\.? )\b{regex.escape(fold(name))}\b", top)]
+    # A surname may be an ordinary word ("Village Hall"), so it must follow a title, a given name or a separator.
+    given = "|".join(regex.escape(word) for name in spellings for word in fold(name).split()[:-1]) or "mr"
+    is_printed = regex.search(rf"(?m){_BEFORE_SURNAME % given}{regex.escape(surname)}\b", top.replace("'", ""))
+    return list(spellings) if is_printed else []
+
+
+def _top_of(meeting: _Meeting, load: Callable[[str], AgendaPack]) -> str:
+    """The folded text before the first item, without the venue. It is empty if the stored result has no text."""
+    try:
+        passages = passages_of(load(meeting.row["pack"]))
+    except (OSError, ValueError, KeyError):
+        return ""
+    top = next((one for one in passages if one.section.kind == "minutes" and one.date == meeting.date), None)
+    if top is None or top.starts_item:
+        return ""
+    text = "\n".join(block.full_text for block in top.blocks)[:MAX_TOP_CHARS].replace(meeting.row["venue"] or "\0", "")
+    return "\n".join(map(fold, regex.split(r"[\n\t]", text)))
+
+
+def _missing_minutes(council: Sequence[_Meeting], excused: set[dt.date]) -> Iterator[_Finding]:
+    """The approved minutes that the archive lacks, apart from those before its first."""
+    known = {one.date for one in council} | excused
+    for body in _grouped(council, "committee"):
+        for before, meeting in zip((None, *body), body, strict=False):
+            approved = {date: row for row in meeting.minutes for date in _approved_dates(row, meeting.date)}
+            for date, row in sorted(approved.items()):
+                is_misprint = before is not None and before.date not in approved and _may_be(date, before.date)
+                if date > council[0].date and date not in known and not is_misprint:
+                    message = f"The minutes of {date} were approved, but are not in the archive."
+                    yield _finding(meeting, "minutes-missing", message, row)
+
+
+def _approved_dates(minute: Row, held: dt.date) -> Iterator[dt.date]:
+    """The dates of the earlier minutes that an item approves."""
+    text = f"{minute['title'] or ''}\n{minute['text'] or ''}"[:MAX_APPROVAL_CHARS]
+    for word in _MINUTES.finditer(text) if _APPROVED.search(text) else ():
+        phrase = _END_OF_PHRASE.split(first_sentence(text[word.start() :]))[0]
+        dates = find_dates(phrase, default_year=held.year)
+        earlier = [one.date for one in find_dates(phrase, default_year=held.year - 1) if one.year_from == "default"]
+        yield from (date for date in (*(one.date for one in dates), *earlier) if held - YEAR < date < held)
+
+
+def _may_be(printed: dt.date, real: dt.date) -> bool:
+    """Whether a date may be a misprint of another: a few days out, or with only the month or the year wrong."""
+    same_day = printed.day == real.day and (printed.month == real.month or printed.year == real.year)
+    return abs(printed - real) <= MAX_MISPRINT or (same_day and printed < real)
+
+
+def _number_gaps(council: Sequence[_Meeting]) -> Iterator[_Finding]:
+    """The numbers between one meeting's last minute and the next one's first. Committees may share a series."""
+    for body in _grouped((one for one in council if one.numbers), "committee"):
+        for before, meeting in pairwise(body):
+            (stem, last), (next_stem, first) = before.numbers[-1], meeting.numbers[0]
+            if stem != next_stem or not 1 < first - last <= MAX_MISSING_NUMBERS:
+                continue
+            used = {number for one in council if before.date <= one.date <= meeting.date for number in one.numbers}
+            if missing := [number for number in range(last + 1, first) if (stem, number) not in used]:
+                numbers = f"{missing[0]} is" if len(missing) == 1 else f"{missing[0]} to {missing[-1]} are"
+                message = f"Minute{'s' * (len(missing) > 1)} {numbers} missing after the meeting of {before.date}."
+                yield _finding(meeting, "minute-series-gap", message, meeting.minutes[0])

@@ -1,0 +1,97 @@
+"""`check` compares the meetings of an archive with one another, and totals say what they leave out."""
+
+import json
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from tests.conftest import ROOT
+
+pytest.importorskip("pyarrow")
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.storage.folder import open_store
+from tests.archive import small
+from tests.archive.test_real_meetings import QUERIES
+from tests.cli.commands import run
+
+MINUTES = """# Elmbury Parish Council
+
+Minutes of the meeting held on 4 {month} 2030 in the Village Hall
+
+Present: Councillors {present}
+
+Apologies: Councillor Di Oak
+
+## {first}. Minutes
+
+The minutes of the meeting held on {approved} were approved.
+
+## {second}. Stile
+
+RESOLVED that the stile be mended.
+"""
+ALL = "Ann Ash (Chair), Bo Elm and Cy Hall"
+
+
+def paper(month, first, approved, present=ALL, lost=()):
+    """Minutes, from whose result the people with the names in `lost` are removed."""
+    text = MINUTES.format(month=month, first=first, second=first + 1, approved=approved, present=present)
+    pack = agendaparse.parse(text.encode(), form="markdown")
+    kept = tuple(one for one in pack.minutes[0].attendance if one.person.name not in lost)
+    source = m.Source(name=f"{month}.md", sha256=pack.source.sha256)
+    minutes = pack.minutes[0].model_copy(update={"attendance": kept})
+    return pack.model_copy(update={"source": source, "minutes": (minutes,)})
+
+
+def archive_of(folder, packs, version="0.4.0.6"):
+    store = open_store(folder, create=True)
+    write_chunk(store, "c1", [small.store_pack(store, one, one.source.name) | {"version": version} for one in packs])
+    update_links(store)
+    return agendaparse.open_archive(folder)
+
+
+@pytest.fixture(scope="module")
+def archive(tmp_path_factory):
+    packs = [
+        paper("January", 11, "4 December"),  # before the first minutes of the archive
+        paper("February", 13, "4 January 2030", "Ann Ash (Chair) and Bo Elm"),  # the venue is not Councillor Hall
+        paper("March", 15, "6 February", lost=["Cy Hall"]),  # a misprint
+        paper("May", 19, "4 April"),
+        paper("June", 21, "4 May 2029", lost=["Ann Ash", "Bo Elm", "Cy Hall"]),  # a misprint
+        paper("July", 1, "4 June"),  # a new series
+    ]
+    with archive_of(tmp_path_factory.mktemp("compared"), packs) as opened:
+        yield opened
+
+
+def test_lost_records_are_found_and_come_first(archive):
+    report = agendaparse.check(archive)
+    assert [(paper.source, one.code, one.message) for paper in report.needing_review for one in paper.findings] == [
+        ("June.md", "nobody-present", "Nobody was read as present."),
+        ("March.md", "member-unlisted", "Printed at the top, but in no list: Cy Hall."),
+        ("May.md", "minutes-missing", "The minutes of 2030-04-04 were approved, but are not in the archive."),
+        ("May.md", "minute-series-gap", "Minutes 17 to 18 are missing after the meeting of 2030-03-04."),
+    ]
+    assert [group.reason for group in report.groups] == ["nobody-present", "member-unlisted", "minutes-missing"]
+    assert "Minutes 17 to 18" in str(report)
+    assert "JSON 1.4" not in str(report)
+    assert json.loads(run("check", archive.store.url, "-f", "json").stdout)[0]["findings"] == [
+        "Nobody was read as present."
+    ]
+
+
+def test_rates_leave_out_a_list_that_was_not_read(archive):
+    assert [row["attendance_read"] for row in archive.tables.meetings.rows()].count(False) == 1
+    rates = {name: rest[:4] for name, *rest in archive.sql(QUERIES["Attendance rates"]).fetchall()}
+    assert (rates["Ann Ash"], rates["Di Oak"]) == ([5, 5, 100, 1], [0, 5, 0, 1])
+    (oak,) = archive.person("Oak")
+    assert (oak.attendance.attended, oak.attendance.expected, oak.attendance.not_read) == (0, 5, 1)
+    assert "Attended 0 of 5 meetings; 1 left out" in oak._repr_html_()
+
+
+def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
+    with archive_of(tmp_path, [paper("May", 1, "4 April")], "0.3.0.5") as old:
+        assert "Stored before JSON 1.4: 1. " in str(agendaparse.check(old))
+    assert "Stored before JSON 1.4: 1. " in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
