@@ -93,5 +93,5 @@ def test_rates_leave_out_a_list_that_was_not_read(archive):
 
 def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
     with archive_of(tmp_path, [paper("May", 1, "4 April")], "0.3.0.5") as old:
-        assert "Stored before JSON 1.4: 1. " in str(agendaparse.check(old))
-    assert "Stored before JSON 1.4: 1. " in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
+        assert "stored before JSON 1.4: 1." in str(agendaparse.check(old))
+    assert "stored before JSON 1.4: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))

@@ -17,7 +17,7 @@ MAX_FINDINGS_SHOWN = 12  # of one group
 _LOST_RECORDS = (
     "nothing-recognised", "items-unreadable", "nobody-present", "member-unlisted", "editions-conflict",
     "minutes-missing", "minute-series-gap", "attendance-unaccounted", "decision-unclaimed", "payments-unclaimed",
-    "heading-unclaimed", "motion-unclaimed", "vote-unclaimed",
+    "heading-unclaimed", "minute-number-gap", "motion-unclaimed", "vote-unclaimed",
 )  # fmt: skip
 
 
@@ -133,7 +133,7 @@ class CheckReport:
             lines += ["", f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again."]
         if count := sum(paper.lacks_vote_links for paper in self.papers):
             advice = "`decisions` leaves out their votes where an item has several decisions. Parse them again."
-            lines += ["", f"Stored before JSON 1.4: {count:,}. {advice}"]
+            lines += ["", f"Papers with resolutions that were stored before JSON 1.4: {count:,}.", advice]
         if self.skipped:
             lines += ["", f"Skipped because they are not papers or results: {len(self.skipped):,}."]
         if self.unmatched_entries:
