@@ -25,7 +25,7 @@ types: $(VENV)/installed-dev
 tests: $(VENV)/installed-dev
 	$(BIN)/pytest -n auto --dist worksteal
 
-# The model reader against a real server with a tiny model, which tests the protocol and that a bad model does no harm.
+# The model reader against a real server with a tiny model, which tests the protocol and that every value is printed.
 test-model: $(VENV)/installed-dev build/model/installed
 	$(BIN)/python -m tests.model_reader.real_server build/model/bin/transformers
 

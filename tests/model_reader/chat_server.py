@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import json
 import threading
+from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from tests.model_reader.samples import UNFAMILIAR_ANSWER, pointed
 
 
-def completion(text, finish_reason="stop"):
-    message = {"role": "assistant", "content": text}
-    usage = {"prompt_tokens": 1000, "completion_tokens": 100, "total_tokens": 1100}
+def completion(text, finish_reason="stop", prompt_tokens=1000, **more):
+    message = {"role": "assistant", "content": text, **more}
+    usage = {"prompt_tokens": prompt_tokens, "completion_tokens": 100}
     return 200, {}, {"choices": [{"index": 0, "message": message, "finish_reason": finish_reason}], "usage": usage}
 
 
@@ -28,7 +29,13 @@ class _Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         self.server.seen.append((dict(self.headers), body))
+        self.server.path = self.path
         status, headers, reply = self.server.respond(body)
+        if isinstance(reply, Iterator):  # a body of unknown length
+            self.send_response(status)
+            self.end_headers()
+            self.wfile.writelines(reply)
+            return
         data = reply if isinstance(reply, bytes) else json.dumps(reply).encode()
         self.send_response(status)
         for name, value in {"Content-Type": "application/json", "Content-Length": len(data), **headers}.items():

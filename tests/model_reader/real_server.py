@@ -1,8 +1,9 @@
-"""`make test-model`: the protocol against a real server, and a weak model that must do no harm.
+"""`make test-model`: the protocol against a real server, and a weak model that must add no words.
 
     python -m tests.model_reader.real_server PATH/TO/transformers
 
-The model is far too small to read a paper. It was chosen because it runs on any processor.
+The model is far too small to read a paper. It was chosen because it runs on any processor. It may point at the
+wrong printed words, so the facts that it makes worse are reported and are no failure.
 """
 
 from __future__ import annotations
@@ -19,8 +20,14 @@ from collections import Counter
 from contextlib import contextmanager
 
 import agendaparse
+from agendaparse.document.texts import blocks_in
+from agendaparse.layout.tables import stitch
+from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE
+from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.readers import read
 from tests.gate import facts
 from tests.gate.papers import fixture_papers
+from tests.model_reader.printed import unprinted_values
 
 MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct"
 PAPERS = (
@@ -30,7 +37,7 @@ PAPERS = (
     "combe-fallow-minutes/minutes.pdf",  # too long for the context
 )
 # The model's own bfloat16 is very slow on most processors. The short context tests that error.
-SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "3050")
+SERVER_OPTIONS = ("--dtype", "float32", "--max-model-len", "3300")
 START_SECONDS = 900  # the first start downloads the model
 
 
@@ -60,25 +67,51 @@ def errors(paper, pack):
     return Counter(fact for fact in facts.count(paper.gold, json.loads(pack.to_json())) if fact[1] != "right")
 
 
-def main(command):
-    os.environ.setdefault("AGENDAPARSE_MODEL_MAX_TOKENS", "80")  # the model writes a few tokens a second
-    papers = [paper for paper in fixture_papers() if paper.name in PAPERS]
-    assert len(papers) == len(PAPERS)
-    with served(command) as url, tempfile.TemporaryDirectory() as answers:
-        for paper in papers:
-            pack = agendaparse.parse(paper.path, model=MODEL, model_url=url, answers=answers)
-            messages = [one.message for one in pack.diagnostics if one.code.startswith("model-")]
-            print(paper.name, *messages, sep="\n  ", flush=True)
-            assert messages, "the model's answer was neither rejected nor reported"
-            assert not any(re.search("in time|cannot be reached|HTTP|not a chat", one) for one in messages)
-            assert not errors(paper, pack) - errors(paper, agendaparse.parse(paper.path)), "a fact got worse"
+def printed_text(path):
+    """The text of a file after layout: its body, and then its title, margins and logos."""
+    layout = lay_out_pack(read(path))
+    body = (block.full_text for block in blocks_in(stitch([item for page in layout.pages for item in page.items])))
+    margins = (one.text for page in layout.pages for one in page.furniture)
+    logos = (one.alt or "" for page in layout.pages for one in page.images)
+    return " ".join((*body, layout.source.properties.get("Title", ""), *margins, *logos))
+
+
+def check_paper(paper, url, answers):
+    """Parse a paper with the model, and return the errors that the rules alone do not make."""
+    rules = agendaparse.parse(paper.path)
+    pack = agendaparse.parse(paper.path, model=MODEL, model_url=url, answers=answers)
+    messages = [one.message for one in pack.diagnostics if one.code.startswith("model-")]
+    print(paper.name, *messages, sep="\n  ", flush=True)
+    assert messages or any(one.model for one in pack.sections), "the model was not asked"
+    assert not any(re.search("in time|cannot be reached|broke off|HTTP|not a chat", one) for one in messages), messages
+    assert not (values := unprinted_values(pack, rules, printed_text(paper.path))), (
+        f"these values are not printed: {values}"
+    )
+    return list((errors(paper, pack) - errors(paper, rules)).elements())
+
+
+def check_server(url, papers):
+    """Check each paper and the error for an unknown model, and report the facts that got worse."""
+    with tempfile.TemporaryDirectory() as answers:
+        worse = [(paper.name, *error) for paper in papers for error in check_paper(paper, url, answers)]
         try:
             agendaparse.parse(papers[0].path, model="no-such/model", model_url=url, answers=answers)
         except agendaparse.ModelError as error:
             print(error)
         else:
-            sys.exit("An unknown model raised no error.")
+            raise AssertionError("an unknown model raised no error")
+    print(f"Errors that the rules alone do not make: {len(worse)}")
+    for name, kind, verdict, text in worse:
+        print(f"  {name}: {verdict} {kind}: {text}")
     print(f"{len(papers) + 1} passed, 0 failed")
+
+
+def main(command):
+    os.environ.setdefault(MAX_TOKENS_VARIABLE, "80")  # the model writes a few tokens a second
+    papers = [paper for paper in fixture_papers() if paper.name in PAPERS]
+    assert len(papers) == len(PAPERS)
+    with served(command) as url:
+        check_server(url, papers)
 
 
 if __name__ == "__main__":

@@ -3,19 +3,16 @@
 import json
 import tempfile
 from copy import deepcopy
-from typing import get_args
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import agendaparse
-from agendaparse import models
 from agendaparse.model_reader.answer import PaperAnswer, strict_schema
-from agendaparse.model_reader.text import words_of
-from agendaparse.models.texts import texts_in
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.model_reader.printed import unprinted_values
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, Scripted, codes, parse, pointed, records
 
 RULES = agendaparse.parse(MINUTES.encode(), form="markdown")
@@ -84,8 +81,6 @@ POINTERS = st.one_of(
     st.builds("[{}] {}".format, st.integers(0, 15), st.one_of(QUOTES, st.text(max_size=8))),
 )
 SCHEMA = strict_schema(PaperAnswer)
-CLOSED = (models.AttendanceStatus, models.MemberRole, models.MotionKind, models.MotionOutcome, models.ResolutionKind)
-CLOSED_WORDS = {word for words in (*CLOSED, models.ApplicationOutcome) for word in get_args(words)}
 
 
 def values(schema):
@@ -118,10 +113,7 @@ def damaged(draw, value):
 def test_no_answer_yields_text_that_is_not_printed(answer, paper):
     with tempfile.TemporaryDirectory() as folder:
         pack = parse(paper, lambda request: pointed(answer, request.prompt), folder)
-    printed = f" {' '.join(words_of(paper))} "
-    found = texts_in((pack.meeting, pack.membership, pack.agenda, pack.minutes, pack.reports))
-    own = set(texts_in(agendaparse.parse(paper.encode(), form="markdown").minutes))
-    assert [text for text in set(found) - CLOSED_WORDS - own if f" {' '.join(words_of(text))} " not in printed] == []
+    assert unprinted_values(pack, agendaparse.parse(paper.encode(), form="markdown"), paper) == []
     assert "extractor-failed" not in [one.code for one in pack.diagnostics]
     agendaparse.AgendaPack.from_json(pack.to_json())
 

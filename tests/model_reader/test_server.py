@@ -1,7 +1,10 @@
 """The real client against a server on loopback."""
 
+import itertools
+import json
 import logging
 import threading
+import time
 
 import jsonschema
 import pytest
@@ -9,6 +12,8 @@ import pytest
 import agendaparse
 from agendaparse import ModelError
 from agendaparse.model_reader import server as client
+from agendaparse.model_reader.replies import Failure, Reply
+from agendaparse.model_reader.requests import Request
 from tests.model_reader.chat_server import answering, chat_server, completion, error
 from tests.model_reader.samples import UNFAMILIAR, codes, records
 
@@ -88,9 +93,17 @@ def test_a_passing_error_is_retried(ask, status):
     [
         (error(500, f"Bad header {KEY}"), 3, "server's log"),
         (error(429, "Too many tokens per minute"), 6, "--concurrent-requests"),
-        (error(403, "Flagged by moderation"), 1, "HTTP 403"),
+        (error(403, "Flagged by moderation"), 1, "declined"),
         (error(400, "This model's maximum context length is 4096 tokens"), 2, "32,000 tokens"),
         (completion('{"kind": "min', "length"), 1, "cut off"),
+        (error(400, "The prompt was filtered", "content_filter"), 1, "declined"),
+        (completion(None, refusal="No, thanks"), 1, "No, thanks"),
+        (error(429, "Quota exceeded: RequestsPerDay"), 1, "daily quota"),
+        (error(429, "Request too large for the limit of 9000"), 2, "limit of 9000"),
+        (error(429, "Slow down", **{"retry-after-ms": "900000"}), 1, "try later"),
+        (error(500, "Context size has been exceeded."), 3, "even without concurrent"),
+        ((200, {}, {"error": {"code": 502, "message": "Provider gone"}}), 3, "Provider gone"),
+        (completion(7), 1, "not a chat completion"),
         (completion(None), 1, "empty"),
         (completion(f"Your key is {KEY}"), 1, "not JSON"),
         ((200, {}, {"choices": []}), 1, "not a chat completion"),
@@ -121,9 +134,135 @@ def test_a_timeout_and_a_closed_port(ask, monkeypatch):
         (error(404, "No such model", "model_not_found"), "has no model 'm'"),
         (error(400, "Invalid model: m"), "has no model 'm'"),
         (error(429, "You exceeded your quota", "insufficient_quota"), "no credit"),
+        (error(400, "Your credit balance is too low"), "no credit"),
+        (error(404, "Nothing fits your data policy"), "your data policy"),
     ],
 )
 def test_an_error_that_every_request_would_get_is_raised(ask, response, message):
     with chat_server(lambda body: response) as server, pytest.raises(ModelError, match=message) as raised:
         ask(server)
     assert KEY not in str(raised.value)
+
+
+@pytest.mark.parametrize("finish", ["length", "error", "content_filter", "abort", None])
+def test_an_interrupted_reply_is_not_stored(ask, finish):
+    with chat_server(lambda body: completion('{"kind": "minutes", "items": [{"ti', finish)) as server:
+        assert codes(ask(server)) == ["model-failed"]
+        server.respond = answering
+        assert ask(server).sections[0].model.parts
+
+
+def test_an_answer_to_a_request_that_was_cut_is_not_stored(ask):
+    with chat_server(lambda body: completion('{"kind": "minutes"}', prompt_tokens=2_050)) as server:
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr("agendaparse.model_reader.prompts.PAPER", "Read on. " * 2_000)
+            assert "OLLAMA_CONTEXT_LENGTH" in failure(ask(server))
+        server.respond = answering
+        assert ask(server).sections[0].model.parts
+
+
+@pytest.mark.parametrize(
+    ("counted", "is_cut"), [(2_050, True), (4_096, True), (5_002, True), (8_192, False), (2_731, False), (0, False)]
+)
+def test_a_cut_request_has_too_few_tokens_and_as_many_as_a_context(counted, is_cut):
+    assert Reply("", counted).missed_part_of("word " * 7_000) == is_cut
+
+
+def test_content_may_be_a_list_of_parts(ask):
+    def respond(body):
+        text = answering(body)[2]["choices"][0]["message"]["content"]
+        parts = [{"type": "text", "text": one} for one in (text[:9], text[9:])]
+        return completion([{"type": "thinking", "thinking": "{hm}"}, *parts])
+
+    with chat_server(respond) as server:
+        assert ask(server).sections[0].model.parts
+
+
+@pytest.mark.parametrize(
+    ("body", "headers", "seconds"),
+    [
+        ([{"error": {"details": [{"retryDelay": "36s"}]}}], {}, 36),
+        ({"message": "Please try again in 1m2.5s."}, {}, 62.5),
+        ({"message": "Please try again in 250ms."}, {}, 0.25),
+        ({"message": "Please retry after 7 seconds."}, {}, 7),
+        ("Busy", {"retry-after": "3"}, 3),
+        ("Busy", {"retry-after": "soon"}, None),
+    ],
+)
+def test_the_delay_of_a_rate_limit(body, headers, seconds):
+    assert Failure.of(429, body, headers).delay == seconds
+
+
+def test_a_rate_limit_is_waited_for(ask):
+    limit = 429, {}, [{"error": {"code": 429, "details": [{"retryDelay": "0.01s"}]}}]
+    with chat_server(lambda body: limit if len(server.seen) < 5 else answering(body)) as server:
+        assert ask(server).sections[0].model.parts
+
+
+def test_requests_that_fill_a_shared_context_take_turns(monkeypatch):
+    monkeypatch.setattr(client, "RETRY_SECONDS", 0.001)
+    together, running, replies = threading.Barrier(3, timeout=60), threading.Lock(), []
+
+    def respond(body):
+        if len(server.seen) <= 3:
+            together.wait()
+        elif running.acquire(blocking=False):
+            time.sleep(0.05)
+            running.release()
+            return completion("{}")
+        return error(500, "Context size has been exceeded.")
+
+    with chat_server(respond) as server:
+        model = client.Server("m", server.url)
+        threads = [threading.Thread(target=lambda: replies.append(model(Request("k", "Hi")))) for _ in range(3)]
+        [one.start() for one in threads]
+        [one.join() for one in threads]
+        model.close()
+    assert (len(replies), len(server.seen)) == (3, 6)
+
+
+def test_the_timeout_ends_a_reply_that_keeps_sending_spaces(ask, monkeypatch):
+    monkeypatch.setenv("AGENDAPARSE_MODEL_TIMEOUT", "0.1")
+    monkeypatch.setattr(client, "RETRIES", 0)
+    with chat_server(lambda body: (200, {}, (time.sleep(0.01) or b" " for _ in itertools.count()))) as server:
+        assert "did not reply in time" in failure(ask(server))
+
+
+def test_a_query_stays_after_the_route(ask):
+    with chat_server() as server:
+        server.url += "?api-version=2031-01-01"
+        ask(server)
+    assert server.path == "/v1/chat/completions?api-version=2031-01-01"
+
+
+@pytest.mark.parametrize(
+    ("variables", "sent"),
+    [
+        ({}, {"max_tokens": 16_000, "temperature": 0}),
+        ({"TEMPERATURE": "none"}, {"max_tokens": 16_000}),
+        ({"TEMPERATURE": "0.6", "MAX_TOKENS": "none"}, {"temperature": 0.6}),
+    ],
+)
+def test_the_temperature_and_the_limit(ask, monkeypatch, variables, sent):
+    for name, value in variables.items():
+        monkeypatch.setenv(f"AGENDAPARSE_MODEL_{name}", value)
+    with chat_server() as server:
+        ask(server)
+    assert {name: value for name, value in server.seen[0][1].items() if isinstance(value, int | float)} == sent
+
+
+@pytest.mark.parametrize(
+    ("message", "limits"),
+    [
+        ("'max_tokens' is not supported. Use 'max_completion_tokens'.", ["max", "max_completion", "max_completion"]),
+        ("The context length is 9000 tokens, but you asked for 20000", ["max", "", "max", ""]),
+    ],
+    ids=["for the run", "for one request"],
+)
+def test_a_refused_limit_is_changed(message, limits):
+    with chat_server(lambda body: error(400, message) if "max_tokens" in body else completion("{}")) as server:
+        model = client.Server("m", server.url)
+        assert [json.loads(model(Request("k", "Hi")).text) for _ in range(2)] == [{}, {}]
+        model.close()
+    assert ["".join(one[:-7] for one in body if one.endswith("_tokens")) for _, body in server.seen] == limits
+    assert all("response_format" in body for _, body in server.seen)

@@ -1,5 +1,6 @@
 """Stored answers, request files, and the options."""
 
+import inspect
 import json
 
 import pytest
@@ -7,6 +8,9 @@ import pytest
 import agendaparse
 from agendaparse import UsageError
 from agendaparse.model_reader import text
+from agendaparse.model_reader.settings import ModelSettings
+from agendaparse.model_reader.store import LocalFiles
+from agendaparse.pipeline.model_options import ModelOptions
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse, pointed, records
 
 PAPER = UNFAMILIAR.encode()
@@ -95,3 +99,16 @@ def test_a_model_replaces_an_answer_file_once(tmp_path):
     model = Scripted(UNFAMILIAR_ANSWER)
     assert [parse(UNFAMILIAR, model, tmp_path).sections[0].model.name for _ in range(2)] == ["Scripted"] * 2
     assert len(model.requests) == 1
+
+
+def test_a_failed_write_leaves_no_draft(tmp_path):
+    (tmp_path / "taken").mkdir()
+    with pytest.raises(agendaparse.SourceError):
+        LocalFiles(tmp_path).write("taken", b"")
+    assert [path.name for path in tmp_path.iterdir()] == ["taken"]
+
+
+def test_every_entry_point_has_the_same_options():
+    names = list(ModelOptions.__annotations__)
+    assert list(inspect.signature(ModelSettings).parameters) == names
+    assert set(names) <= set(inspect.signature(agendaparse.parse).parameters)

@@ -237,6 +237,16 @@ def test_alternative_text_reaches_the_image() -> None:
     assert [round(v) for v in found.box] == [72, 122, 122, 142]
 
 
+def test_a_nul_in_alternative_text_or_a_property_is_dropped() -> None:
+    out = io.BytesIO()
+    with Pdf.open(io.BytesIO(tagged(b"/Figure <</MCID 0>> BDC 100 700 40 40 re f EMC\n", "Crest\0"))) as pdf:
+        pdf.docinfo["/Title"], pdf.docinfo["/Company"] = "Report\0 final", "Town\0"
+        pdf.save(out)
+    document = read(out.getvalue())
+    assert [image.alt for image in document.pages[0].images] == ["Crest"]
+    assert (document.properties["Title"], document.properties["Company"]) == ("Report final", "Town")
+
+
 def test_alternative_text_of_a_drawing_makes_an_image() -> None:
     arrow = b"/Figure <</MCID 0>> BDC 0 1 0 rg 100 700 m 120 700 l 110 720 l f EMC\n"
     (found,) = read(tagged(arrow, "Arrow up")).pages[0].images

@@ -27,7 +27,7 @@ MAX_TOKENS_VARIABLE = "AGENDAPARSE_MODEL_MAX_TOKENS"
 TEMPERATURE_VARIABLE = "AGENDAPARSE_MODEL_TEMPERATURE"
 UNSET = "none"  # as the value of the last two, leaves the choice to the server
 TIMEOUT_SECONDS = 600.0  # for one attempt
-MAX_TOKENS = 16_000  # of a reply; the longest answers have about half as many
+MAX_TOKENS = 16_000  # of a reply, with any reasoning
 RETRIES = 2
 RETRY_SECONDS = 0.5  # before the first retry; it doubles for each
 RATE_RETRIES = 5
@@ -106,11 +106,13 @@ class Server:
             NoReplyError: This request failed.
             ModelError: Every request would fail.
         """
-        choices = self._choices
+        choices, is_about_options = self._choices, True
         while isinstance(result := self._send_with_retries(request, choices[0]), Failure):
             if not (choices := _left_after(result, choices)):
                 raise self._error(result)
-        self._choices = choices
+            is_about_options &= result.cause == "other"
+        if is_about_options:  # and not about the length of this request
+            self._choices = choices
         if result.missed_part_of(request.prompt):
             raise NoReplyError(
                 f"{self._host} read only {result.input_tokens:,} tokens of the request. {_LARGER_CONTEXT}"
@@ -178,7 +180,8 @@ class Server:
     def _error(self, failure: Failure) -> ModelError | NoReplyError:
         """The error for a failure: `ModelError` if every request would get it."""
         host, status = self._host, failure.status
-        detail = f"HTTP {status}: {' '.join(self._without_key(failure.message).split())[:MAX_MESSAGE_CHARS]}"
+        words = " ".join(self._without_key(failure.message).split())[:MAX_MESSAGE_CHARS]
+        detail = f"HTTP {status}: {words}"
         match failure.cause:
             case "key":  # without the server's message, which may quote a part of the key
                 remedy = f"Set {KEY_VARIABLE} to a key that may use {self._model!r}."
@@ -190,14 +193,11 @@ class Server:
                 remedy = "Add credit, and run the command again."
                 return ModelError(f"The account at {host} has no credit left ({detail}).", remedy=remedy)
             case "filter":
-                message = f"{host} declined to answer ({detail}). Use another model for this paper."
+                message = f"{host} declined to answer ({words}). Use another model for this paper."
             case "quota":
                 message = f"The daily quota at {host} is spent. Run the command again when it is renewed."
             case "size":
-                message = (
-                    f"The request is too large for the account at {host} ({detail}). "
-                    f"Lower {MAX_TOKENS_VARIABLE}, or raise the account's limit."
-                )
+                message = f"The request is too large for the account at {host} ({detail}). Raise the account's limit."
             case "rate":
                 message = f"{host} limits the rate of requests ({detail}). Lower --concurrent-requests, or try later."
             case "crowded":

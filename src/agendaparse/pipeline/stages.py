@@ -19,6 +19,7 @@ from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
+from agendaparse.roles.agenda import Agenda
 from agendaparse.split import Paper, assign_minutes, break_pages_at_papers, infer_printed_pages, revise_papers, split
 
 
@@ -27,7 +28,8 @@ class SplitPack(NamedTuple):
 
     Attributes:
         layout: Its pages.
-        index: Its agenda.
+        index: The agenda that was found before the split.
+        agenda: The same, unless its pages are no longer a front sheet.
         papers: Its papers.
         parts: The parts that are wanted; None for all.
         notes: The diagnostics up to the split.
@@ -36,6 +38,7 @@ class SplitPack(NamedTuple):
 
     layout: DocumentLayout
     index: AgendaIndex
+    agenda: Agenda
     papers: Sequence[Paper]
     parts: tuple[PartName, ...] | None
     notes: Sequence[Diagnostic]
@@ -61,7 +64,7 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
     ctx = context_of(layout)
     index = index_agenda(layout, ctx)
     notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
-    return split_at(SplitPack(layout, index, (), parts, (*notes, *ctx.diagnostics)), None)
+    return split_at(SplitPack(layout, index, index.agenda, (), parts, (*notes, *ctx.diagnostics)), None)
 
 
 def split_at(pack: SplitPack, starts: Mapping[int, SectionKind] | None) -> SplitPack:
@@ -72,16 +75,16 @@ def split_at(pack: SplitPack, starts: Mapping[int, SectionKind] | None) -> Split
     if starts is not None:
         papers = _with_decisions(papers, starts, pack.papers)
     papers = assign_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
-    if starts is not None and not any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers):
-        index = AgendaIndex()
+    has_agenda = starts is None or any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers)
+    agenda = index.agenda if has_agenda else Agenda()
     notes = [_diagnostic(note, ctx) for note in cut.notes if "sections" in (pack.parts or ALL_PARTS)]
-    return pack._replace(index=index, papers=papers, diagnostics=(*notes, *ctx.diagnostics))
+    return pack._replace(agenda=agenda, papers=papers, diagnostics=(*notes, *ctx.diagnostics))
 
 
 def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     """Label each paper and extract its records. A paper that is unchanged since `earlier` is not labelled again."""
     parts, ctx = pack.parts or ALL_PARTS, context_of(pack.layout)
-    labelled = label_pack(pack.papers, pack.index.agenda, parts, ctx, earlier)
+    labelled = label_pack(pack.papers, pack.agenda, parts, ctx, earlier)
     records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
     diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)
