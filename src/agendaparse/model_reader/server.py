@@ -150,7 +150,7 @@ class Server:
         import openai
 
         schema = {"name": "answer", "strict": True, "schema": request.schema}
-        values = self._values | {"response_format": {"type": "json_schema", "json_schema": schema}}
+        values: dict[str, Any] = self._values | {"response_format": {"type": "json_schema", "json_schema": schema}}
         deadline, data = time.monotonic() + self._timeout, bytearray()
         try:
             with self._client.chat.completions.with_streaming_response.create(

@@ -28,7 +28,7 @@ class SplitPack(NamedTuple):
 
     Attributes:
         layout: Its pages.
-        index: The agenda that was found before the split.
+        agenda_index: The agenda that was found before the split.
         agenda: The same, unless its pages are no longer a front sheet.
         papers: Its papers.
         parts: The parts that are wanted; None for all.
@@ -37,7 +37,7 @@ class SplitPack(NamedTuple):
     """
 
     layout: DocumentLayout
-    index: AgendaIndex
+    agenda_index: AgendaIndex
     agenda: Agenda
     papers: Sequence[Paper]
     parts: tuple[PartName, ...] | None
@@ -69,7 +69,7 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
 
 def split_at(pack: SplitPack, starts: Mapping[int, SectionKind] | None) -> SplitPack:
     """Cut a document at the given first pages, into papers of the given kinds. With None, the rules decide both."""
-    index, ctx = pack.index, context_of(pack.layout)
+    index, ctx = pack.agenda_index, context_of(pack.layout)
     cut = split(pack.layout, index.ranges, index.titles, index.last_page, starts)
     papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     if starts is not None:

@@ -108,9 +108,15 @@ def ground_paper(answers: Sequence[StoredAnswer], question: Question, cite: Cite
         for one in grounders:
             one.pointers = one.missing = one.unread = one.furthest = 0
         windows = [list(ground_all(list({repr(one): one for one in found}.values()), g)) for found, g in given]
-        counts = map(sum, zip(*((one.pointers, one.missing, one.unread) for one in grounders), strict=True))
-        furthest = max((one.furthest for one in grounders), default=0)
-        return Part(join(windows), *counts, furthest / question.entries[-1].number) if given else None
+        if not given:
+            return None
+        return Part(
+            join(windows),
+            pointers=sum(one.pointers for one in grounders),
+            missing=sum(one.missing for one in grounders),
+            unread=sum(one.unread for one in grounders),
+            reach=max(one.furthest for one in grounders) / max((one.number for one in question.entries), default=1),
+        )
 
     return Reading(
         kind=first.kind,
