@@ -9,8 +9,9 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
+from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.items import ItemList
-from agendaparse.matching.meeting import MeetingFile, match_meeting
+from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.papers import MeetingName
 from tests.text.papers import AGENDA, APPENDIX, REPORT
 

@@ -16,6 +16,10 @@ MAX_NAME_CHARS = 200
 ID_HASH_CHARS = 16
 """Length of the hash prefix in every `id`; enough for billions of packs."""
 
+SITTING = "T"
+"""In a `meeting_key`, it is between the date and the time or number of a committee's later meeting on that day."""
+
+_CHANGE_OF_DATE = regex.compile(r" ?[-–—:(] ?(?:meeting )?(?:cancell?ed|postponed|rescheduled)\)?$", regex.IGNORECASE)
 _NOT_A_WORD = regex.compile(r"[^\p{L}\p{N}]+")
 _APOSTROPHE = regex.compile(r"['’‘`]")
 _INITIALS = regex.compile(r"[A-Z]{3,6}")
@@ -71,7 +75,7 @@ def canonical_name(name: str | None) -> str | None:
 @lru_cache(maxsize=4096)
 def committee_name(committee: str | None, council: str | None) -> str | None:
     """Return a committee's name without its council's name. "Full Council" becomes the name of the council."""
-    name = canonical_name(committee)
+    name = canonical_name(committee and _CHANGE_OF_DATE.sub("", committee))
     if not council or not name:
         return name
     own = name.removeprefix(council).strip(" ,–:") if name.startswith(council) else name
@@ -93,6 +97,11 @@ def meeting_key(council: str | None, committee: str | None, date: dt.date | None
     if not council or not committee or date is None:
         return None
     return f"{normalise_name(council)}|{normalise_name(committee)}|{date.isoformat()}"
+
+
+def key_of_day(key: str) -> str:
+    """Return a `meeting_key` without the time of a second meeting on that day. The rest of a key is in lower case."""
+    return key.partition(SITTING)[0]
 
 
 @lru_cache(maxsize=4096)

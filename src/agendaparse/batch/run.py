@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.inputs.sources import FoundFile
-from agendaparse.archive.linking.files import many_without_council
+from agendaparse.archive.linking.files import files_in_conflict, many_without_council, meetings_not_held
 from agendaparse.archive.storage.corrections import papers_with_corrections, update_corrections
 from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.lock import locked
@@ -70,6 +70,8 @@ class Summary:
         unmatched_entries: The entries of the profile that match nothing in the files parsed. It is empty if files were
             skipped or the run was interrupted, because the entries may match in the others.
         moved: Files that are no longer where they were read, and that the run found elsewhere.
+        conflicts: Names of the archive's files whose editions of a paper differ, where nothing says which is current.
+        not_held: How many of the archive's meetings were cancelled or moved.
     """
 
     parsed: int = 0
@@ -91,6 +93,8 @@ class Summary:
     without_council: int = 0
     unmatched_entries: tuple[str, ...] = ()
     moved: int = 0
+    conflicts: tuple[str, ...] = ()
+    not_held: int = 0
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -195,7 +199,10 @@ class BatchRun:
             self._update_stored_files(plan)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
-                self._summary.without_council = many_without_council(load_catalogue(store))
+                linked = load_catalogue(store)
+                self._summary.without_council = many_without_council(linked)
+                self._summary.conflicts = tuple(files_in_conflict(linked))
+                self._summary.not_held = meetings_not_held(linked)
                 self._summary.unmatched_entries = () if plan.skipped else self._unmatched.entries
                 delete_unread(catalogue)
                 end_run(store)

@@ -11,7 +11,8 @@ from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
 # The warnings that most often mean wrong facts, in that order; `tests/gate/review_flag.py` gives the rate of each.
 # Errors come before them and other warnings after.
 _MOST_SERIOUS = (
-    "nothing-recognised", "items-unreadable", "section-uncertain", "decision-unclaimed", "heading-unclaimed",
+    "nothing-recognised", "items-unreadable", "editions-conflict",
+    "section-uncertain", "decision-unclaimed", "heading-unclaimed",
     "outline-uncertain", "attendance-conflict", "motion-unclaimed", "vote-unclaimed", "vote-count-mismatch",
     "attendance-unaccounted", "unclaimed-text", "table-unclaimed", "value-implausible", "agenda-number-gap",
     "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed", "attendance-uncertain",

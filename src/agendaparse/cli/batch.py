@@ -21,6 +21,8 @@ from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 if TYPE_CHECKING:
     from agendaparse.batch.run import Summary
 
+_NAMES_SHOWN = 4
+
 
 @with_model_options
 def batch(
@@ -110,12 +112,20 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     if summary.pictured:
         papers = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
         yield f"{papers} scanned pages that need OCR. {INSTALL if ocr_missing() else 'Run again without --no-ocr.'}"
+    if summary.not_held:
+        yield f"Cancelled or moved, and therefore not in the table `meetings`: {_counted(summary.not_held, 'meeting')}."
+    if summary.conflicts:
+        names = ", ".join(summary.conflicts[:_NAMES_SHOWN]) + ", …" * (len(summary.conflicts) > _NAMES_SHOWN)
+        yield (
+            f"Warning: editions of a paper differ in {_counted(len(summary.conflicts), 'file')} ({names}), and nothing "
+            f"says which is current. Both are kept. Run: agendaparse check {shlex.quote(archive)}"
+        )
     if summary.needs_review:
         yield (
             f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
             f"need{'s' * (summary.needs_review == 1)} review. Run: agendaparse check {shlex.quote(archive)}"
         )
-    elif summary.parsed:
+    elif summary.parsed and not summary.conflicts:
         yield "None of the papers parsed needs review."
     if summary.empty and not summary.interrupted:
         yield f"Nothing could be read in {', '.join(map(repr, summary.empty))}."

@@ -6,8 +6,16 @@ ENTRIES = (
     CatalogueEntry(
         "files-disagree",
         "warning",
-        "Files of the same meeting disagree. The value from the front sheet, or from the fuller copy, is used.",
+        "Files of the same meeting disagree. The value from the current front sheet, or the fuller copy, is used.",
         "Compare the files given in `where`. The later one may be a correction.",
+    ),
+    CatalogueEntry(
+        "editions-conflict",
+        "warning",
+        "Two editions of a paper differ in a decision, a recommendation or a sum, and nothing says which is current. "
+        "Both are kept, so a total may count both.",
+        'Ask the council which is current. Add "revised" to the name of that file or "superseded" to the name of the '
+        "other, and parse them again.",
     ),
     CatalogueEntry(
         "document-repeated",

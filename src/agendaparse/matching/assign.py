@@ -14,6 +14,8 @@ THRESHOLDS: Final = ((0.9, 0.4), (0.6, 0.25), (0.33, 0.12))
 """The least score, and the least margin over the next item. The surest papers are matched first."""
 MIN_OWN_SCORE = 0.6  # of a paper that is matched before any others are
 MIN_OWN_MARGIN = 0.15
+MIN_REPRINT_SCORE, MIN_REPRINT_MARGIN = THRESHOLDS[1]
+NAMING_EVIDENCE: Final = frozenset({"link", "item number", "reference", "title", "description", "listed"})
 MIN_NUMBERED_FILES = 2  # whose leading numbers are those of their items, to show that this is how files are named
 
 
@@ -49,14 +51,21 @@ class _Rounds:
         self._scorer = Scorer(meeting, dossiers, papers)
         self._own = {paper: {one: self._scorer.own_clues(paper, one) for one in dossiers} for paper in papers}
         self._matches: dict[Paper, Match] = {}
+        self._reprints = set(filter(self._scorer.is_reprint, papers))
+        self._reports = {paper for paper in papers if paper.is_main_report} - self._reprints
 
     def run(self) -> dict[Paper, Match]:
         """Match the papers that name their item, then the other reports, then the rest."""
-        self._accept({paper: clues for paper, clues in self._own.items() if _names_item(paper, clues)})
+        self._accept({paper: clues for paper, clues in self._own.items() if self._names_item(paper, clues)})
         self._use_leading_numbers()
         self._match_rest(reports_only=True)
         self._match_rest(reports_only=False)
         return self._matches
+
+    def _names_item(self, paper: Paper, clues: Mapping[Dossier, Clues]) -> bool:
+        """Whether a paper can be matched without the others. A supporting paper needs more than its title."""
+        is_supporting = paper not in self._reports and (paper.minutes is None or paper.heading is not None)
+        return not is_supporting or any(found.keys() & {"link", "item number", "reference"} for found in clues.values())
 
     def _match_rest(self, *, reports_only: bool) -> None:
         level, clues = 0, self._all_clues(reports_only)
@@ -71,7 +80,7 @@ class _Rounds:
         return {
             paper: {dossier: self._scorer.shared_clues(paper, dossier) | clues for dossier, clues in own.items()}
             for paper, own in self._own.items()
-            if paper.is_main_report or not reports_only
+            if paper in self._reports or not reports_only
         }
 
     def _accept(
@@ -81,7 +90,8 @@ class _Rounds:
         margin: float = MIN_OWN_MARGIN,
     ) -> bool:
         """Match the papers whose best item is clear, and return whether there were any."""
-        clear = {paper: dossier for paper, found in clues.items() if (dossier := _clear(found, score, margin))}
+        best = {paper: self._best_item(paper, found, score, margin) for paper, found in clues.items()}
+        clear = {paper: dossier for paper, dossier in best.items() if dossier}
         for paper, dossier in clear.items():
             found = clues[paper][dossier]
             evidence = sorted((kind for kind in found if found[kind] > 0), key=lambda kind: -found[kind])
@@ -89,6 +99,13 @@ class _Rounds:
             dossier.papers.append(paper)
             del self._own[paper]
         return bool(clear)
+
+    def _best_item(self, paper: Paper, clues: Mapping[Dossier, Clues], score: float, margin: float) -> Dossier | None:
+        """The item that clearly leads. A report to another meeting needs more than a similar text or a free label."""
+        if paper not in self._reprints:
+            return _clear(clues, score, margin)
+        best = _clear(clues, max(score, MIN_REPRINT_SCORE), max(margin, MIN_REPRINT_MARGIN))
+        return best if best and not NAMING_EVIDENCE.isdisjoint(clues[best]) else None
 
     def _use_leading_numbers(self) -> None:
         """Read "05 Map.pdf" as item 5, if the numbers of the files matched so far are all those of their items."""
@@ -108,12 +125,6 @@ class _Rounds:
 def _is_numbered(number: str, item: Item) -> bool:
     """Whether a file's number is that of an item. "5b" may be the second file of item 5."""
     return number_key(item.number or "") in (number, number.rstrip("abcdefghijklmnopqrstuvwxyz"))
-
-
-def _names_item(paper: Paper, clues: Mapping[Dossier, Clues]) -> bool:
-    """Whether a paper can be matched without the others. A supporting paper needs more than its title."""
-    is_supporting = not paper.is_main_report and (paper.minutes is None or paper.heading is not None)
-    return not is_supporting or any(found.keys() & {"link", "item number", "reference"} for found in clues.values())
 
 
 def _clear(clues: Mapping[Dossier, Clues], score: float, margin: float) -> Dossier | None:

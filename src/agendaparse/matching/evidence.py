@@ -117,10 +117,10 @@ class Scorer:
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
         item = dossier.item
-        number = paper.named_number or (paper.number if paper.number and not self.is_reprint(paper) else None)
+        number = paper.named_number or (None if self.is_reprint(paper) else paper.printed_number)
         clues = {
             "link": float(any(is_link_to(link, paper) for entry in item.entries for link in entry.documents)),
-            "item number": float(bool(number and item.number and number_key(number) == number_key(item.number))),
+            "item number": float(number is not None and number_key(number) in item.numbers),
         }
         if paper.minutes is not None and paper.heading is None:
             return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
@@ -161,9 +161,9 @@ class Scorer:
 
     def is_reprint(self, paper: Paper) -> bool:
         """Whether a paper was written for another meeting, whose item number it may still print."""
-        meeting = self._meeting
+        date = None if paper.for_old_date else self._meeting.date
         return any(
-            (one.date and meeting.date and one.date != meeting.date) or not same_body(one.committee, meeting.committee)
+            (one.date and date and one.date != date) or not same_body(one.committee, self._meeting.committee)
             for one in paper.reports[:1]
         )
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import folded_words
-from agendaparse.matching.titles import references_in, similarity, terms_of, words_only
+from agendaparse.matching.titles import references_in, same_title, similarity, terms_of, words_only
 from agendaparse.models import AgendaItem, MinuteItem, Minutes, Report
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
@@ -19,6 +19,7 @@ MIN_MARGIN = 0.1  # over the next best pair of the same entry or item
 MIN_SIMILARITY_IN_ORDER = 0.3  # of titles between two accepted pairs
 STATED_NUMBER_SCORE = 0.6  # less than the same title, because editions are renumbered and minutes misprinted
 SAME_NUMBER_SCORE = 0.15  # of a minute's own number, which may be that of its item
+MIN_REWORDED_SIMILARITY = 0.85  # of the titles of one item in two editions of an agenda
 MAX_KEY_WORDS = 8
 MAX_ITEMS_TOGETHER = 30
 
@@ -41,6 +42,7 @@ class Item:
         minutes: The minutes that record it, alone or with other items.
         reports: Its reports.
         taken_with: The first of the items that one minute records together with it.
+        other_numbers: Its numbers in the editions of the agenda that are not preferred.
     """
 
     key: str
@@ -50,6 +52,7 @@ class Item:
     minutes: list[MinuteItem] = field(default_factory=list)
     reports: list[Report] = field(default_factory=list)
     taken_with: Item | None = None
+    other_numbers: list[str] = field(default_factory=list)
 
     @property
     def titles(self) -> list[str]:
@@ -57,6 +60,11 @@ class Item:
         minutes = self.minutes[:1] if self.taken_with is None else []  # later ones may be those of its parts
         printed = (self.title, *(one.title for one in self.entries), *(one.title for one in minutes))
         return list(dict.fromkeys(filter(None, printed)))
+
+    @property
+    def numbers(self) -> set[str]:
+        """Its number in each edition of the agenda, as `number_key` gives it."""
+        return {number_key(number) for number in (self.number, *self.other_numbers) if number}
 
     @property
     def description(self) -> str:
@@ -87,15 +95,24 @@ class ItemList:
         self.items: list[Item] = []
         self._keys: set[str] = set()
 
-    def add_agenda(self, agenda: Sequence[AgendaItem]) -> list[Match]:
-        """Return the item of each entry of an agenda, and add the items that are new."""
+    def add_agenda(self, agenda: Sequence[AgendaItem], *, by_number: bool = False) -> list[Match]:
+        """Return the item of each entry of an agenda, and add the items that are new.
+
+        An edition may give a number to other business, so its titles must agree. With `by_number`, as for a supplement
+        or a translation, the number is enough. An item whose number a preferred edition has used gets none.
+        """
         numbers = full_numbers(agenda)
         entries = [_Entry(one.title, (n,) if n else ()) for one, n in zip(agenda, numbers, strict=True)]
         aligned, matches = _align(entries, self.items), list[Match]()
+        used = {number_key(item.number) for item in self.items if item.number}
         for index, (entry, number) in enumerate(zip(agenda, numbers, strict=True)):
-            after = matches[-1].item if matches else None
-            matches.append(aligned.get(index) or Match(self.add(number, entry.title, after=after), ("agenda",)))
-            matches[-1].item.entries.append(entry)
+            match = aligned.get(index)
+            if match is None or not (by_number or is_same_entry(entry.title, match.item.title)):
+                free = None if number_key(number or "") in used else number
+                match = Match(self.add(free, entry.title, after=matches[-1].item if matches else None), ("agenda",))
+            match.item.entries.append(entry)
+            match.item.other_numbers += [number] if number and number != match.item.number else []
+            matches.append(match)
         return matches
 
     def add_minutes(self, minutes: Minutes) -> list[Match]:
@@ -146,6 +163,11 @@ class ItemList:
         wanted = number_key(number)
         found = [item for item in self.items if item.number and number_key(item.number) == wanted]
         return found[0] if len(found) == 1 else None
+
+
+def is_same_entry(a: str | None, b: str | None) -> bool:
+    """Whether the titles of two entries of agendas name the same business."""
+    return same_title(a, b) or similarity(terms_of(a), terms_of(b)) >= MIN_REWORDED_SIMILARITY
 
 
 def _stated_numbers(minute: MinuteItem) -> tuple[str, ...]:

@@ -2,35 +2,16 @@
 
 from __future__ import annotations
 
-import datetime as dt
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agendaparse.matching.assign import assign_papers
+from agendaparse.matching.editions import Edition, MeetingFile, agendas_in_order, in_order
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper, paper_of_file, paper_of_report
 from agendaparse.models import AgendaPack, Minutes
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
-
-
-@dataclass(frozen=True, eq=False)
-class MeetingFile:
-    """A file that has something of a meeting.
-
-    Attributes:
-        pack: Its parsed content.
-        name: Its name.
-        folder: The name of its folder, if that is not the folder of the agenda.
-        published: Whether it was published for this meeting. If not, only its `minutes` are matched.
-        minutes: The indexes in `pack.minutes` of the minutes of this meeting.
-    """
-
-    pack: AgendaPack
-    name: str = ""
-    folder: str = ""
-    published: bool = True
-    minutes: tuple[int, ...] = ()
 
 
 @dataclass
@@ -54,15 +35,19 @@ def match_meeting(files: Sequence[MeetingFile], meeting: MeetingName) -> tuple[l
         The items in the order of the agenda, and the matches of each file in the order given.
     """
     items, found = ItemList(), {file: FileMatches() for file in files}
-    published = sorted((file for file in files if file.published), key=_agenda_order)
-    for file in published:
-        found[file].records |= {f"agenda/{i}": one for i, one in enumerate(items.add_agenda(file.pack.agenda))}
-    sets = sorted(((file, index) for file in files for index in file.minutes), key=_minutes_order)
-    for file, index in sets:
-        matches = items.add_minutes(file.pack.minutes[index])
-        found[file].records |= {f"minutes/{index}/items/{i}": one for i, one in enumerate(matches)}
+    agendas = agendas_in_order(file for file in files if file.published)
+    for file, matches in _match_agendas(agendas, items):
+        found[file].records |= {f"agenda/{i}": one for i, one in enumerate(matches)}
+    sets = in_order([Edition(file, "minutes", index) for file in files for index in file.minutes])
+    for minutes in sets:
+        matches = items.add_minutes(minutes.file.pack.minutes[minutes.index])
+        found[minutes.file].records |= {f"{minutes.path}/items/{i}": one for i, one in enumerate(matches)}
 
+    others = (file for file in files if file.published and not file.pack.agenda)
+    published = [*(one.file for one in agendas), *sorted(others, key=lambda one: (one.name, one.pack.source.sha256))]
     papers = {file: dict(_papers_in(file, found[file])) for file in published}
+    for file in (file for file in published if file.for_old_date):
+        papers[file] = {path: replace(paper, for_old_date=True) for path, paper in papers[file].items()}
     known = {
         paper: found[file].records[path].item
         for file in published
@@ -70,7 +55,7 @@ def match_meeting(files: Sequence[MeetingFile], meeting: MeetingName) -> tuple[l
         if path in found[file].records
     }
     unknown = [paper for file in published for paper in papers[file].values() if paper not in known]
-    complete = bool(sets) or any(file.pack.agenda and not _is_supplement(file.pack) for file in published)
+    complete = bool(sets) or any(not agenda.file.is_supplement for agenda in agendas)
     assigned = assign_papers(unknown, items, meeting, known, complete=complete)
     for file in published:
         matched = {path: assigned[paper] for path, paper in papers[file].items() if paper in assigned}
@@ -78,21 +63,11 @@ def match_meeting(files: Sequence[MeetingFile], meeting: MeetingName) -> tuple[l
     return items.items, [found[file] for file in files]
 
 
-def _is_supplement(pack: AgendaPack) -> bool:
-    return pack.meeting is not None and pack.meeting.supplement
-
-
-def _agenda_order(file: MeetingFile) -> tuple[bool, int, int, str, str]:
-    """The latest full edition of the agenda gives the items their numbers."""
-    pack = file.pack
-    published = (pack.meeting and pack.meeting.published) or dt.date.min
-    return _is_supplement(pack), -published.toordinal(), -len(pack.agenda), pack.source.sha256, file.name
-
-
-def _minutes_order(pair: tuple[MeetingFile, int]) -> tuple[bool, int, str]:
-    """Approved minutes come before a draft, and full minutes before an extract."""
-    minutes = pair[0].pack.minutes[pair[1]]
-    return minutes.draft, -len(minutes.items), pair[0].pack.source.sha256
+def _match_agendas(agendas: Sequence[Edition], items: ItemList) -> Iterator[tuple[MeetingFile, list[Match]]]:
+    """Add the entries of agendas to some items, and yield the matches of each. The first gives the numbers."""
+    for agenda in agendas:
+        by_number = agenda is not agendas[0] and (agenda.file.is_supplement or agenda.is_welsh != agendas[0].is_welsh)
+        yield agenda.file, items.add_agenda(agenda.file.pack.agenda, by_number=by_number)
 
 
 def _papers_in(file: MeetingFile, found: FileMatches) -> Iterator[tuple[str, Paper]]:
@@ -134,7 +109,7 @@ def _complete(file: MeetingFile, found: FileMatches, matched: dict[str, Match]) 
     """Give the item of a paper to all its records, and to the file if that has only one."""
     pack = file.pack
     found.whole = matched.pop("", None)
-    if _is_supplement(pack) and len(pack.agenda) == 1:
+    if file.is_supplement and len(pack.agenda) == 1:
         found.whole = Match(found.records["agenda/0"].item, ("supplement",))
     if found.whole:
         found.records |= {path: found.whole for path, _ in _filed_records(pack) if path not in found.records}

@@ -66,6 +66,7 @@ class Paper:
         reports: The reports in it.
         minutes: The minutes of an earlier meeting that it consists of, or None.
         sections: Its text.
+        for_old_date: Whether it was written for the date that the meeting was moved from.
     """
 
     name: str = ""
@@ -77,6 +78,7 @@ class Paper:
     reports: tuple[Report, ...] = ()
     minutes: Minutes | None = None
     sections: tuple[Section, ...] = ()
+    for_old_date: bool = False
 
     @property
     def is_main_report(self) -> bool:
@@ -102,8 +104,12 @@ class Paper:
     @cached_property
     def named_number(self) -> str | None:
         """The agenda item that the name of the file or its folder gives: "Item 07 Appendix A" gives "7"."""
-        texts = (self.name, self.folder, self.heading or "")
-        return next((found[1] for text in texts if (found := _ITEM.search(text.casefold()))), None)
+        return _item_named_in(self.name) or _item_named_in(self.folder)
+
+    @cached_property
+    def printed_number(self) -> str | None:
+        """The agenda item that its heading or its title block gives."""
+        return _item_named_in(self.heading or "") or self.number
 
     @cached_property
     def leading_number(self) -> str | None:
@@ -153,6 +159,11 @@ class Paper:
     @cached_property
     def _text(self) -> str:
         return "\n".join(section.text for section in self.sections)[:MAX_TEXT_CHARS]
+
+
+def _item_named_in(text: str) -> str | None:
+    found = _ITEM.search(text.casefold())
+    return found[1] if found else None
 
 
 def paper_of_file(pack: AgendaPack, name: str, folder: str = "") -> Paper:

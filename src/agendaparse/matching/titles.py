@@ -89,6 +89,15 @@ def similarity(a: Terms, b: Terms) -> float:
     return (both / min(first, second) + 2 * both / (first + second)) / 2
 
 
+def same_title(a: str | None, b: str | None) -> bool:
+    """Whether two titles name the same business: they have one reference, or one has all the words of the other."""
+    own, others = references_in([a]), references_in([b])
+    if own and others:
+        return own == others
+    first, second = terms_of(a), terms_of(b)
+    return first <= second or second <= first if first and second else fold(a or "") == fold(b or "")
+
+
 def share_in(title: Terms, text: Terms) -> float:
     """Return the share of a title's terms that a longer text has."""
     shared = title & text

@@ -1,13 +1,14 @@
-"""Merge the meeting and agenda of several files: the front sheet leads, and the other files fill its gaps."""
+"""Merge the meeting and agenda of several files: the current front sheet leads, and the others fill its gaps."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import Literal, TypeVar
 
 from agendaparse.grammar.text import fold
+from agendaparse.matching.items import Item
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Meeting, Where
-from agendaparse.models.common import Model, same_number
+from agendaparse.models.common import Model
 
 R = TypeVar("R", bound=Model)
 
@@ -15,55 +16,28 @@ R = TypeVar("R", bound=Model)
 _MAY_DIFFER = frozenset({"where", "supplement", "published", "notices", "contacts", "signatories", "kind"})
 
 
-def lead_pack(packs: Sequence[AgendaPack]) -> AgendaPack:
-    """Choose the leading file: the one with the longest agenda that is not a supplement, else the first."""
-
-    def rank(pack: AgendaPack) -> tuple[bool, int, bool]:
-        supplement = pack.meeting is not None and pack.meeting.supplement
-        return bool(pack.agenda) and not supplement, len(pack.agenda), pack.meeting is not None
-
-    return max(packs, key=rank)
-
-
-def merge_meetings(
-    lead: Meeting | None, others: Iterable[Meeting | None], diagnostics: list[Diagnostic]
-) -> Meeting | None:
-    """Return the leading file's meeting, with missing fields filled from the other files."""
-    for other in others:
-        if other is None:
-            continue
+def merged_meeting(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) -> Meeting | None:
+    """Return the first file's meeting, with missing fields filled from the other files."""
+    lead = None
+    for other in (pack.meeting for pack in packs if pack.meeting):
         lead = other if lead is None else _fill_gaps(lead, other, "The meeting", _MAY_DIFFER, diagnostics)
     return lead
 
 
-def merge_agendas(
-    lead: Sequence[AgendaItem], others: Iterable[Sequence[AgendaItem]], diagnostics: list[Diagnostic]
-) -> tuple[AgendaItem, ...]:
-    """Merge items with the same number. A new item is inserted after the item that precedes it in its own file."""
-    merged = list(lead)
-    for agenda in others:
-        previous = len(merged) - 1
-        for item in agenda:
-            index = _index_of(merged, item)
-            if index is None:
-                previous += 1
-                merged.insert(previous, item)
-            else:
-                name = f"Item {item.number}" if item.number else f"The item {item.title!r}"
-                merged[index] = _fill_gaps(
-                    merged[index], item, name, frozenset({"where", "group", "level"}), diagnostics
-                )
-                previous = index
-    return tuple(merged)
-
-
-def _index_of(agenda: Sequence[AgendaItem], item: AgendaItem) -> int | None:
-    for index, known in enumerate(agenda):
-        if item.number is not None and same_number(known.number, item.number):
-            return index
-        if item.number is None and known.number is None and fold(known.title) == fold(item.title):
-            return index
-    return None
+def merged_agenda(items: Sequence[Item], diagnostics: list[Diagnostic]) -> tuple[AgendaItem, ...]:
+    """Return an entry for each item that an agenda lists: that of the preferred edition, filled in from the others."""
+    agenda = []
+    for item in (item for item in items if item.entries):
+        entry, *others = item.entries
+        name = f"Item {item.number}" if item.number else f"The item {item.title!r}"
+        for other in others:
+            entry = _fill_gaps(entry, other, name, frozenset({"number", "group", "level"}), diagnostics)
+        if item.other_numbers:
+            now = f"has the number {item.number}" if item.number else "has no number"
+            message = f"{item.title!r} {now} in the merged agenda, but is item {item.other_numbers[0]} in one file."
+            diagnostics.append(merge_diagnostic("files-disagree", message, *item.entries))
+        agenda.append(entry if item.number else entry.model_copy(update={"number": None}))
+    return tuple(agenda)
 
 
 def _fill_gaps(lead: R, other: R, name: str, may_differ: frozenset[str], diagnostics: list[Diagnostic]) -> R:
@@ -94,7 +68,9 @@ def _agree(a: object, b: object) -> bool:
     return a == b or isinstance(a, (tuple, bool))
 
 
-def merge_diagnostic(code: Literal["files-disagree", "document-repeated"], message: str, *records: Model) -> Diagnostic:
+def merge_diagnostic(
+    code: Literal["files-disagree", "document-repeated", "editions-conflict"], message: str, *records: Model
+) -> Diagnostic:
     """Build a diagnostic that cites the first page of each record."""
     places: list[Where] = [place for record in records for place in getattr(record, "where", ())[:1]]
     return Diagnostic(code=code, message=message, where=tuple(dict.fromkeys(places)))

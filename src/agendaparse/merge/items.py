@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TypeVar
 
-from agendaparse.matching.items import Match
-from agendaparse.matching.meeting import FileMatches, MeetingFile, match_meeting
+from agendaparse.matching.editions import MeetingFile
+from agendaparse.matching.items import Item, Match
+from agendaparse.matching.meeting import FileMatches, match_meeting
 from agendaparse.matching.papers import MeetingName, appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack, Meeting, Minutes, RagTable, Report, Section
@@ -14,12 +16,12 @@ from agendaparse.models import AgendaPack, Meeting, Minutes, RagTable, Report, S
 R = TypeVar("R", Minutes, Report, RagTable, Section)
 
 
-def assign_items(packs: Sequence[AgendaPack], meeting: Meeting | None) -> list[AgendaPack]:
-    """Return the files of one meeting with `agenda_item` set on each record whose item is certain."""
+def assign_items(files: Sequence[MeetingFile], meeting: Meeting | None) -> tuple[list[Item], list[MeetingFile]]:
+    """Return the items of a meeting, and its files with `agenda_item` set on each record whose item is certain."""
     name = MeetingName(meeting.council, meeting.committee, meeting.date) if meeting else MeetingName(None, None, None)
-    files = [MeetingFile(pack, pack.source.name or "", minutes=_own_minutes(pack, name)) for pack in packs]
-    _, matches = match_meeting(files, name)
-    return [_assigned(pack, found) for pack, found in zip(packs, matches, strict=True)]
+    files = [replace(file, minutes=_own_minutes(file.pack, name)) for file in files]
+    items, matches = match_meeting(files, name)
+    return items, [replace(file, pack=_assigned(file.pack, found)) for file, found in zip(files, matches, strict=True)]
 
 
 def _own_minutes(pack: AgendaPack, meeting: MeetingName) -> tuple[int, ...]:
@@ -44,7 +46,7 @@ def _assigned(pack: AgendaPack, found: FileMatches) -> AgendaPack:
 
 
 def _with_item(record: R, match: Match | None) -> R:
-    if match is None or match.item.number is None:
+    if match is None or not (match.item.number or match.item.other_numbers):
         return record
     update: dict[str, object] = {"agenda_item": match.item.number}
     if isinstance(record, Report) and record.pages is None:

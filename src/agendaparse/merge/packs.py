@@ -2,38 +2,30 @@
 
 from __future__ import annotations
 
+import datetime as dt
 import hashlib
-from collections import Counter
 from collections.abc import Sequence
-from typing import TypeVar
+from dataclasses import replace
+from typing import Any
 
 from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
-from agendaparse.grammar.text import fold, folded_words
-from agendaparse.merge.agendas import lead_pack, merge_agendas, merge_diagnostic, merge_meetings
+from agendaparse.matching.copies import MIN_SAME_TEXT, Copy, describe, find_copies
+from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in_order, change_in, notice_in
+from agendaparse.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
 from agendaparse.merge.items import assign_items
 from agendaparse.merge.provenance import file_names, from_file
-from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Minutes, RagTable, Report, Source, WorkPlan
-from agendaparse.models.texts import texts_in
-
-MIN_COPY_SIMILARITY = 0.85  # share of words that two copies of one document have in common
-
-_IDENTIFYING_FIELDS: dict[type, tuple[str, ...]] = {
-    Minutes: ("date", "committee"),
-    Report: ("title", "reference", "date"),
-    RagTable: ("title",),
-    WorkPlan: ("title", "as_at"),
-}
-
-R = TypeVar("R", Minutes, Report, RagTable, WorkPlan)
+from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Source
+from agendaparse.models.agenda import full_numbers
 
 
 def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     """Merge the results for several files of one meeting.
 
-    The agenda and meeting come from the front sheet, with additions from supplements. Minutes, reports and tables that
-    are in two files are kept once, in the fuller version. All evidence names its file, and PDF pages are those of that
-    file. Contradictions between files become diagnostics.
+    The agenda and meeting come from the current front sheet, with additions from other editions and supplements.
+    Minutes, reports and tables that are in two files are kept once, in the current edition. All evidence names its
+    file, and PDF pages are those of that file. Contradictions between files become diagnostics. The order of the files
+    does not matter.
 
     Args:
         packs: The result for each file; at least one.
@@ -41,38 +33,66 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     Returns:
         The merged pack. A single pack is returned unchanged.
     """
-    diagnostics: list[Diagnostic] = []
-    distinct: list[AgendaPack] = []
-    for pack, name in zip(packs, file_names(packs), strict=True):
-        if any(pack.source.sha256 == known.source.sha256 for known in distinct):
-            diagnostics.append(merge_diagnostic("document-repeated", f"{name} has the same content as another file."))
-            continue
-        distinct.append(from_file(pack, name))
     if len(packs) == 1:
         return packs[0]
-    lead = lead_pack(distinct)
-    others = [pack for pack in distinct if pack is not lead]
-    agenda = merge_agendas(lead.agenda, (pack.agenda for pack in others), diagnostics)
-    meeting = merge_meetings(lead.meeting, (pack.meeting for pack in others), diagnostics)
-    ordered = assign_items([lead, *others], meeting)
-    reports = _drop_copies([one for pack in ordered for one in pack.reports], diagnostics)
-    minutes = _drop_copies([one for pack in ordered for one in pack.minutes], diagnostics)
+    diagnostics: list[Diagnostic] = []
+    files = _front_sheets_first(_distinct_files(packs, diagnostics))
+    meeting = merged_meeting([file.pack for file in files], diagnostics)
+    items, (lead, *others) = assign_items(files, meeting)
+    agenda = merged_agenda(items, diagnostics)
+    files = [lead, *sorted(others, key=lambda file: _place_in_pack(file.pack, agenda))]
+    ordered = [file.pack for file in files]
+    reports = _without_copies(files, "reports", diagnostics)
     merged = AgendaPack(
         source=_merged_source(ordered),
         meeting=meeting,
         membership=next((pack.membership for pack in ordered if pack.membership), ()),
         agenda=agenda,
-        minutes=resolve_minutes(minutes, lead.meeting),
+        minutes=resolve_minutes(_without_copies(files, "minutes", diagnostics), lead.pack.meeting),
         reports=tuple(sorted(reports, key=lambda report: _agenda_index(agenda, report.agenda_item))),
-        rag_tables=_drop_copies([table for pack in ordered for table in pack.rag_tables], diagnostics),
-        work_plans=_drop_copies([plan for pack in ordered for plan in pack.work_plans], diagnostics),
+        rag_tables=_without_copies(files, "rag_tables", diagnostics),
+        work_plans=_without_copies(files, "work_plans", diagnostics),
         sections=tuple(section for pack in ordered for section in pack.sections),
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
-        parts=lead.parts,
+        parts=lead.pack.parts,
     )
     from_files = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
     merged = merged.model_copy(update={"diagnostics": (*diagnostics, *from_files)})
-    return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in distinct) else merged
+    return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in ordered) else merged
+
+
+def _distinct_files(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) -> list[MeetingFile]:
+    """One file for each content, in an order that does not depend on the caller's."""
+    files: dict[str, MeetingFile] = {}
+    for pack, name in sorted(zip(packs, file_names(packs), strict=True), key=lambda pair: _file_order(pair[0])):
+        if pack.source.sha256 in files:
+            diagnostics.append(merge_diagnostic("document-repeated", f"{name} has the same content as another file."))
+        else:
+            files[pack.source.sha256] = MeetingFile(from_file(pack, name), pack.source.name or "")
+    changes = (change_in(notice_in(pack), _date_of(pack)) for pack in packs)
+    old_dates = {change.date for change in changes if change and change.date and change.moved_to}
+    return [replace(file, for_old_date=_date_of(file.pack) in old_dates) for file in files.values()]
+
+
+def _file_order(pack: AgendaPack) -> tuple[dt.date, str, str]:
+    return _date_of(pack) or dt.date.max, pack.source.name or "", pack.source.sha256
+
+
+def _date_of(pack: AgendaPack) -> dt.date | None:
+    return next((one.date for one in (pack.meeting, *pack.minutes, *pack.reports) if one and one.date), None)
+
+
+def _front_sheets_first(files: Sequence[MeetingFile]) -> list[MeetingFile]:
+    others = sorted((file for file in files if not file.pack.agenda), key=lambda file: file.pack.meeting is None)
+    return [*(agenda.file for agenda in agendas_in_order(files)), *others]
+
+
+def _place_in_pack(pack: AgendaPack, agenda: Sequence[AgendaItem]) -> tuple[int, bool]:
+    """Sort key: front sheets, then the papers in the order of the agenda, each report before its appendices."""
+    first = next((section for section in pack.sections if section.kind != "blank"), None)
+    if pack.meeting or pack.agenda:
+        return -1, False
+    return _agenda_index(agenda, first.agenda_item if first else None), first is None or first.kind != "report"
 
 
 def _merged_source(packs: Sequence[AgendaPack]) -> Source:
@@ -90,65 +110,36 @@ def _merged_source(packs: Sequence[AgendaPack]) -> Source:
     )
 
 
-def _drop_copies(records: Sequence[R], diagnostics: list[Diagnostic]) -> tuple[R, ...]:
-    """Keep the fuller version of each repeated record, at the position of its first occurrence."""
-    kept: list[R] = []
-    for record in records:
-        index = next(
-            (i for i, known in enumerate(kept) if _in_different_files(known, record) and _is_copy(known, record)), None
-        )
-        if index is None:
-            kept.append(record)
+def _without_copies(files: Sequence[MeetingFile], kind: Kind, diagnostics: list[Diagnostic]) -> tuple[Any, ...]:
+    """The records of one kind. Each that is repeated is kept in its current edition, where it first occurs."""
+    records = {
+        Edition(file, kind, index, getattr(record, "agenda_item", None)): record
+        for file in files
+        for index, record in enumerate(getattr(file.pack, kind))
+    }
+    kept_as = {edition: edition for edition in records}
+    for copy in find_copies(list(records)):
+        kept, other = records[copy.preferred], records[copy.edition]
+        if copy.conflicts:
+            diagnostics.append(merge_diagnostic("editions-conflict", copy.warning(), kept, other))
+        if copy.is_kept:
             continue
-        known = kept[index]
-        diagnostics.append(
-            merge_diagnostic(
-                "document-repeated", f"{_describe(record)} is in two files and was kept once.", known, record
-            )
-        )
-        if not _same_words(known, record):
-            differs = f"{_describe(record)} differs between two files; the fuller version was kept."
-            diagnostics.append(merge_diagnostic("files-disagree", differs, known, record))
-        first, second = (
-            (known, record) if _word_counts(known).total() >= _word_counts(record).total() else (record, known)
-        )
-        assignment = {
-            name: getattr(second, name) for name in ("agenda_item", "pages", "report") if hasattr(second, name)
-        }
-        kept[index] = first.model_copy(update={k: v for k, v in assignment.items() if v and not getattr(first, k)})
-    return tuple(kept)
+        diagnostics.append(merge_diagnostic("document-repeated", _kept_once(copy), kept, other))
+        if copy.reason is None and copy.overlap < MIN_SAME_TEXT:
+            message = f"{describe(copy.edition)} differs between two files; the fuller version was kept."
+            diagnostics.append(merge_diagnostic("files-disagree", message, kept, other))
+        missing = (name for name in ("agenda_item", "pages", "report") if not getattr(kept, name, True))
+        records[copy.preferred] = kept.model_copy(update={name: getattr(other, name) for name in missing})
+        kept_as[copy.edition] = copy.preferred
+    return tuple(records[edition] for edition in dict.fromkeys(kept_as.values()))
 
 
-def _in_different_files(a: R, b: R) -> bool:
-    """Whether two records come from different files. Similar records within one file are not copies."""
-    return not {where.file for where in a.where} & {where.file for where in b.where}
-
-
-def _is_copy(a: R, b: R) -> bool:
-    """Whether two records are the same document: no identifying field differs, and the name or text matches."""
-    names = [(getattr(a, name), getattr(b, name)) for name in _IDENTIFYING_FIELDS[type(a)]]
-    if any(x and y and fold(str(x)) != fold(str(y)) for x, y in names):
-        return False
-    return (isinstance(a, (Minutes, Report)) and all(names[0])) or _same_words(a, b)
-
-
-def _same_words(a: R, b: R) -> bool:
-    first, second = _word_counts(a), _word_counts(b)
-    return 2 * (first & second).total() >= MIN_COPY_SIMILARITY * (first.total() + second.total())
-
-
-def _word_counts(record: R) -> Counter[str]:
-    """Count the words of a record, ignoring the fields that come from the surrounding pack."""
-    unassigned = record.model_copy(update={"agenda_item": None, "report": None})
-    return Counter(word for text in texts_in(unassigned) for word in folded_words(text))
-
-
-def _describe(record: Minutes | Report | RagTable | WorkPlan) -> str:
-    if isinstance(record, Minutes):
-        return f"The set of minutes of {record.date or 'an unknown date'}"
-    kind = {"Report": "report", "RagTable": "table", "WorkPlan": "work plan"}[type(record).__name__]
-    return f"The {kind} {record.title!r}"
+def _kept_once(copy: Copy) -> str:
+    message = f"{describe(copy.edition)} is in two files and was kept once."
+    if copy.differs and copy.reason:
+        return f"{message} They differ ({copy.differs[0]}), and the first is preferred because {copy.reason}."
+    return message
 
 
 def _agenda_index(agenda: Sequence[AgendaItem], item: str | None) -> int:
-    return next((i for i, known in enumerate(agenda) if known.number and known.number == item), len(agenda))
+    return next((i for i, number in enumerate(full_numbers(agenda)) if number and number == item), len(agenda))

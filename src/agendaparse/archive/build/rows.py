@@ -16,6 +16,7 @@ from agendaparse.archive.build.rag_rows import add_rag_rows
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.matching.editions import notice_in
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
 
@@ -82,6 +83,7 @@ def file_columns(pack: models.AgendaPack, context: MeetingContext) -> Row:
         "meeting_date": context.date,
         "meeting_from": context.meeting_from,
         "appendix": appendix_heading(pack),
+        "notice": notice_in(pack),
     }
 
 

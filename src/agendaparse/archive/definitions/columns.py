@@ -106,7 +106,7 @@ _MEETING = (
     ("council", TEXT, "Council of the meeting, under one name however it is printed."),
     ("committee", TEXT, "Committee, under one name. A meeting of the full council has the council's name."),
     ("meeting_date", DATE, "Date of the meeting."),
-    ("meeting_key", TEXT, "Normalised council, committee and date; null when one is not known."),
+    ("meeting_key", TEXT, "Normalised council, committee and date (and time, for a second meeting), or null."),
 )
 _EVIDENCE = (
     ("page", INTEGER, "PDF page on which the record starts, from 1."),
@@ -117,6 +117,7 @@ _EVIDENCE = (
 ITEM_ID: Final = ("item_id", TEXT, "The item of business that it belongs to; null if none is certain.", "items.id")
 ITEM_EVIDENCE: Final = ("item_evidence", TEXT, "The kinds of evidence for `item_id`, separated by commas.")
 MATTER_ID: Final = ("matter_id", TEXT, "Shared by the items that are one piece of business; null for a standing item.")
+NOT_HELD: Final = ("not_held", TEXT, "`cancelled` or `moved` if the meeting did not take place; `meetings` omits it.")
 PERSON_ID: Final = ("person_id", TEXT, "The person; null if the name may be that of several.", "persons.id")
 
 

@@ -89,6 +89,7 @@ FILES = define_table(
         ("item_id", TEXT, "The item that it was published under; null for a whole pack, or if uncertain.", "items.id"),
         ITEM_EVIDENCE,
         ("url", TEXT, "Where it is published: the URL it was fetched from, or the link on a saved meeting page."),
+        ("notice", TEXT, "The first lines of a paper that says that a meeting was cancelled or moved; else null."),
     ),
     label="name",
 )
@@ -121,6 +122,6 @@ COPIES = define_table(
         ("to_pack", TEXT, "SHA-256 of the document with the preferred record."),
         ("same_as", TEXT, "Id of the preferred record."),
         ("meeting_key", TEXT, "The meeting both belong to."),
-        ("differs", TEXTS, "Minutes only: where the copy, such as a draft, differs."),
+        ("differs", TEXTS, "Where a copy of minutes differs; for another record, the first difference in substance."),
     ),
 )

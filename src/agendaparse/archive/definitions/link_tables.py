@@ -9,6 +9,7 @@ from agendaparse.archive.definitions.columns import (
     INTEGER,
     ITEM_ID,
     MATTER_ID,
+    NOT_HELD,
     TEXT,
     TEXTS,
     define_record_table,
@@ -37,6 +38,7 @@ ITEMS: Final = define_record_table(
         MATTER_ID,
         ("matter_evidence", TEXT, "The kinds of evidence that join it to another item; null if it is joined to none."),
     ],
+    added=[NOT_HELD],
 )
 
 DECISIONS: Final = define_record_table(

@@ -9,6 +9,7 @@ from agendaparse.archive.definitions.columns import (
     INTEGER,
     ITEM_ID,
     MATTER_ID,
+    NOT_HELD,
     PERSON_ID,
     TEXT,
     TEXTS,
@@ -18,7 +19,8 @@ from agendaparse.archive.definitions.columns import (
 MEETING_TABLES: Final = (
     define_record_table(
         "meetings",
-        "A meeting, combined from all its documents. `all_meetings` has a row for each document.",
+        "A meeting, combined from all its documents. `all_meetings` has a row for each document, also for meetings "
+        "that were cancelled or moved.",
         [
             (
                 "papers",
@@ -46,6 +48,8 @@ MEETING_TABLES: Final = (
         added=[
             ("attendance_read", BOOLEAN, "True if somebody was read as present; null if it has no minutes."),
             ("needs_review", BOOLEAN, "True if a person should check its minutes; null if it has none."),
+            NOT_HELD,
+            ("moved_to", DATE, "The new date of a meeting that was moved, if that is known."),
         ],
     ),
     define_record_table(

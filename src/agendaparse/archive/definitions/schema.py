@@ -4,7 +4,8 @@ The key of each table is `id`. A record's id is the prefix of the pack's hash an
 ("3f2a…/minutes/0/items/4"), so it is stable as long as the pack is parsed to the same records.
 """
 
-from collections.abc import Mapping
+import re
+from collections.abc import Container, Mapping
 from types import MappingProxyType
 from typing import Final
 
@@ -28,3 +29,12 @@ RECORD_TABLES: Final = tuple(table.name for table in _RECORDS)
 
 RECORD_ID: Final = r"^([^/]+/(?:meeting|[^/]+/[^/]+))(?:/.*)?$"
 """Matches an `id`. Group 1 is the id of its top-level record ("3f2a…/minutes/0"), which is the unit of copies."""
+
+PART_ID: Final = r"^([^/]+/minutes/[^/]+/(?:items|attendance)/[^/]+)(?:/.*)?$"
+"""Matches the `id` of a minute or an attendee, or of a row in one. If two editions of minutes are kept, these are the
+unit of copies."""
+
+
+def is_copy(row: str, copies: Container[str]) -> bool:
+    """Whether the row with an `id` is in a copy, given the ids in `copies`."""
+    return any(re.sub(pattern, r"\1", row) in copies for pattern in (RECORD_ID, PART_ID))

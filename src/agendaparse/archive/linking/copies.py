@@ -1,193 +1,259 @@
-"""Find records that are published in several documents of one meeting, and choose the preferred one.
+"""Compare the documents of each meeting, and give the rows of `links` and `copies`, and the warnings about editions.
 
 Minutes are published on their own and in the next pack, as a draft and as approved. A report is in every edition of its
-pack. The table `copies` lists the repeats, and readers leave them out.
+pack. `matching/` decides what is a copy. Only the files whose records may be copies are loaded.
 """
 
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final
+from itertools import pairwise
+from typing import Final
 
 import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
-from agendaparse.archive.definitions.schema import RECORD_ID
-from agendaparse.archive.names import normalise_name
+from agendaparse.archive.build.rows import to_arrow, with_column
+from agendaparse.archive.linking.files import CONFLICT, StoredFile
+from agendaparse.archive.names import ID_HASH_CHARS, normalise_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
-from agendaparse.grammar.text import welsh_words
+from agendaparse.matching.copies import Copy, find_copies, name_of
+from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
+from agendaparse.matching.items import is_same_entry
+from agendaparse.models import AgendaPack
 
-_IDENTIFYING_COLUMNS: Final = {
-    "agenda_items": ("title", "reference"),
-    "members": ("person_key",),
-    "reports": ("title", "reference"),
-    "rag_rows": ("table_title", "period"),
-    "work_plan_entries": ("plan_title", "as_at"),
+UNDATED_KEY_CHARS = 200  # of the longest minute, by which sets of minutes without a date are grouped
+
+_MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key")
+_DOCUMENT_COLUMNS: Final = ("id", "pack", *_MEETING_COLUMNS, "source", "supplement", "published", "items")
+_TITLES: Final[dict[Kind, tuple[str, str]]] = {
+    "reports": ("reports", "title"),
+    "rag_tables": ("rag_rows", "table_title"),
+    "work_plans": ("work_plan_entries", "plan_title"),
 }
-"""Table → the columns that identify the record that a row belongs to."""
+"""Kind of record → its table, and the column with its title."""
+_FOLLOW_UPS: Final = {"minutes": "It holds minutes of this meeting.", "report": "It was written for this meeting."}
+"""Kinds of document without an agenda, and the evidence for linking them to one."""
+_EDITIONS: Final = "/editions/"
+"""Is in the id of each row that linking adds to `diagnostics`."""
 
 
-_UNDATED: Final = "|"
-"""Suffix for the key of a meeting without a date. Its minutes are copies only if their text is the same."""
-
-
-@dataclass(eq=False, slots=True)
-class _Record:
-    """A record, reduced to what is needed to compare it with others.
+@dataclass
+class Comparison:
+    """The comparison of the documents of some meetings.
 
     Attributes:
-        id: Its id.
-        pack: Hash of its document.
-        rank: Sort key. The lowest is the preferred copy.
-        parts: Key → hash of the text and a label for messages, for each minute or table row.
-        numbers: The numbers of its minutes.
-        welsh: Positive if it is in Welsh.
+        files: The parsed file of each pack.
+        load: Returns the result of a file, or None if it is damaged.
+        successors: Key of a moved meeting → key of the one that took its place. Their documents are compared together.
+        links: The rows of `links`.
+        copies: The rows of `copies`.
+        warnings: The rows of `diagnostics` for editions that conflict.
     """
 
-    id: str
-    pack: str
-    rank: tuple[Any, ...]
-    parts: dict[str, tuple[int, str]] = field(default_factory=dict)
-    numbers: set[str] = field(default_factory=set)
-    welsh: int = 0
+    files: Mapping[str, StoredFile]
+    load: Callable[[StoredFile], AgendaPack | None]
+    successors: Mapping[str, str]
+    links: list[Row] = field(default_factory=list)
+    copies: list[Row] = field(default_factory=list)
+    warnings: list[Row] = field(default_factory=list)
+    _loaded: dict[str, MeetingFile | None] = field(default_factory=dict)
 
-    def translates(self, other: _Record) -> bool:
-        """Whether one is in Welsh and the other in English, so that only their item numbers can be compared."""
-        return (self.welsh > 0) != (other.welsh > 0)
+    def add_meetings(self, catalogue: Catalogue, keys: Collection[str | None]) -> None:
+        """Compare the documents of some meetings. The key None stands for all minutes without a date."""
+        documents = self._rows_by_key(catalogue, "meetings", _DOCUMENT_COLUMNS, keys)
+        undated = [row for row in documents.pop(None, ()) if row["source"] == "minutes" and row["council"]]
+        for sets in _with_same_text(catalogue, undated):
+            self._add_records(None, "minutes", sets)
+            self._loaded.clear()
+        documents = {key: rows for key, rows in documents.items() if _in_several_packs(rows)}
+        shared = {row["meeting_key"] for rows in documents.values() for row in rows}
+        records = {
+            kind: self._rows_by_key(catalogue, table, ("id", "pack", *_MEETING_COLUMNS, title, "item_id"), shared)
+            for kind, (table, title) in _TITLES.items()
+        }
+        agendas = {key: self._agendas(rows) for key, rows in documents.items()}
+        repeated = {row["meeting_key"] for rows in agendas.values() if len(rows) > 1 for row in rows}
+        entries = self._rows_by_key(
+            catalogue, "agenda_items", ("id", "pack", "meeting_key", "title", "item_id"), repeated
+        )
+        members = self._rows_by_key(catalogue, "members", ("id", "pack", "meeting_key", "person_key"), repeated)
+        for key, rows in documents.items():
+            self.links += _links(key, agendas[key], rows)
+            self.copies += _repeated_rows(key, agendas[key], entries.get(key, ()), "item_id")
+            self.copies += _repeated_rows(key, agendas[key], members.get(key, ()), "person_key")
+            self._add_records(key, "minutes", [row for row in rows if row["source"] == "minutes"])
+            for kind, (_, title) in _TITLES.items():
+                self._add_records(key, kind, _with_namesakes(records[kind].get(key, ()), title))
+            self._loaded.clear()
 
-    def repeats(self, other: _Record, *, verbatim: bool) -> bool:
-        """Whether half of its parts are in the other. A full set of minutes is therefore not a copy of an extract."""
-        if self.translates(other):
-            return not verbatim and 0 < len(self.numbers) <= 2 * len(self.numbers & other.numbers)
-        same = [key for key in self.parts.keys() & other.parts.keys()
-                if not verbatim or self.parts[key][0] == other.parts[key][0]]  # fmt: skip
-        return 2 * len(same) >= len(self.parts) + verbatim
+    def _rows_by_key(
+        self, catalogue: Catalogue, table: str, columns: Sequence[str], keys: Collection[str | None]
+    ) -> dict[str | None, list[Row]]:
+        """Read a row for each top-level record that a table has for some meetings."""
+        wanted = pc.field("meeting_key").isin(pa.array(list(keys), pa.string()))
+        records: dict[str, Row] = {}
+        for part in read_parts(catalogue, table, columns) if keys else ():
+            for row in part.filter(wanted).to_pylist():
+                row["id"] = "/".join(row["id"].split("/")[:3])
+                records.setdefault(row["id"], row)
+        found: dict[str | None, list[Row]] = defaultdict(list)
+        for _, row in sorted(records.items()):
+            found[self.successors.get(row["meeting_key"], row["meeting_key"])].append(row)
+        return found
 
-    def differences(self, other: _Record) -> list[str]:
-        """Describe where it differs from the preferred record."""
-        if self.translates(other):
-            return ["All: in the other language"]
-        changed = [
-            f"{name}: " + ("different wording" if key in other.parts else "only in this copy")
-            for key, (words, name) in self.parts.items()
-            if key not in other.parts or words != other.parts[key][0]
-        ]
-        return changed + [
-            f"{name}: not in this copy" for key, (_, name) in other.parts.items() if key not in self.parts
-        ]
+    def _file(self, row: Row) -> MeetingFile | None:
+        if row["pack"] not in self._loaded:
+            file = self.files.get(row["pack"])
+            pack = self.load(file) if file else None
+            self._loaded[row["pack"]] = file and pack and MeetingFile(
+                pack, file.name, replaces=file.replaces, for_old_date=file.for_old_date
+            )  # fmt: skip
+        return self._loaded[row["pack"]]
+
+    def _agendas(self, documents: Sequence[Row]) -> list[Row]:
+        """The editions of a meeting's agenda, the current one first, and then its supplements and other notices."""
+        rows = [row for row in documents if row["source"] == "agenda"]
+        full = [row for row in rows if _is_full_agenda(row)]
+        editions = {Edition(file): row for row in full if len(full) > 1 and (file := self._file(row))}
+        self._loaded.clear()
+        ordered = [editions[edition] for edition in in_order(list(editions))]
+        rows.sort(key=lambda row: (not _is_full_agenda(row), -(row["published"] or dt.date.min).toordinal()))
+        return ordered + [row for row in rows if row not in ordered]
+
+    def _add_records(self, key: str | None, kind: Kind, rows: Sequence[Row]) -> None:
+        editions = {
+            Edition(file, kind, int(row["id"].rpartition("/")[2]), row.get("item_id")): row
+            for row in (rows if _in_several_packs(rows) else ())
+            if (file := self._file(row))
+        }
+        for copy in find_copies(list(editions)):
+            own, other = editions[copy.edition], editions[copy.preferred]
+            if not copy.is_kept:
+                self.copies.append(_copy_row(key, own, other) | {"differs": list(copy.differs)})
+            elif key is not None:
+                self.copies += [_copy_row(key, _part(own, path), _part(other, same)) for path, same in copy.repeats]
+                if copy.conflicts:
+                    self.warnings += [
+                        _warning(copy, copy.edition, own, other),
+                        _warning(copy, copy.preferred, other, own),
+                    ]
+
+    def with_warnings(self, tables: Mapping[str, pa.Table], keys: Collection[str | None]) -> dict[str, pa.Table]:
+        """Return the tables of a chunk with these warnings in place of the earlier ones for some meetings."""
+        files = tables["files"].to_pylist()
+        packs = {row["pack"] for row in files if row["json"]}
+        rows = tables["diagnostics"].to_pylist() if "diagnostics" in tables else []
+        rows = [row for row in rows if _EDITIONS not in row["id"] or row["meeting_key"] not in keys]
+        rows += [row for row in self.warnings if row["pack"] in packs]
+        warned = {row["pack"] for row in rows if row["code"] == CONFLICT}
+        for row in (row for row in files if row["json"]):
+            reasons = [code for code in row["review_reasons"] or () if code != CONFLICT]
+            if row["pack"] in warned or CONFLICT in (row["review_reasons"] or ()):
+                row["review_reasons"] = [CONFLICT] * (row["pack"] in warned) + reasons
+                row["needs_review"] = bool(row["review_reasons"])
+        changed, table = to_arrow("files", files), tables["files"]
+        for column in ("review_reasons", "needs_review"):
+            table = with_column(table, column, changed[column])
+        return {**tables, "files": table, "diagnostics": to_arrow("diagnostics", rows)}
 
 
-def rows_of_shared_meetings(catalogue: Catalogue, table: str, columns: tuple[str, ...]) -> pa.Table:
-    """Read a table's rows for meetings with several documents. `columns` must include `meeting_key` and `pack`."""
-    rows = _read_table(catalogue, table, columns)
-    rows = rows.filter(pc.is_valid(rows["meeting_key"]))
-    counts = rows.group_by("meeting_key").aggregate([("pack", "count_distinct")])
-    several = counts.filter(pc.greater(counts["pack_count_distinct"], 1))["meeting_key"]
-    return rows.filter(pc.is_in(rows["meeting_key"], value_set=several))
+def _in_several_packs(rows: Iterable[Row]) -> bool:
+    return len({row["pack"] for row in rows}) > 1
 
 
-def _read_table(catalogue: Catalogue, table: str, columns: tuple[str, ...]) -> pa.Table:
-    parts = list(read_parts(catalogue, table, columns))
-    return pa.concat_tables(parts) if parts else pa.table({column: pa.array([], pa.string()) for column in columns})
+def _is_full_agenda(row: Row) -> bool:
+    return bool(row["items"]) and not row["supplement"]
 
 
-def _undated_minutes(catalogue: Catalogue, columns: tuple[str, ...]) -> list[Row]:
-    """The sets of minutes without a date, keyed by council and committee."""
-    documents = _read_table(catalogue, "meetings", (*columns, "council", "committee"))
-    undated = pc.and_(pc.equal(documents["source"], "minutes"), pc.is_null(documents["meeting_key"]))
-    rows: list[Row] = documents.filter(pc.and_(undated, pc.is_valid(documents["council"]))).to_pylist()
-    return [row | {"meeting_key": f"{row['council']}|{row['committee']}{_UNDATED}"} for row in rows]
+def _grouped(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> list[list[Row]]:
+    groups: dict[Hashable, list[Row]] = defaultdict(list)
+    for row in rows:
+        groups[key(row)].append(row)
+    return list(groups.values())
 
 
-def find_copies(catalogue: Catalogue) -> Iterator[Row]:
-    """Yield the rows of the table `copies`, in a deterministic order."""
-    columns = ("id", "meeting_key", "pack", "source", "draft", "supplement", "published", "items")
-    documents = rows_of_shared_meetings(catalogue, "meetings", columns).to_pylist()
-    minuted = [row for row in documents if row["source"] == "minutes"]
-    yield from _copies_of_minutes(catalogue, [*minuted, *_undated_minutes(catalogue, columns)])
-    # The latest edition of an agenda is preferred. Records that it lacks come from the others.
-    ranks = {
-        row["pack"]: (not row["items"] or bool(row["supplement"]), -(row["published"] or dt.date.min).toordinal())
-        for row in documents
-        if row["source"] == "agenda"
+def _with_namesakes(rows: Sequence[Row], title: str) -> list[Row]:
+    """The records whose title is in another file too. One without a title may repeat any of its item."""
+    groups = _grouped(rows, lambda row: name_of(row[title]))
+    untitled = {row["item_id"] for row in rows if not name_of(row[title])}
+    groups += _grouped((row for row in rows if row["item_id"] in untitled), lambda row: row["item_id"])
+    return list({row["id"]: row for same in groups if _in_several_packs(same) for row in same}.values())
+
+
+def _with_same_text(catalogue: Catalogue, sets: Sequence[Row]) -> list[list[Row]]:
+    """Group sets of minutes by their committee and the start of their longest minute."""
+    longest = {row["id"]: "" for row in sets}
+    wanted = pc.field("pack").isin(pa.array([row["pack"] for row in sets], pa.string()))
+    for part in read_parts(catalogue, "minutes", ("id", "pack", "text")) if len(sets) > 1 else ():
+        for row in part.filter(wanted).to_pylist():
+            if (record := "/".join(row["id"].split("/")[:3])) in longest:
+                longest[record] = max(longest[record], row["text"] or "", key=len)
+    starts = {record: normalise_name(text)[:UNDATED_KEY_CHARS] for record, text in longest.items()}
+    return _grouped(sets, lambda row: (row["council"], row["committee"], starts[row["id"]]))
+
+
+def _repeated_rows(key: str | None, agendas: Sequence[Row], rows: Iterable[Row], column: str) -> Iterator[Row]:
+    """The entries or members of later agendas that an earlier one has too. `column` identifies them."""
+    order = {agenda["pack"]: index for index, agenda in enumerate(agendas)}
+    rows = sorted((row for row in rows if row[column]), key=lambda row: order.get(row["pack"], len(order)))
+    for first, *others in _grouped(rows, lambda row: row[column]):
+        for row in others:
+            if row["pack"] != first["pack"] and is_same_entry(row.get("title"), first.get("title")):
+                yield _copy_row(key, row, first)
+
+
+def _copy_row(key: str | None, copy: Row, preferred: Row) -> Row:
+    return {
+        "id": copy["id"], "pack": copy["pack"], "to_pack": preferred["pack"], "same_as": preferred["id"],
+        "meeting_key": key, "differs": [],
+    }  # fmt: skip
+
+
+def _part(record: Row, path: str) -> Row:
+    return {"id": f"{record['pack'][:ID_HASH_CHARS]}/{path}", "pack": record["pack"]}
+
+
+def _warning(copy: Copy, edition: Edition, row: Row, other: Row) -> Row:
+    where = edition.record.where[0] if edition.record.where else None
+    return {
+        **{name: row[name] for name in ("pack", *_MEETING_COLUMNS)},
+        "id": f"{row['id']}{_EDITIONS}{other['pack'][:ID_HASH_CHARS]}",
+        "code": CONFLICT, "severity": "warning", "message": copy.warning(),
+        "page": where and where.page, "label": where and where.label,
+    }  # fmt: skip
+
+
+def _links(key: str | None, agendas: Sequence[Row], documents: Sequence[Row]) -> Iterator[Row]:
+    """The rows of `links` for one meeting. Its other documents are linked to the first edition of its agenda."""
+    editions = [row for row in agendas if _is_full_agenda(row)]
+    for later, earlier in pairwise(editions):
+        dates = " and ".join(str(row["published"] or "without date") for row in (earlier, later))
+        yield _link("republished", key, later, earlier, f"Both are agendas of this meeting, published {dates}.")
+    if not editions:
+        return
+    for row in agendas:
+        if row["supplement"]:
+            yield _link("supplement", key, row, editions[-1], "It says that it adds to the agenda of this meeting.")
+    linked = {row["pack"] for row in agendas}
+    for kind, evidence in _FOLLOW_UPS.items():
+        for row in documents:
+            if row["source"] == kind and row["pack"] not in linked:
+                linked.add(row["pack"])
+                yield _link(kind, key, row, editions[-1], evidence)
+
+
+def _link(kind: str, key: str | None, later: Row, earlier: Row, evidence: str) -> Row:
+    return {
+        "id": f"{later['pack'][:ID_HASH_CHARS]}-{kind}-{earlier['pack'][:ID_HASH_CHARS]}",
+        "pack": later["pack"],
+        "to_pack": earlier["pack"],
+        "kind": kind,
+        "meeting_key": key,
+        "evidence": evidence,
     }
-    for table in _IDENTIFYING_COLUMNS:
-        yield from _copies_in_table(catalogue, table, ranks)
-
-
-def _copies_in_table(catalogue: Catalogue, table: str, ranks: Mapping[str, tuple[bool, int]]) -> Iterator[Row]:
-    """Find copies among the records of a table. RAG tables are also compared by the titles of their rows."""
-    columns = _IDENTIFYING_COLUMNS[table]
-    is_rag = table == "rag_rows"
-    rows = rows_of_shared_meetings(catalogue, table, ("id", "meeting_key", "pack", *columns, *(["title"] * is_rag)))
-    records: dict[str, _Record] = {}
-    groups: dict[tuple[str, ...], list[_Record]] = {}
-    record_ids = pc.replace_substring_regex(rows["id"], RECORD_ID, r"\1").to_pylist() if len(rows) else []
-    for record_id, row in zip(record_ids, rows.to_pylist(), strict=True):
-        if record_id not in records:
-            records[record_id] = _Record(record_id, row["pack"], (*ranks.get(row["pack"], (True, 0)), row["pack"]))
-            name = (row["meeting_key"], *(normalise_name(str(row[column] or "")) for column in columns))
-            groups.setdefault(name, []).append(records[record_id])
-        if is_rag:
-            records[record_id].parts.setdefault(normalise_name(row["title"] or ""), (0, ""))
-    for (key, *_), group in sorted(groups.items()):
-        yield from _pair_copies(key, group)
-
-
-def _copies_of_minutes(catalogue: Catalogue, documents: list[Row]) -> Iterator[Row]:
-    """Find copies of whole sets of minutes. Approved minutes are preferred to a draft, then longer to shorter."""
-    sets = {
-        row["id"]: _Record(row["id"], row["pack"], (bool(row["draft"]), -(row["items"] or 0), row["pack"]))
-        for row in documents
-    }
-    columns = ("id", "number", "title", "text", "page")
-    for row in _rows_of_minutes(sets, catalogue, "minutes", columns):
-        name = " ".join(part for part in (row["number"], row["title"]) if part) or "Untitled minute"
-        label = f"{name} (PDF page {row['page']})" if row["page"] else name
-        record = sets[row["record"]]
-        record.numbers.update([row["number"]] if row["number"] else ())
-        record.welsh += welsh_words(row["text"] or "")
-        parts = record.parts
-        key = normalise_name(row["title"] or row["number"] or "")
-        parts[f"{key} {len(parts)}" if key in parts else key] = hash(normalise_name(row["text"] or "")), label
-    present: dict[str, set[tuple[str, str]]] = {}
-    for row in _rows_of_minutes(sets, catalogue, "attendance", ("id", "person_key", "status")):
-        present.setdefault(row["record"], set()).add((row["person_key"], row["status"]))
-    for meeting, people in present.items():
-        sets[meeting].parts[""] = hash(frozenset(people)), "Attendance"
-    groups: dict[str, list[_Record]] = {}
-    for row in documents:
-        groups.setdefault(row["meeting_key"], []).append(sets[row["id"]])
-    for key, group in sorted(groups.items()):
-        yield from _pair_copies(key, group, list_differences=True)
-
-
-def _rows_of_minutes(
-    sets: Mapping[str, _Record], catalogue: Catalogue, table: str, columns: tuple[str, ...]
-) -> Iterator[Row]:
-    """Read the rows of some sets of minutes one chunk at a time, because all their text may not fit in memory."""
-    wanted = pa.array(sets, pa.string())
-    for rows in read_parts(catalogue, table, columns) if sets else ():
-        rows = rows.append_column("record", pc.replace_substring_regex(rows["id"], RECORD_ID, r"\1"))
-        yield from rows.filter(pc.is_in(rows["record"], value_set=wanted)).to_pylist()
-
-
-def _pair_copies(key: str, records: list[_Record], *, list_differences: bool = False) -> Iterator[Row]:
-    """Pair each of some records of the same name with the one that it repeats. Those in one document are distinct."""
-    preferred: list[tuple[_Record, set[str]]] = []
-    for record in sorted(records, key=lambda one: one.rank):
-        for first, packs in preferred:
-            if record.pack not in packs and record.repeats(first, verbatim=key.endswith(_UNDATED)):
-                packs.add(record.pack)
-                differs = record.differences(first) if list_differences else []
-                yield {
-                    "id": record.id, "pack": record.pack, "same_as": first.id, "to_pack": first.pack,
-                    "meeting_key": None if key.endswith(_UNDATED) else key, "differs": differs,
-                }  # fmt: skip
-                break
-        else:
-            preferred.append((record, {record.pack}))

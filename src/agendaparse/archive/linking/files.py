@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import permutations
+from typing import Final
 
 from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.locations import time_added
 from agendaparse.archive.build.meeting_context import date_from_path
-from agendaparse.archive.names import ID_HASH_CHARS, canonical_name, committee_name, meeting_key
+from agendaparse.archive.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.matching.papers import MeetingName
@@ -18,6 +21,13 @@ from agendaparse.matching.titles import same_body
 
 MIN_WITHOUT_COUNCIL = 3
 MAX_SHARE_WITHOUT_COUNCIL = 0.1
+CONFLICT: Final = "editions-conflict"
+"""The code of the warning that linking adds to `diagnostics` and to `files.review_reasons`."""
+
+_MEETING_COLUMNS: Final = (
+    "id", "pack", "source", "council", "committee", "meeting_date", "meeting_key", "items", "supplement", "time",
+    "concluded", "not_held",
+)  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -30,6 +40,10 @@ class NamedMeeting:
         committee: The committee.
         date: The date.
         items: Number of its agenda items or minutes.
+        is_minutes: Whether the document is a set of minutes.
+        is_supplement: Whether it adds to an agenda.
+        start: When the meeting starts.
+        end: When it ended.
     """
 
     row: str
@@ -37,6 +51,10 @@ class NamedMeeting:
     committee: str | None
     date: dt.date | None
     items: int = 0
+    is_minutes: bool = False
+    is_supplement: bool = False
+    start: dt.time | None = None
+    end: dt.time | None = None
 
     def in_council(self, council: str | None) -> Meeting:
         """Return the meeting, given the council of its file."""
@@ -58,6 +76,12 @@ class Meeting:
     id: str
     name: MeetingName = field(compare=False)
 
+    @property
+    def key(self) -> str | None:
+        """Its `meeting_key`, if its council, committee and date are known."""
+        day = meeting_key(*self.name)
+        return self.id if key_of_day(self.id) == day else day
+
 
 @dataclass(eq=False)
 class StoredFile:
@@ -72,6 +96,10 @@ class StoredFile:
         agenda: The meeting that it announces.
         minutes: The meeting of each of its sets of minutes, by index.
         reports: Some columns of its rows of `reports`.
+        replaces: The packs that it was saved over.
+        is_replaced: Whether another pack was saved over it.
+        for_old_date: Whether it was written for the date that its meeting was moved from.
+        unusual_keys: The stored keys of its meetings that were not held, or that are the second of a day.
     """
 
     row: Row
@@ -82,6 +110,15 @@ class StoredFile:
     agenda: NamedMeeting | None = None
     minutes: dict[int, NamedMeeting] = field(default_factory=dict)
     reports: list[Row] = field(default_factory=list)
+    replaces: frozenset[str] = frozenset()
+    is_replaced: bool = False
+    for_old_date: bool = False
+    unusual_keys: tuple[str, ...] = ()
+
+    @property
+    def named(self) -> list[NamedMeeting]:
+        """The meeting that it announces, and those of its minutes."""
+        return [*filter(None, [self.agenda]), *self.minutes.values()]
 
     @property
     def name(self) -> str:
@@ -129,23 +166,43 @@ def read_files(catalogue: Catalogue) -> list[StoredFile]:
     for chunk, row in rows:
         if row["status"] != "failed" and (twin := row if row["json"] else parsed.get(row["pack"])):
             council = twin["council"] if twin["council_from"] != "pack" else None
-            known = row if twin is row else row | {"appendix": twin["appendix"]}
+            known = row if twin is row else row | {"appendix": twin["appendix"], "notice": twin["notice"]}
             by_pack[row["pack"]].append(StoredFile(known, chunk, twin["json"], council, council))
-    for row in rows_in(catalogue, "meetings", "id", "pack", "source", "council", "committee", "meeting_date", "items"):
+    for row in rows_in(catalogue, "meetings", *_MEETING_COLUMNS):
         for file in by_pack[row["pack"]]:
             _add_meeting(file, row, inherited=parsed[row["pack"]]["council"])
     for row in rows_in(catalogue, "reports", "pack", "title", "written_for", "report_date", "appendices"):
         for file in by_pack[row["pack"]]:
             file.reports.append(row)
+    _add_replacements(by_pack)
     files = (file for same in by_pack.values() for file in same)
     return sorted(files, key=lambda file: (file.row["source"] or "", file.row["pack"]))
+
+
+def _add_replacements(by_pack: Mapping[str, list[StoredFile]]) -> None:
+    """Of the files that were found at one location, each replaces those that were added before it."""
+    at_source: dict[str, list[StoredFile]] = defaultdict(list)
+    for file in (file for same in by_pack.values() for file in same if file.row["source"]):
+        at_source[file.row["source"]].append(file)
+    for files in at_source.values():
+        for new, old in permutations(files, 2):
+            if time_added(new.row) > time_added(old.row):
+                old.is_replaced = True
+                for same in by_pack[new.row["pack"]]:
+                    same.replaces |= {old.row["pack"]}
 
 
 def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:
     """Add a row of `all_meetings`, without the council that an earlier run took from other papers."""
     council = canonical_name(row["council"]) if row["council"] != inherited else file.own_council
     committee = "Full Council" if council is None and row["committee"] == inherited is not None else row["committee"]
-    named = NamedMeeting(row["id"], council, committee, row["meeting_date"], row["items"] or 0)
+    start, end = (dt.time.fromisoformat(row[name]) if row[name] else None for name in ("time", "concluded"))
+    named = NamedMeeting(
+        row["id"], council, committee, row["meeting_date"], row["items"] or 0, row["source"] == "minutes",
+        bool(row["supplement"]), start, end,
+    )  # fmt: skip
+    if row["not_held"] or SITTING in (row["meeting_key"] or ""):
+        file.unusual_keys += (row["meeting_key"],)
     if row["source"] == "agenda":
         file.agenda = named
     elif row["source"] == "minutes":
@@ -157,6 +214,19 @@ def many_without_council(catalogue: Catalogue) -> int:
     councils = [row["council"] for row in rows_in(catalogue, "files", "json", "council") if row["json"]]
     unknown = councils.count(None)
     return unknown if unknown >= MIN_WITHOUT_COUNCIL and unknown > MAX_SHARE_WITHOUT_COUNCIL * len(councils) else 0
+
+
+def files_in_conflict(catalogue: Catalogue) -> list[str]:
+    """Return the names of the files that have an edition which conflicts with another."""
+    rows = rows_in(catalogue, "files", "name", "review_reasons")
+    return sorted(row["name"] or "" for row in rows if CONFLICT in (row["review_reasons"] or ()))
+
+
+def meetings_not_held(catalogue: Catalogue) -> int:
+    """Return the number of meetings that were cancelled or moved."""
+    return len(
+        {row["meeting_key"] for row in rows_in(catalogue, "meetings", "meeting_key", "not_held") if row["not_held"]}
+    )
 
 
 def rows_in(catalogue: Catalogue, table: str, *columns: str) -> Iterator[Row]:

@@ -10,16 +10,18 @@ from typing import NamedTuple
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.urls import with_url
 from agendaparse.archive.build.writer import LINKED_COLUMNS
-from agendaparse.archive.linking.files import Meeting
+from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import Member
-from agendaparse.archive.names import ID_HASH_CHARS, meeting_key
+from agendaparse.archive.linking.schedule import NotHeld
+from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
-from agendaparse.matching.meeting import MeetingFile, match_meeting
+from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Report
 
@@ -52,15 +54,21 @@ class LinkedItems:
     files: dict[str, Row] = field(default_factory=dict)
     moves: Moves = field(default_factory=Moves)
 
-    def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member]) -> None:
+    def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> None:
         """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
-        loaded = [(member, pack) for member in members if (pack := _load(store, member)) is not None]
-        files = [MeetingFile(pack, one.file.name, one.subfolder, one.published, one.minutes) for one, pack in loaded]
-        items, matches = match_meeting(files, meeting.name)
-        ids = _record_ids([pack for _, pack in loaded])
-        self.items += [_item_row(meeting, item, position, ids) for position, item in enumerate(items)]
+        distinct = {_identity(one): one for one in sorted(members, key=lambda one: not one.file.is_duplicate)}
+        packs = {key: pack for key, one in distinct.items() if (pack := load_result(store, one.file)) is not None}
+        items, matched = match_meeting(
+            [_meeting_file(distinct[key], pack) for key, pack in packs.items()], meeting.name
+        )
+        matches = dict(zip(packs, matched, strict=True))
+        loaded = [(member, packs[_identity(member)]) for member in members if _identity(member) in packs]
+        ids = _record_ids(list(packs.values()))
+        held = {"meeting": None, "not_held": not_held.not_held} if not_held else {"not_held": None}
+        self.items += [_item_row(meeting, item, position, ids) | held for position, item in enumerate(items)]
         appendices = {id(report) for one, pack in loaded if one.file.is_appendix for report in pack.reports}
-        for (member, pack), found in zip(loaded, matches, strict=True):
+        for member, pack in loaded:
+            found = matches[_identity(member)]
             if not member.file.is_duplicate:
                 links = {path: _link(meeting, match) for path, match in found.records.items()}
                 self.records[pack.source.sha256] |= links
@@ -80,11 +88,26 @@ class LinkedItems:
         self.moves.add(row, columns if pack.meeting or pack.minutes else columns | attached, pack)
 
 
-def _load(store: Store, member: Member) -> AgendaPack | None:
+def load_result(store: Store, file: StoredFile) -> AgendaPack | None:
+    """Return the stored result of a file, or None if that is damaged."""
     try:
-        return with_url(read_pack(store, member.file.json), member.file.row["source"] or "")
+        return with_url(read_pack(store, file.json), file.row["source"] or "")
     except (OSError, ValueError):
         return None
+
+
+def _identity(member: Member) -> tuple[object, ...]:
+    """What is the same for a file and its duplicate in a moved folder. They are matched once, and not as rivals."""
+    source = member.file.row["source"] or ""
+    url = source if source.startswith(("http://", "https://")) else None
+    return member.file.json, member.file.name, url, member.subfolder, member.published, member.minutes
+
+
+def _meeting_file(member: Member, pack: AgendaPack) -> MeetingFile:
+    file = member.file
+    return MeetingFile(
+        pack, file.name, member.subfolder, member.published, member.minutes, file.replaces, file.for_old_date
+    )
 
 
 def _link(meeting: Meeting, match: Match) -> ItemLink:
@@ -146,8 +169,8 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: dict[int, tuple[
         "id": f"{meeting.id}|{item.key}",
         "pack": ids[id(first)][1],
         "council": name.council, "committee": name.committee, "meeting_date": name.date,
-        "meeting_key": meeting_key(*name),
-        "meeting": meeting.id if meeting_key(*name) or "/" in meeting.id else None,
+        "meeting_key": meeting.key,
+        "meeting": meeting.key or (meeting.id if "/" in meeting.id else None),
         "position": position,
         "number": item.number,
         "title": item.title,

@@ -3,24 +3,25 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.rows import to_arrow
-from agendaparse.archive.build.writer import commit_tables, rewrite_chunks, write_chunk
-from agendaparse.archive.linking.copies import find_copies
-from agendaparse.archive.linking.documents import find_links
-from agendaparse.archive.linking.files import Meeting, read_files
+from agendaparse.archive.build.writer import commit_tables, rewrite_chunks, select_files, write_chunk
+from agendaparse.archive.linking.copies import Comparison
+from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files
 from agendaparse.archive.linking.ids import Ids
-from agendaparse.archive.linking.items import LinkedItems
+from agendaparse.archive.linking.items import LinkedItems, load_result
 from agendaparse.archive.linking.matters import affected_by, find_matters
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import Member, digest, place_files
+from agendaparse.archive.linking.schedule import Schedule
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.people import Aliases, namesakes_key
 from agendaparse.archive.storage.folder import Store
@@ -50,8 +51,9 @@ def update_links(store: Store, run: str | None = None, *, aliases: Aliases | Non
     # If stored rows were replaced, it is not known which meetings and names they had.
     only_added = bool(state.chunks) and chunks.issuperset(state.chunks) and aliases == state.aliases
 
-    groups = place_files(read_files(catalogue), catalogue)
-    digests = {meeting.id: digest(members) for meeting, members in groups.items()}
+    files = read_files(catalogue)
+    groups, schedule = place_files(files, catalogue)
+    digests = {meeting.id: digest(members, schedule.not_held.get(meeting.id)) for meeting, members in groups.items()}
     new_chunks = chunks.difference(state.chunks)
     changed = {
         meeting: members
@@ -60,8 +62,10 @@ def update_links(store: Store, run: str | None = None, *, aliases: Aliases | Non
     }
     items = LinkedItems()
     for meeting, members in changed.items():
-        items.add_meeting(store, meeting, members)
+        items.add_meeting(store, meeting, members, schedule.not_held.get(meeting.id))
     _rebuild_files(store, changed, items.moves.rebuilt, run)
+    if any(items.moves.rebuilt.get(file.row["id"], file.row)["notice"] != file.row["notice"] for file in files):
+        return update_links(store, run, aliases=aliases)  # an earlier release had not stored the notices
 
     catalogue = load_catalogue(store)
     unchanged = digests.keys() - {meeting.id for meeting in changed}
@@ -69,15 +73,21 @@ def update_links(store: Store, run: str | None = None, *, aliases: Aliases | Non
     item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
     packs = {member.file.row["pack"] for members in changed.values() for member in members}
     added = packs if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
-    persons = _update_persons(catalogue, items.moves, added, aliases, run)
+    persons = _update_persons(
+        catalogue, lambda table: schedule.relabel(items.moves.relabel(table)), added, aliases, run
+    )
 
     ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
     rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
     relinked = (members for meeting, members in groups.items() if meeting in changed or meeting.id in rejoined)
     current = chunks - persons.chunks - {member.file.chunk for members in relinked for member in members}
     outdated = set(catalogue.chunks_with("files")) - current
-    rewrite_chunks(catalogue, outdated, lambda tables: ids.fill(items.moves.apply(tables)), run)
-    _update_documents(load_catalogue(store), added, run)
+
+    def relabelled(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
+        return {name: schedule.relabel(table) for name, table in ids.fill(items.moves.apply(tables)).items()}
+
+    rewrite_chunks(catalogue, outdated, relabelled, run)
+    _update_documents(load_catalogue(store), files, schedule, packs, run)
     _update_table(catalogue, "items", stored_items, item_rows, run)
     check_token(store, run)
     catalogue = load_catalogue(store)
@@ -124,10 +134,14 @@ def _meeting_of(item: Row) -> str:
 
 
 def _update_persons(
-    catalogue: Catalogue, moves: Moves, packs: set[str] | None, aliases: Aliases, run: str | None
+    catalogue: Catalogue,
+    relabel: Callable[[pa.Table], pa.Table],
+    packs: set[str] | None,
+    aliases: Aliases,
+    run: str | None,
 ) -> LinkedPersons:
     """Update `persons` for the surnames in some packs, or for all."""
-    people = map(moves.relabel, read_parts(catalogue, "people"))
+    people = map(relabel, read_parts(catalogue, "people"))
     persons = link_persons(dict(zip(catalogue.chunks_with("people"), people, strict=True)), packs, aliases)
     stored = _stored(catalogue, "persons")
     kept = [row for row in stored if packs is not None and namesakes_key(row, aliases) not in persons.resolved]
@@ -135,19 +149,31 @@ def _update_persons(
     return persons
 
 
-def _update_documents(catalogue: Catalogue, packs: set[str] | None, run: str | None) -> None:
-    """Update `links` and `copies` for the meetings of some packs, or for all."""
+def _update_documents(
+    catalogue: Catalogue, files: Sequence[StoredFile], schedule: Schedule, packs: set[str], run: str | None
+) -> None:
+    """Update `links`, `copies` and the warnings about editions, for the meetings that some packs have or had."""
     parts = read_parts(catalogue, "meetings", ("pack", "meeting_key"))
     documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
-    added = pc.scalar(True) if packs is None else _is_in("pack", packs)
-    keys = {key for part in documents.values() for key in part.filter(added)["meeting_key"].to_pylist()}
+    stored = {table: _stored(catalogue, table) for table in ("links", "copies")}
+    in_packs, successors = _is_in("pack", packs), {old: new.id for old, new in schedule.successors.items()}
+    keys = {key for part in documents.values() for key in part.filter(in_packs)["meeting_key"].to_pylist()}
+    keys.update(row["meeting_key"] for rows in stored.values() for row in rows if {row["pack"], row["to_pack"]} & packs)
+    keys.update([successors[key] for key in keys if key in successors])
+    keys.update([old for old, new in successors.items() if new in keys])
     in_meetings = _is_in("meeting_key", keys)
     holding = {chunk: catalogue.chunks[chunk] for chunk, part in documents.items() if len(part.filter(in_meetings))}
-    for table, find in (("links", find_links), ("copies", find_copies)):
-        stored = _stored(catalogue, table)
-        kept = [row for row in stored if packs is not None and row["meeting_key"] not in keys]
-        found = [row for row in find(replace(catalogue, chunks=holding)) if row["meeting_key"] in keys]
-        _update_table(catalogue, table, stored, [*kept, *found], run)
+    parsed = {file.row["pack"]: file for file in files if not file.is_duplicate}
+    found = Comparison(parsed, partial(load_result, catalogue.store), successors)
+    found.add_meetings(replace(catalogue, chunks=holding), keys)
+    for table, rows in (("links", found.links), ("copies", found.copies)):
+        kept = [row for row in stored[table] if row["meeting_key"] not in keys]
+        _update_table(catalogue, table, stored[table], [*kept, *rows], run)
+    warned = {row["pack"] for row in found.warnings}
+    warned.update(pack for pack in packs & parsed.keys() if CONFLICT in (parsed[pack].row["review_reasons"] or ()))
+    if warned:
+        chunks = select_files(catalogue, _is_in("pack", warned) & pc.field("json").is_valid())
+        rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys), run)
 
 
 def _is_in(column: str, values: Iterable[str | None]) -> pc.Expression:

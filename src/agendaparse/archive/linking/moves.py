@@ -14,11 +14,13 @@ from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.meeting_context import context_of_file
 from agendaparse.archive.build.rows import file_columns, meeting_rows, to_arrow, with_column
 from agendaparse.archive.build.writer import LINKED_COLUMNS
+from agendaparse.archive.names import key_of_day
 from agendaparse.models import AgendaPack
 
 _MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key", "meeting")
 _ITEM_COLUMNS: Final = ("agenda_item", "item_title")
 _MOVED_COLUMNS: Final = frozenset({*LINKED_COLUMNS, *_MEETING_COLUMNS, "council_from"})
+_REVIEW_COLUMNS: Final = frozenset({"needs_review", "review_reasons"})  # to which linking adds its own warnings
 
 
 @dataclass
@@ -46,7 +48,9 @@ class Moves:
         """Move a file if the columns that it takes from other papers change its row of `files`."""
         context = context_of_file(pack, row | columns)
         new = row | columns | file_columns(pack, context)
-        changed = {name for name, value in new.items() if value != row[name]}
+        changed = {name for name, value in new.items() if value != row[name]} - _REVIEW_COLUMNS
+        if context.key and key_of_day(row["meeting"] or context.key) == context.key:
+            changed.discard("meeting")  # the schedule has set it
         if not changed:
             return
         # Without a date each report keeps its own meeting, and the date of a RAG table depends on that of the meeting.

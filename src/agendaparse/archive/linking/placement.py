@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
+from agendaparse.archive.linking.schedule import NotHeld, Schedule
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.matching.papers import MeetingName
@@ -44,38 +45,46 @@ class _Place(NamedTuple):
     subfolder: str = ""
 
 
-def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> dict[Meeting, list[Member]]:
-    """Group the files of an archive by meeting. A file whose meeting is unknown is a group of its own."""
+def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict[Meeting, list[Member]], Schedule]:
+    """Group the files of an archive by meeting. A file whose meeting is unknown is a group of its own.
+
+    The files of a meeting that was moved are with those of its new date.
+    """
     by_folder: dict[str, list[StoredFile]] = defaultdict(list)
     for file in files:
         by_folder[file.folder].append(file)
     folders = {path: _Folder(inside) for path, inside in by_folder.items()}
     meetings = {row: meeting for folder in folders.values() for row, meeting in folder.meetings.items()}
-    listings = Listings(catalogue, meetings)
+    listings, schedule = Listings(catalogue, meetings), Schedule(files, meetings, catalogue)
     places: dict[StoredFile, _Place] = {}
     for file in sorted(files, key=lambda file: file.is_appendix):  # an appendix follows its report
-        places[file] = _place(file, folders, listings)
+        place = _place(file, folders, listings)
+        places[file] = place._replace(meeting=schedule.sitting_of(file, place.meeting))
         if not file.is_appendix:
-            listings.add_reports(file, places[file].meeting)
+            listings.add_reports(file, place.meeting)
+    schedule.read_notices({file: place.meeting for file, place in places.items()})
 
     groups: dict[Meeting, dict[StoredFile, Member]] = defaultdict(dict)
     for file in files:
         meeting, certain, subfolder = places[file]
+        meeting = schedule.successors.get(meeting.id, meeting)
+        file.for_old_date = schedule.is_old_date(meeting, _main_meeting(file).date)
         groups[meeting][file] = Member(file, True, certain, subfolder)
         for index, named in file.minutes.items():
-            minuted = folders[file.folder].meetings[named.row]
+            minuted = schedule.second_meetings.get(named.row) or folders[file.folder].meetings[named.row]
             if not file.is_duplicate or minuted == meeting:
                 groups[minuted].setdefault(file, Member(file)).minutes += (index,)
-    return {meeting: list(members.values()) for meeting, members in groups.items()}
+    return {meeting: list(members.values()) for meeting, members in groups.items()}, schedule
 
 
-def digest(members: Sequence[Member]) -> str:
+def digest(members: Sequence[Member], not_held: NotHeld | None) -> str:
     """Return a hash of everything on which the links of a meeting depend."""
     inputs = [
-        (one.file.row["id"], one.file.json, one.file.council, one.published, one.certain, one.minutes)
+        (one.file.row["id"], one.file.json, one.file.council, sorted(one.file.replaces), one.file.for_old_date,
+         one.published, one.certain, one.minutes)
         for one in members
-    ]
-    return hashlib.sha256(repr(inputs).encode()).hexdigest()[:ID_HASH_CHARS]
+    ]  # fmt: skip
+    return hashlib.sha256(repr((inputs, not_held)).encode()).hexdigest()[:ID_HASH_CHARS]
 
 
 class _Folder:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import datetime as dt
-import re
 from collections import defaultdict
 from dataclasses import replace
 
@@ -11,7 +10,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.minutes_tables import ATTENDING, MEMBER_STATUSES
-from agendaparse.archive.definitions.schema import RECORD_ID
+from agendaparse.archive.definitions.schema import is_copy
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
@@ -88,5 +87,5 @@ def _is_named(person: ArchivedPerson, wanted: str) -> bool:
 
 
 def _without_copies(person: ArchivedPerson, copies: set[str]) -> ArchivedPerson:
-    mentions = tuple(one for one in person.mentions if re.sub(RECORD_ID, r"\1", one.record) not in copies)
+    mentions = tuple(one for one in person.mentions if not is_copy(one.record, copies))
     return replace(person, mentions=mentions)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any
@@ -13,8 +13,8 @@ import pyarrow.dataset as ds
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
-from agendaparse.archive.definitions.schema import RECORD_ID, RECORD_TABLES, TABLES
-from agendaparse.archive.names import name_patterns
+from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
+from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, StoredFile, files_by_pack
 from agendaparse.archive.storage.manifest import Catalogue
@@ -183,6 +183,8 @@ class Tables(Mapping[str, TableReader]):
         copies = TableReader("copies", self.catalogue).to_arrow("id")["id"].combine_chunks()
         record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
         not_a_copy = ~record.isin(copies) if len(copies) else None
+        if not_a_copy is not None and pc.any(pc.match_substring_regex(copies, PART_ID)).as_py():
+            not_a_copy &= ~pc.replace_substring_regex(pc.field("id"), PART_ID, r"\1").isin(copies)
         with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
         known = pc.field("meeting_key").is_valid()  # a copy of undated minutes is not another meeting
         documents = with_copies["meetings"].filter(None if not_a_copy is None else not_a_copy | known)
@@ -233,27 +235,38 @@ def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
 
 def _meetings(documents: TableReader) -> pa.Table:
     """The view `meetings`. Versions before 0.4 did not store the state of minutes, so it comes from other tables."""
-    table = documents.to_arrow()
+    table, superseded = documents.to_arrow(), _superseded(documents.catalogue)
+    not_held = table.filter(pc.field("not_held").is_valid())["meeting_key"].combine_chunks()
+    table = table.filter(~pc.field("meeting_key").isin(not_held)) if len(not_held) else table
     if not len(table.filter((pc.field("source") == "minutes") & pc.field("attendance_read").is_null())):
-        return combine_meetings(table)
+        return combine_meetings(table, superseded)
     present = TableReader("attendance", documents.catalogue).filter(pc.field("status").isin(ATTENDING))
     read = set(pc.unique(pc.replace_substring_regex(present.to_arrow("id")["id"], RECORD_ID, r"\1")).to_pylist())
     files, rows = _files(documents.catalogue), table.to_pylist()
     for row in rows:
         if row["source"] == "minutes" and row["attendance_read"] is None:
             row.update(attendance_read=row["id"] in read, needs_review=files[row["pack"]].needs_review)
-    return combine_meetings(pa.Table.from_pylist(rows, table.schema))
+    return combine_meetings(pa.Table.from_pylist(rows, table.schema), superseded)
 
 
-def combine_meetings(documents: pa.Table) -> pa.Table:
+def _superseded(catalogue: Catalogue) -> set[str]:
+    """The rows of `all_meetings` to which another edition is preferred."""
+    agendas = TableReader("links", catalogue).where(kind="republished").rows("to_pack")
+    copies = TableReader("copies", catalogue).filter(pc.match_substring(pc.field("id"), "/minutes/"))
+    return {f"{row['to_pack'][:ID_HASH_CHARS]}/meeting" for row in agendas} | set(
+        copies.to_arrow("id")["id"].to_pylist()
+    )
+
+
+def combine_meetings(documents: pa.Table, superseded: Container[str] = ()) -> pa.Table:
     """Combine rows of `all_meetings` into one row per meeting: the preferred document's, filled in from the others."""
     ids = pc.coalesce(documents["meeting_key"], documents["id"])
     counts = pc.value_counts(ids)
     several = pc.is_in(ids, value_set=counts.field("values").filter(pc.greater(counts.field("counts"), 1)))
-    documents = documents.set_column(0, documents.schema.field(0), ids)
     groups: dict[str, list[dict[str, Any]]] = {}
-    for row in sorted(documents.filter(several).to_pylist(), key=_preference):
-        groups.setdefault(row["id"], []).append(row)
+    for row in sorted(documents.filter(several).to_pylist(), key=lambda row: _preference(row, superseded)):
+        groups.setdefault(row["meeting_key"], []).append(row | {"id": row["meeting_key"]})
+    documents = documents.set_column(0, documents.schema.field(0), ids)
     rows = []
     for first, *others in groups.values():
         agenda = next((row for row in (first, *others) if row["source"] == "agenda"), first)
@@ -266,11 +279,12 @@ def combine_meetings(documents: pa.Table) -> pa.Table:
 _MERGED_COLUMNS = ("time", "concluded", "venue", "kind", "published", "agenda_item", "next_meeting", "notices")
 
 
-def _preference(row: Mapping[str, Any]) -> tuple[int, bool, int, int, str]:
+def _preference(row: Mapping[str, Any], superseded: Container[str]) -> tuple[int, bool, bool, bool, int, int, str]:
     """Sort key for the documents of a meeting: approved minutes, drafts, the latest agenda, supplements, reports."""
     published = row["published"].toordinal() if row["published"] else 0
     kind = ("minutes", "agenda", "report").index(row["source"])
-    return kind, bool(row["draft"] or row["supplement"]), -published, -(row["items"] or 0), row["pack"]
+    is_supplement, is_superseded = bool(row["supplement"]), row["id"] in superseded
+    return kind, is_supplement, is_superseded, bool(row["draft"]), -published, -(row["items"] or 0), row["pack"]
 
 
 def outdated(catalogue: Catalogue, name: str) -> bool:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 
 from agendaparse.archive.build.meeting_context import MeetingContext, context_of_file
-from agendaparse.archive.definitions.schema import RECORD_ID
+from agendaparse.archive.definitions.schema import is_copy
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_pack
@@ -23,13 +22,8 @@ def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     for sha256, row in files.items():
         pack = read_pack(tables.catalogue.store, row["json"])
         context = context_of_file(pack, row)
-        passages = (one for one in passages_of(pack) if _record_id(sha256, one) not in copies)
+        passages = (one for one in passages_of(pack) if not is_copy(f"{sha256[:ID_HASH_CHARS]}/{one.record}", copies))
         yield from chunks_of(pack, max_chars, (_with_context(passage, context) for passage in passages))
-
-
-def _record_id(sha256: str, passage: Passage) -> str | None:
-    """The id under which `copies` would list the record that a passage belongs to."""
-    return re.sub(RECORD_ID, r"\1", f"{sha256[:ID_HASH_CHARS]}/{passage.record}") if passage.record else None
 
 
 def _with_context(passage: Passage, context: MeetingContext) -> Passage:

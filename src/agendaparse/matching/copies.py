@@ -1,0 +1,393 @@
+"""Find the records that are published in several files, and decide which of them to keep.
+
+Two records are editions of one paper if nothing that identifies them differs, and they share most of their text. The
+current edition is kept. If nothing says which is current and they differ in substance, both are kept.
+
+Each record is compared with the text that the other prints, so that a difference in parsing is not taken for a
+difference in the papers.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from difflib import get_close_matches
+from functools import cached_property
+from itertools import combinations, pairwise, product
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.sums import sums_in
+from agendaparse.grammar.text import fold, folded_words
+from agendaparse.matching.editions import Edition, fuller_first, in_order, why_preferred
+from agendaparse.matching.sittings import Outline, are_two_meetings
+from agendaparse.matching.titles import Terms, same_body, terms_of
+from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, WorkPlan
+from agendaparse.models.texts import texts_in
+
+MIN_OVERLAP = 0.5  # share of the shorter record's minutes, or of its pairs of words, that the other has
+MIN_SAME_TEXT = 0.85  # the same share, if no title or date shows that they are one paper
+MIN_SPELLING_RATIO = 0.8  # of a word and its misprint
+MAX_MISPRINTS = 20
+MAX_QUOTE_CHARS = 80
+
+_ARTICLES = frozenset({"a", "an", "the", "that"})
+_PARTICULAR = regex.compile(r"(?<=[\p{Ll},] )\p{Lu}\p{Ll}+|\d+")  # a name within a sentence, or a number
+_POUNDS_AND_PENCE = regex.compile(r"\d[\d,]{0,14}\.\d\d")
+
+
+@dataclass(frozen=True)
+class Copy:
+    """An edition of a record, compared with one that is preferred to it.
+
+    Attributes:
+        edition: The edition.
+        preferred: The other.
+        reason: What shows that the other is current; None if nothing does.
+        overlap: The share of its pairs of words that the other has.
+        differs: Where it differs from the other.
+        conflicts: The differences in substance, if nothing says which edition is current.
+        is_kept: Whether it is kept too, because they conflict or because the other is only an extract.
+        repeats: For minutes that are kept, the paths in both editions of each minute and attendee that they share.
+    """
+
+    edition: Edition
+    preferred: Edition
+    reason: str | None
+    overlap: float = 1.0
+    differs: Sequence[str] = ()
+    conflicts: Sequence[str] = ()
+    is_kept: bool = False
+    repeats: Sequence[tuple[str, str]] = ()
+
+    def warning(self) -> str:
+        """Describe the conflict in a sentence or two."""
+        more = f", and {len(self.conflicts) - 1} more" if len(self.conflicts) > 1 else ""
+        first, second = (one.file.name or "another file" for one in (self.preferred, self.edition))
+        return (
+            f"{describe(self.edition)} differs between {first} and {second} ({self.conflicts[0]}{more}). "
+            "Nothing says which is current, so both are kept."
+        )
+
+
+def describe(edition: Edition) -> str:
+    """Name a record in a message."""
+    record = edition.record
+    if isinstance(record, Minutes):
+        return f"The set of minutes of {record.date or 'an unknown date'}"
+    kind = "report" if isinstance(record, Report) else "table" if isinstance(record, RagTable) else "work plan"
+    return f"The {kind} {record.title!r}"
+
+
+def name_of(title: str | None) -> Terms:
+    """Return what the titles of all editions of a paper have in common. It is empty if it says nothing."""
+    return terms_of(title) - {"amended", "corrected", "update"}
+
+
+def find_copies(editions: Sequence[Edition]) -> Iterator[Copy]:
+    """Compare the records of one kind in the files of a meeting. The result does not depend on their order."""
+    for paper in _papers([_Content(edition) for edition in editions]):
+        contents = {content.edition: content for content in paper}
+        first, *others = (contents[edition] for edition in in_order(list(contents)))
+        kept = [first]
+        for content in others:
+            compared = [_compare(content, preferred) for preferred in kept]
+            copy = next((one for one in compared if not one.is_kept), compared[0])
+            kept += [content] if copy.is_kept else []
+            yield copy
+
+
+@dataclass(frozen=True, eq=False)
+class _Part:
+    """A minute, or the whole of any other record."""
+
+    path: str
+    label: str
+    record: MinuteItem | Report | RagTable | WorkPlan
+
+    @cached_property
+    def text(self) -> str:
+        return "\n".join(texts_in(self.record))
+
+    @cached_property
+    def letters(self) -> str:
+        return _letters(self.text)
+
+    @cached_property
+    def decisions(self) -> list[str]:
+        """What it decides or recommends."""
+        record = self.record
+        if isinstance(record, MinuteItem):
+            texts = [*(one.text for one in record.resolutions), *(one.text for one in record.motions)]
+        elif isinstance(record, Report):
+            texts = [*(one.text for one in record.recommendations), record.decision]
+        else:
+            return []
+        return [text for text in (*texts, *(one.outcome_raw for one in record.applications)) if text]
+
+    @cached_property
+    def results(self) -> list[tuple[object, ...]]:
+        """The outcome and the counts of each motion."""
+        motions = self.record.motions if isinstance(self.record, MinuteItem) else ()
+        return [(one.outcome, *((one.vote.ayes.count, one.vote.noes.count) if one.vote else ())) for one in motions]
+
+    @cached_property
+    def sums(self) -> set[float]:
+        cells = texts_in(getattr(self.record, "tables", ()))
+        amounts = (float(cell.replace(",", "")) for cell in cells if _POUNDS_AND_PENCE.fullmatch(cell))
+        return {*sums_in(self.text), *amounts}
+
+
+@dataclass(frozen=True, eq=False)
+class _Content:
+    """The text of an edition, in the forms that are compared."""
+
+    edition: Edition
+
+    @cached_property
+    def parts(self) -> dict[str, _Part]:
+        """Its minutes by title, or else the whole record."""
+        record = self.edition.record
+        if not isinstance(record, Minutes):
+            return {"": _Part(self.edition.path, "", record)}
+        parts: dict[str, _Part] = {}
+        for index, item in enumerate(record.items):
+            name = " ".join(filter(None, (item.number, item.title))) or "Untitled minute"
+            page = item.where[0].page if item.where else None
+            key = _letters(item.title or item.number or "")
+            while key in parts:
+                key += "+"
+            parts[key] = _Part(
+                f"{self.edition.path}/items/{index}", f"{name} (PDF page {page})" if page else name, item
+            )
+        return parts
+
+    @cached_property
+    def pairs(self) -> Counter[tuple[str, str]]:
+        return Counter(pairwise(folded_words(self.edition.text)))
+
+    @cached_property
+    def printed(self) -> str:
+        section = self.edition.section
+        return f"{section.text if section else ''}\n{self.edition.text}"
+
+    @cached_property
+    def letters(self) -> str:
+        return _letters(self.printed)
+
+    @cached_property
+    def section_letters(self) -> str:
+        return _letters(self.edition.section.text) if self.edition.section else ""
+
+    @cached_property
+    def sums(self) -> set[float]:
+        amounts = (float(text.replace(",", "")) for text in _POUNDS_AND_PENCE.findall(self.printed))
+        return {*sums_in(self.printed), *amounts}
+
+    @cached_property
+    def attendance(self) -> dict[tuple[str, str], str]:
+        """The path of each attendee, by name and status."""
+        entries: Sequence[Attendance] = getattr(self.edition.record, "attendance", ())
+        path = f"{self.edition.path}/attendance"
+        return {(_letters(one.person.name), one.status): f"{path}/{index}" for index, one in enumerate(entries)}
+
+    def share_in(self, other: _Content) -> float:
+        """The share of its minutes or of its text that the other has. A translation has only the same numbers."""
+        record, others = self.edition.record, other.edition.record
+        if self.edition.text == other.edition.text:
+            return 1.0
+        if isinstance(record, Minutes) and isinstance(others, Minutes) and self.translates(other):
+            numbers = {item.number for item in record.items if item.number}
+            return len(numbers & {item.number for item in others.items}) / max(len(numbers), 1)
+        is_dated = isinstance(record, Minutes) and isinstance(others, Minutes) and record.date and others.date
+        by_title = len(self.parts.keys() & other.parts.keys()) / max(len(self.parts), 1) if is_dated else 0.0
+        return max(self.text_in(other), by_title)
+
+    def text_in(self, other: _Content) -> float:
+        """The share of its pairs of words that the other has."""
+        return (self.pairs & other.pairs).total() / max(self.pairs.total(), 1)
+
+    def translates(self, other: _Content) -> bool:
+        """Whether one is in Welsh and the other in English."""
+        return self.edition.is_welsh != other.edition.is_welsh
+
+    def particular_not_in(self, other: _Content) -> str | None:
+        """A name or number of its own that the other does not print."""
+        if self.edition.text == other.edition.text:
+            return None
+        known = {*folded_words(other.printed), *_PARTICULAR.findall(other.printed)}
+        return next((word for word in _PARTICULAR.findall(self.edition.text) if fold(word) not in known), None)
+
+
+def _letters(text: str) -> str:
+    """A text without case, spaces and punctuation, which differ between formats."""
+    return "".join(folded_words(text))
+
+
+def _papers(contents: Sequence[_Content]) -> list[list[_Content]]:
+    """Group the editions of each paper, the most similar first. Records in one file are never the same paper."""
+    by_name: dict[Terms, list[_Content]] = defaultdict(list)
+    for content in contents:
+        by_name[name_of(getattr(content.edition.record, "title", None))].append(content)
+    unnamed = by_name.get(frozenset(), [])
+    pairs = [pair for same in by_name.values() for pair in combinations(same, 2)]
+    pairs += [pair for name, same in by_name.items() if name for pair in product(same, unnamed)]
+    scored = [(overlap, a, b) for a, b in pairs if not _are_distinct(a, b) and (overlap := _overlap(a, b))]
+    scored.sort(key=lambda one: (-one[0], sorted(fuller_first(content.edition) for content in one[1:])))
+    papers = {content: [content] for content in contents}
+    for _, a, b in scored:
+        if not any(_are_distinct(one, other) for one, other in product(papers[a], papers[b])):
+            joined = papers[a] + papers[b]
+            papers |= dict.fromkeys(joined, joined)
+    found = [paper for content, paper in papers.items() if len(paper) > 1 and content is paper[0]]
+    return sorted(found, key=lambda paper: min(fuller_first(content.edition) for content in paper))
+
+
+def _are_distinct(a: _Content, b: _Content) -> bool:
+    """Whether something that identifies two records shows that they are different papers."""
+    first, second = a.edition.record, b.edition.record
+    if a.edition.file is b.edition.file:
+        return True
+    fields = ["period", "as_at", "reference"] + ["date"] * (a.edition.file.for_old_date == b.edition.file.for_old_date)
+    values = ((getattr(first, name, None), getattr(second, name, None)) for name in fields)
+    if any(x and y and _letters(str(x)) != _letters(str(y)) for x, y in values):
+        return True
+    if isinstance(first, Minutes) and isinstance(second, Minutes):
+        x, y = Outline.of_minutes(first), Outline.of_minutes(second)
+        if a.translates(b):
+            return are_two_meetings(x, y)
+        shared = (_letters(title) in other.letters for own, other in ((x, b), (y, a)) for title in own.business)
+        is_other_business = bool(x.business and y.business) and not any(shared)
+        return is_other_business or not same_body(first.committee, second.committee) or are_two_meetings(x, y)
+    own, others = (
+        {one.reference for one in getattr(record, "applications", ())} - {None} for record in (first, second)
+    )
+    is_other_item = None not in (a.edition.item, b.edition.item) and a.edition.item != b.edition.item
+    return bool(own and others and not own & others) or (is_other_item and bool(_particulars(a, b)))
+
+
+def _overlap(a: _Content, b: _Content) -> float:
+    """How much two records have in common; 0 if that is too little for editions of one paper."""
+    overlap = max(a.share_in(b), b.share_in(a))
+    records = (a.edition.record, b.edition.record)
+    if not all(one.date if isinstance(one, Minutes) else name_of(one.title) for one in records):
+        return overlap if overlap >= MIN_SAME_TEXT and not _particulars(a, b) else 0.0
+    for new, old in ((a.edition, b.edition), (b.edition, a.edition)):
+        is_revision = new.item is not None and new.item == old.item and new.marks.version > old.marks.version
+        if a.edition.kind == "reports" and (is_revision or old.file.pack.source.sha256 in new.file.replaces):
+            return max(overlap, MIN_OVERLAP)  # however much was rewritten
+    return overlap if overlap >= MIN_OVERLAP else 0.0
+
+
+def _particulars(a: _Content, b: _Content) -> list[str]:
+    """Describe a name or number that each has and the other lacks, as two papers on one form do."""
+    own, other = a.particular_not_in(b), b.particular_not_in(a)
+    return [f"{other!r} in one and {own!r} in the other"] if own and other else []
+
+
+def _compare(copy: _Content, preferred: _Content) -> Copy:
+    editions, reason = (copy.edition, preferred.edition), why_preferred(preferred.edition, copy.edition)
+    if copy.edition.text == preferred.edition.text and _results(copy) == _results(preferred):
+        return Copy(*editions, reason)
+    is_minutes = copy.edition.kind == "minutes"
+    is_extract = is_minutes and copy.share_in(preferred) < MIN_OVERLAP
+    if copy.translates(preferred):
+        return Copy(*editions, reason, differs=["All: in the other language"], is_kept=is_extract)
+    changes, overlap = _changes(copy, preferred), copy.text_in(preferred)
+    if not is_minutes:
+        found = list(changes.values()) or _particulars(copy, preferred)
+        is_kept = reason is None and bool(found)
+        is_warned = is_kept and bool(changes or copy.parts[""].decisions)
+        return Copy(*editions, reason, overlap, found, found if is_warned else (), is_kept)
+    conflicts = list(changes.values()) if reason is None else []
+    repeats = [
+        (part.path, preferred.parts[key].path)
+        for key, part in copy.parts.items()
+        if key in preferred.parts and (reason or key not in changes)
+    ]
+    repeats += [
+        (path, preferred.attendance[key]) for key, path in copy.attendance.items() if key in preferred.attendance
+    ]
+    is_kept = is_extract or bool(conflicts)
+    differs = list(_differences(copy, preferred))
+    return Copy(*editions, reason, overlap, differs, conflicts, is_kept, repeats if is_kept else ())
+
+
+def _results(content: _Content) -> list[list[tuple[object, ...]]]:
+    return [part.results for part in content.parts.values()]
+
+
+def _differences(copy: _Content, preferred: _Content) -> Iterator[str]:
+    """Describe every difference between two sets of minutes."""
+    for key, part in copy.parts.items():
+        if key not in preferred.parts:
+            yield f"{part.label}: only in this copy"
+        elif part.letters != preferred.parts[key].letters or part.results != preferred.parts[key].results:
+            yield f"{part.label}: different wording"
+    yield from (f"{part.label}: not in this copy" for key, part in preferred.parts.items() if key not in copy.parts)
+    if copy.attendance.keys() != preferred.attendance.keys():
+        both = copy.attendance and preferred.attendance
+        one = "only in this copy" if copy.attendance else "not in this copy"
+        yield f"Attendance: {'different wording' if both else one}"
+
+
+def _changes(copy: _Content, preferred: _Content) -> dict[str, str]:
+    """Describe the parts of a copy that differ in a decision, a recommendation or a sum, by key.
+
+    A whole minute that only the preferred edition has is no difference, because the copy may be an extract.
+    """
+    changes = {}
+    for key, part in copy.parts.items():
+        if change := _change(part, copy, preferred.parts.get(key), preferred):
+            changes[key] = f"{part.label}: {change}" if part.label else change
+    return changes
+
+
+def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
+    sums = sorted(part.sums - others.sums)
+    if other is None:
+        lacking = _decision_not_in(part, own, None, others)
+        return f"only one has {_quote(lacking)}" if lacking else None
+    if sums and (instead := sorted(other.sums - own.sums)):
+        return f"{_pounds(instead[0])} in one and {_pounds(sums[0])} in the other"
+    if lacking := _decision_not_in(part, own, other, others) or _decision_not_in(other, others, part, own):
+        return f"only one has {_quote(lacking)}"
+    decided, instead = (sums_in("\n".join(one.decisions)) for one in (part, other))
+    if decided != instead and sorted(decided) == sorted(instead):
+        return "the sums are in another order"
+    results = zip(part.results, other.results, strict=True) if len(part.results) == len(other.results) else ()
+    values = (pair for first, second in results for pair in zip(first, second, strict=False))
+    return "the result of a vote" if any(None not in pair and pair[0] != pair[1] for pair in values) else None
+
+
+def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
+    """A decision or recommendation that the other edition does not print, even with a misprint."""
+    is_replaced = other is not None and any(_letters(text) not in part.letters for text in other.decisions)
+    for text in part.decisions:
+        letters = _letters(text)
+        if other is not None and letters in other.letters:
+            continue
+        is_printed = others.section_letters.count(letters) >= max(own.section_letters.count(letters), 1)
+        if is_printed and not is_replaced:
+            continue  # the other has it too, but it was not read as this decision
+        if _has_other_words(text, ("\n".join(other.decisions) or other.text) if other else others.printed):
+            return text
+    return None
+
+
+def _has_other_words(text: str, other: str) -> bool:
+    known = set(folded_words(other))
+    words = set(folded_words(text)) - known - _ARTICLES
+    if len(words) > MAX_MISPRINTS or not all(word.isalpha() for word in words):
+        return True
+    similar = ((word, [one for one in known if abs(len(one) - len(word)) < 2]) for word in words)
+    return not all(len(word) > 3 and get_close_matches(word, near, 1, MIN_SPELLING_RATIO) for word, near in similar)
+
+
+def _pounds(amount: float) -> str:
+    return f"£{amount:,.2f}".removesuffix(".00")
+
+
+def _quote(text: str) -> str:
+    words = " ".join(text.split())
+    return f'"{words[:MAX_QUOTE_CHARS]}{"…" * (len(words) > MAX_QUOTE_CHARS)}"'

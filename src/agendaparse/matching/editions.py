@@ -1,0 +1,196 @@
+"""Choose between the editions of a paper: by what they print, then by which file replaced the other, then by name."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import takewhile
+from pathlib import PurePosixPath
+from typing import Literal
+
+from agendaparse.grammar.meetings.editions import DateChange, EditionMarks, date_change, edition_marks, marks_in_name
+from agendaparse.grammar.text import contains_any, welsh_words
+from agendaparse.matching.titles import spaced_name
+from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
+from agendaparse.models.texts import texts_in
+
+OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
+FRONT_BLOCKS = 20  # of a front sheet, before its first item
+MAX_NOTICE_BLOCKS = 20  # of a paper that only says that a meeting is cancelled or moved
+_CHANGE_STEMS = ("cancel", "postpon", "reschedul", "arranged", "moved", "originally", "previously", "will now")
+
+Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans"]
+Record = Minutes | Report | RagTable | WorkPlan
+
+
+@dataclass(frozen=True, eq=False)
+class MeetingFile:
+    """A file that has something of a meeting.
+
+    Attributes:
+        pack: Its parsed content.
+        name: Its name.
+        folder: The name of its folder, if that is not the folder of the agenda.
+        published: Whether it was published for this meeting. If not, only its `minutes` are matched.
+        minutes: The indexes in `pack.minutes` of the minutes of this meeting.
+        replaces: The hashes of the files that it was saved over.
+        for_old_date: Whether it was written for the date that the meeting was moved from.
+    """
+
+    pack: AgendaPack
+    name: str = ""
+    folder: str = ""
+    published: bool = True
+    minutes: tuple[int, ...] = ()
+    replaces: frozenset[str] = frozenset()
+    for_old_date: bool = False
+
+    @property
+    def is_supplement(self) -> bool:
+        """Whether it adds to an agenda that was already published."""
+        return self.pack.meeting is not None and self.pack.meeting.supplement
+
+
+@dataclass(frozen=True, eq=False)
+class Edition:
+    """The agenda of a file, or one of its sets of minutes, reports, RAG tables or work plans.
+
+    Attributes:
+        file: The file.
+        kind: The field of the pack that has it.
+        index: Its index there; 0 for the agenda.
+        item: Identifies the item that it was published under, if that is known.
+    """
+
+    file: MeetingFile
+    kind: Kind = "agenda"
+    index: int = 0
+    item: str | None = None
+
+    @property
+    def path(self) -> str:
+        """Its path in the pack's JSON."""
+        return f"{self.kind}/{self.index}"
+
+    @property
+    def record(self) -> Record:
+        """The record. An agenda has none."""
+        record: Record = getattr(self.file.pack, self.kind)[self.index]
+        return record
+
+    @cached_property
+    def section(self) -> Section | None:
+        """The section that the record was read from."""
+        return None if self.kind == "agenda" else self.file.pack.section_of(self.record)
+
+    @cached_property
+    def text(self) -> str:
+        """The text of the record, or of the agenda's items."""
+        return "\n".join(texts_in(self.file.pack.agenda if self.kind == "agenda" else self.record))
+
+    @cached_property
+    def is_welsh(self) -> bool:
+        """Whether it is in Welsh."""
+        return welsh_words(self.text) > 0
+
+    @cached_property
+    def marks(self) -> EditionMarks:
+        """What it prints about its edition. The date and version of its pack count if it has none of its own."""
+        pack = self.file.pack
+        outer = edition_marks(opening_lines(pack))
+        issued = outer.issued or (pack.meeting.published if pack.meeting else None)
+        if self.kind == "agenda":
+            return outer._replace(issued=issued)
+        own = edition_marks(_lines(self.section, OPENING_BLOCKS))
+        is_draft = isinstance(self.record, Minutes) and self.record.draft and own.status < 1
+        return EditionMarks(-1 if is_draft else own.status, own.issued or issued, max(own.version, outer.version))
+
+    @cached_property
+    def name_marks(self) -> EditionMarks:
+        """What the name of its file says. A draft or final pack says nothing about the papers in it."""
+        title = None if self.kind == "agenda" else getattr(self.record, "title", None)
+        marks = marks_in_name(spaced_name(PurePosixPath(self.file.name).stem), title)
+        return marks._replace(status=0) if self.kind != "agenda" and self.file.pack.agenda else marks
+
+
+def why_preferred(edition: Edition, other: Edition) -> str | None:
+    """Return what shows that an edition is more current than another; None if nothing does, or if the other is."""
+    for reason, own, others in _comparisons(edition, other):
+        if own != others:
+            return reason if own > others else None
+    return None
+
+
+def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
+    yield "it is for the new date of the meeting", not a.file.for_old_date, not b.file.for_old_date
+    yield "it is approved" if a.marks.status > 0 else "the other is a draft", a.marks.status, b.marks.status
+    if a.marks.issued and b.marks.issued:
+        yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
+    yield "it says that it is revised", a.marks.version, b.marks.version
+    if a.file.pack.meeting and b.file.pack.meeting:
+        yield "it is in a supplement", a.file.is_supplement, b.file.is_supplement
+    yield "its file replaced the other", _replaces(a, b), _replaces(b, a)
+    yield "the names of the files say so", a.name_marks.status, b.name_marks.status
+    yield "the names of the files say so", a.name_marks.version, b.name_marks.version
+
+
+def _replaces(a: Edition, b: Edition) -> bool:
+    return b.file.pack.source.sha256 in a.file.replaces
+
+
+def in_order(editions: Sequence[Edition]) -> list[Edition]:
+    """Sort the editions of a paper, the current one first. Where nothing says which that is, the fuller comes first."""
+    if len(editions) < 2:
+        return list(editions)
+    newer = {one: sum(why_preferred(other, one) is not None for other in editions) for one in editions}
+    return sorted(editions, key=lambda one: (newer[one], *fuller_first(one)))
+
+
+def fuller_first(edition: Edition) -> tuple[bool, bool, int, int, str, str, str, int]:
+    """A sort key that does not depend on the order of the files. The hash orders only those with the same text."""
+    pack = edition.file.pack
+    items = pack.agenda if edition.kind == "agenda" else getattr(edition.record, "items", ())
+    return (
+        edition.is_welsh, pack.source.text_layer != "native", -len(items), -len(edition.text), edition.file.name,
+        edition.text, pack.source.sha256, edition.index,
+    )  # fmt: skip
+
+
+def agendas_in_order(files: Iterable[MeetingFile]) -> list[Edition]:
+    """The full editions of an agenda, the current one first, and then its supplements."""
+    agendas = [Edition(file) for file in files if file.pack.agenda]
+    full = in_order([one for one in agendas if not one.file.is_supplement])
+    return full + in_order([one for one in agendas if one.file.is_supplement])
+
+
+def opening_lines(pack: AgendaPack) -> list[str]:
+    """The lines at the top of a file. Those of a front sheet or of minutes end before the first item."""
+    first = next((section for section in pack.sections if section.kind != "blank"), None)
+    items = pack.agenda or (pack.minutes[0].items if pack.minutes else ())
+    title = items[0].title if items else None
+    lines = _lines(first, OPENING_BLOCKS if pack.reports and not pack.meeting else FRONT_BLOCKS)
+    return list(takewhile(lambda line: not title or title not in line, lines))
+
+
+def _lines(section: Section | None, blocks: int) -> list[str]:
+    return [line for block in section.blocks[:blocks] for line in block.full_text.split("\n")] if section else []
+
+
+def notice_in(pack: AgendaPack) -> str | None:
+    """Return the top of a file, after its name, if that says that a meeting was cancelled or moved."""
+    heading = pack.meeting or next(iter(pack.minutes), None)
+    if heading is None and (
+        pack.reports or pack.work_plans or sum(len(one.blocks) for one in pack.sections) > MAX_NOTICE_BLOCKS
+    ):
+        return None
+    parts = spaced_name(PurePosixPath(pack.source.name or "").stem).split() if pack.meeting else ()
+    named = [word.strip("()-") for word in parts if word.strip("()-").casefold() in ("cancelled", "postponed")]
+    text = "\n".join((*named, *opening_lines(pack)))
+    return text if contains_any(text.casefold(), _CHANGE_STEMS) and change_in(text, heading and heading.date) else None
+
+
+def change_in(notice: str | None, own: dt.date | None) -> DateChange | None:
+    """Parse the result of `notice_in`, given the date of the file's own meeting."""
+    return date_change(notice, own) if notice else None

@@ -1,0 +1,153 @@
+"""Editions of a paper, two meetings on one day, and meetings that were cancelled or moved."""
+
+import datetime as dt
+from itertools import count
+
+import pytest
+
+import agendaparse
+from agendaparse.archive.build.writer import rewrite_chunks, write_chunk
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
+from tests.archive import small
+from tests.archive.linking.test_ids import parsed
+from tests.batch.archives import assert_same
+from tests.matching.papers import agenda, minutes, report
+
+JUNE_4, JUNE_11 = (f"elmbury district council|cabinet|2030-06-{day}" for day in ("04", "11"))
+SECONDS = count()
+
+
+def add(folder, papers):
+    store, rows = open_store(folder, create=True), []
+    for source, text in papers.items():
+        pack = parsed(text)
+        pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": source.rpartition("/")[2]})})
+        recorded = dt.datetime.fromtimestamp(next(SECONDS), dt.UTC)
+        rows.append(small.store_pack(store, pack, source) | {"recorded": recorded})
+    write_chunk(store, new_chunk(), rows)
+    update_links(store)
+
+
+@pytest.fixture
+def query(tmp_path):
+    """Link some papers together, and one by one in reverse. The archives must be the same."""
+
+    def link(papers):
+        add(tmp_path / "together", papers)
+        for source in reversed(papers):
+            add(tmp_path / "apart", {source: papers[source]})
+        assert_same(tmp_path / "together", tmp_path / "apart")
+        return lambda sql: rows_of(tmp_path / "together", sql)
+
+    return link
+
+
+def rows_of(folder, sql):
+    with agendaparse.open_archive(folder) as archive:
+        return [row if len(row) > 1 else row[0] for row in archive.sql(f"{sql} order by all").fetchall()]
+
+
+def test_a_committee_that_meets_twice_on_one_day(query):
+    rows = query({
+        "/1.md": agenda("Licence for the Crown", time="2 pm"), "/2.md": agenda("Licence for the Swan", time="10 am"),
+        "/3.md": minutes({"Licence for the Crown": "it be refused"}, time="2.05 pm"),
+        "/4.md": minutes({"Licence for the Swan": "it be granted"}, time="10 am"),
+        "/5.md": report("Licence for the Crown", "it be refused"),
+    })  # fmt: skip
+    second = f"{JUNE_4}T14:00"
+    assert rows("select id, time from meetings") == [(JUNE_4, "10:00"), (second, "14:05")]
+    assert rows("select meeting_key, item_id, text from decisions") == [
+        (JUNE_4, f"{JUNE_4}|2", "that it be granted."), (second, f"{second}|2", "that it be refused."),
+    ]  # fmt: skip
+    assert rows("select meeting, item_id from reports") == [(second, f"{second}|2")]
+    assert rows("select meeting, count(*) from attendance group by all") == [(JUNE_4, 2), (second, 2)]
+    assert rows("select count(*) from copies") == [0]
+
+
+def test_an_agenda_that_is_revised_with_another_time_is_one_meeting(query):
+    rows = query(
+        {"/a.md": agenda("Pier Lease", "Ferry"), "/b.md": agenda("Pier Lease", time="2 pm", top="REVISED AGENDA")}
+    )
+    assert rows("select id, time from meetings") == [(JUNE_4, "14:00")]
+    assert rows("select title from agenda_items") == ["Apologies", "Ferry", "Pier Lease"]
+
+
+@pytest.mark.parametrize("sums", [("£500", "£5,000"), ("£5,000", "£500")])
+def test_the_file_that_replaced_another_is_preferred(tmp_path, sums):
+    for amount in sums:
+        add(tmp_path, {"/minutes.md": minutes({"Grant": f"{amount} be paid"})})
+    assert rows_of(tmp_path, "select text from resolutions") == [f"that {sums[1]} be paid."]
+    assert rows_of(tmp_path, "select code from diagnostics where code = 'editions-conflict'") == []
+
+
+def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_path):
+    first, second = ({"Grant": f"{amount} be paid", "Ferry": "it be sold"} for amount in ("£500", "£900"))
+    rows = query({"/a.md": minutes(first), "/b.md": minutes(second)})
+    assert rows("select text from decisions") == ["that it be sold.", "that £500 be paid.", "that £900 be paid."]
+    assert rows("select count(*) from attendance") == [2]
+    warned = "select name from files where needs_review and list_contains(review_reasons, 'editions-conflict')"
+    messages = "select message from diagnostics where code = 'editions-conflict'"
+    assert rows(warned) == ["a.md", "b.md"]
+    assert "a.md and b.md (2 Grant: £500 in one and £900 in the other)" in rows(messages)[0]
+    add(tmp_path / "together", {"/c.md": minutes(second, top="APPROVED MINUTES")})
+    assert rows("select text from decisions") == ["that it be sold.", "that £900 be paid."]
+    assert rows(warned) == rows(messages) == []
+
+
+def test_a_revised_report_hides_the_first(query):
+    old, new = report("Pier Lease", "£240 be spent"), report("Pier Lease", "£310 be spent", top="REVISED REPORT")
+    rows = query({"/m/agenda.md": agenda("Pier Lease"), "/m/a.md": new, "/m/b.md": old})
+    assert rows("select text from recommendations") == ["That £310 be spent."]
+
+
+DECIDED = minutes({"Pier Lease": "it be let"}, day=11)
+NOTICE = "# Elmbury District Council\n\n## {}\n\nThe meeting due to be held on 4 June 2030 has been {}.\n"
+
+
+@pytest.mark.parametrize(
+    "papers",
+    [
+        {"/old/agenda.md": agenda("Pier Lease", note="This meeting has been postponed to 11 June 2030.")},
+        {"/old/agenda.md": agenda("Pier Lease", note="MEETING POSTPONED")},
+        {"/old/agenda.md": agenda("Pier Lease"), "/n.md": NOTICE.format("Cabinet", "moved to 11 June 2030")},
+        {"/new/agenda.md": agenda("Ferry", "Pier Lease", day=11, note="(Rescheduled from 4 June)")},
+    ],
+)
+def test_the_reports_of_a_moved_meeting_reach_the_item_that_decided_them(query, papers):
+    rows = query(papers | {"/old/report.md": report("Pier Lease", "it be let"), "/new/minutes.md": DECIDED})
+    assert rows("select id from meetings") == [JUNE_11]
+    assert rows("select d.text, r.meeting from reports r join decisions d using (item_id)") == [
+        ("that it be let.", JUNE_11)
+    ]
+    assert set(rows("select meeting from items")) == {JUNE_11}
+
+
+@pytest.mark.parametrize(("committee", "held"), [("Cabinet", []), ("Planning Committee", [JUNE_4])])
+def test_a_cancelled_meeting_is_not_counted(query, committee, held):
+    rows = query({"/agenda.md": agenda("Pier Lease"), "/notice.md": NOTICE.format(committee, "cancelled")})
+    assert rows("select id from meetings") == held
+    assert set(rows("select not_held from all_meetings") + rows("select not_held from items")) == {
+        None if held else "cancelled"
+    }
+    assert rows("select distinct meeting_key, meeting from agenda_items") == [(JUNE_4, JUNE_4 if held else None)]
+
+
+def test_a_meeting_with_minutes_was_held(query):
+    rows = query({"/a.md": agenda("Pier Lease", note="CANCELLED"), "/b.md": minutes({"Pier Lease": "it be let"})})
+    assert rows("select id from meetings") == [JUNE_4]
+
+
+def test_a_notice_is_found_in_an_archive_that_did_not_store_it(tmp_path):
+    add(tmp_path, {"/agenda.md": agenda("Pier Lease", note="CANCELLED")})
+    store = open_store(tmp_path)
+    catalogue = load_catalogue(store)
+
+    def as_before(tables):
+        return {**tables, "files": tables["files"].drop(["notice"]), "meetings": tables["meetings"].drop(["not_held"])}
+
+    rewrite_chunks(catalogue, catalogue.chunks_with("files"), as_before)
+    assert rows_of(tmp_path, "select id from meetings") == [JUNE_4]
+    update_links(store)
+    assert rows_of(tmp_path, "select id from meetings") == []

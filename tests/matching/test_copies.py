@@ -1,0 +1,105 @@
+"""Which records of several files are one paper, and which edition is kept, in any order of the files."""
+
+from itertools import permutations
+
+import pytest
+
+from agendaparse.merge import merge_packs
+from tests.archive.linking.test_ids import parsed
+from tests.matching.papers import agenda, minutes, report
+
+
+def merged(*texts, names="abcd"):
+    packs = [parsed(text) for text in texts]
+    named = [
+        pack.model_copy(update={"source": pack.source.model_copy(update={"name": f"{name}.md"})})
+        for pack, name in zip(packs, names, strict=False)
+    ]
+    first, *others = map(merge_packs, permutations(named))
+    assert all(other == first for other in others)
+    return first
+
+
+def has_conflict(pack):
+    return "editions-conflict" in pack.quality.reasons
+
+
+def recommended(pack):
+    return sorted(one.text for report in pack.reports for one in report.recommendations)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "names"),
+    [
+        ("", "REVISED REPORT", "ab"),
+        ("Draft report", "", "ab"),
+        ("Version 2", "Version 3", "ab"),
+        ("Revised 20 May 2030", "Revised 28 May 2030", "ab"),
+        ("", "This report replaces the earlier version.", "ab"),
+        ("", "", ("pier", "pier v2")),
+        ("", "REVISED REPORT", ("pier final", "pier")),
+    ],
+)
+def test_the_current_edition_of_a_report_is_kept(old, new, names):
+    pack = merged(report("Pier", "£2,400 be spent", top=old), report("Pier", "£310 be spent", top=new), names=names)
+    assert recommended(pack) == ["That £310 be spent."]
+    assert not has_conflict(pack)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "kept"),
+    [
+        ("£500 be paid", "£900 be paid", 2),
+        ("the lease be granted", "the lease be refused", 2),
+        ("the lease be granted", "the lease not be granted", 2),
+        ("the lease be granted", "the lease be granted for a year", 2),
+        ("£5 go to one and £9 to the other", "£9 go to one and £5 to the other", 2),
+        ("the lease be granted", "the lease be grantted", 1),
+        ("the lease be granted", "a lease be granted", 1),
+    ],
+)
+def test_editions_that_differ_in_substance_are_both_kept_with_a_warning(first, second, kept):
+    reports = merged(report("Revised Budget", first), report("Revised Budget", second))
+    sets = merged(minutes({"Pier": first}), minutes({"Pier": second}))
+    assert (len(reports.reports), len(sets.minutes)) == (kept, kept)
+    assert has_conflict(reports) == has_conflict(sets) == (kept == 2)
+
+
+def test_two_reports_on_one_form_are_not_copies():
+    crown = report("Premises Licence", "it be determined", about="the Crown", item=2, top="REVISED REPORT")
+    swan = report("Premises Licence", "it be determined", about="the Swan", item=3)
+    pack = merged(agenda("Premises Licence", "Premises Licence"), crown, swan)
+    assert [one.agenda_item for one in pack.reports] == ["2", "3"]
+    assert not has_conflict(pack)
+
+
+@pytest.mark.parametrize(("title", "time"), [("Licence for the Swan", "10 am"), ("Licence for the Crown", "2 pm")])
+def test_the_minutes_of_another_hearing_are_not_a_copy(title, time):
+    crown = minutes({"Licence for the Crown": "it be granted"}, time="10 am", top="DRAFT")
+    pack = merged(crown, minutes({title: "it be granted"}, time=time))
+    assert len(pack.minutes) == 2
+    assert not has_conflict(pack)
+
+
+def test_undated_editions_of_an_agenda_give_the_union_of_their_items():
+    pack = merged(agenda("Pier", "Ferry"), agenda("Library Fees", "Pier"), report("Pier", "it be let"))
+    assert {item.title for item in pack.agenda} == {"Apologies", "Pier", "Ferry", "Library Fees"}
+    numbers = [item.number for item in pack.agenda if item.number]
+    assert len(numbers) == len(set(numbers))
+    assert pack.item(pack.reports[0].agenda_item).title == "Pier"
+
+
+def test_a_report_that_prints_its_old_number_follows_its_item():
+    revised = agenda("Library Fees", "Pier", top="REVISED AGENDA")
+    pack = merged(agenda("Pier", "Ferry"), revised, report("Pier", "it be let", item=2))
+    assert [(item.number, item.title) for item in pack.agenda][1:] == [
+        ("2", "Library Fees"),
+        ("3", "Pier"),
+        (None, "Ferry"),
+    ]
+    assert pack.reports[0].agenda_item == "3"
+
+
+def test_the_agenda_for_the_new_date_leads():
+    old = agenda("Pier", "Ferry", note="This meeting has been moved to 11 June 2030.")
+    assert merged(old, agenda("Pier", day=11)).meeting.date.day == 11
