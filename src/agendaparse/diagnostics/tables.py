@@ -1,8 +1,20 @@
-"""Diagnostics about RAG (red, amber, green) tables and work plans."""
+"""Diagnostics about lists of payments, RAG (red, amber, green) tables and work plans."""
 
 from agendaparse.diagnostics.entry import CatalogueEntry
 
 ENTRIES = (
+    CatalogueEntry(
+        "payments-total-mismatch",
+        "warning",
+        "The rows of a list of payments do not add up to its printed total.",
+        "Add up the rows on the page. Either the council's total is wrong, or a payment was missed or misread.",
+    ),
+    CatalogueEntry(
+        "payments-unclaimed",
+        "warning",
+        "Amounts are printed under a heading about payments, but are in no list of payments. They may be in sentences.",
+        "Read them on the page. A sum of the cells with `is_payment` leaves them out.",
+    ),
     CatalogueEntry(
         "rag-summary-mismatch",
         "warning",

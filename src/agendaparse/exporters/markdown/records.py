@@ -47,15 +47,16 @@ def _attendee(entry: Attendance) -> str:
 
 
 def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
-    """One minute. Resolutions and actions are added only if its paragraphs do not already contain them."""
+    """One minute. Tables, resolutions and actions are added only if its paragraphs do not already contain them."""
     yield md.heading(" ".join(filter(None, (item.number, item.title))) or "Untitled minute", depth)
     for paragraph in item.paragraphs:
         yield md.labelled(paragraph.label, paragraph.text)
+    printed = md.comparable("".join(f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs))
     for table in item.tables:
-        yield from md.table(table)
-    cells = (cell for table in item.tables for row in table.rows for cell in row)
-    paragraphs = (f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs)
-    printed = md.comparable("".join([*paragraphs, *cells]))
+        cells = md.comparable("".join(cell for row in table.rows for cell in row))
+        if not cells or cells not in printed:
+            yield from md.table(table)
+            printed += cells
     for resolution in item.resolutions:
         if not all(md.comparable(text) in printed for text in _texts(resolution)):
             yield md.labelled(f"{resolution.kind.capitalize()}:", resolution.text)

@@ -77,13 +77,13 @@ def _note_struck(outline: Outline, ctx: Context) -> None:
 
 def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
     items = (
-        ctx.guarded(_minute_item, heading, ctx, about=sources_of([*heading.sources, *heading.body]))
+        ctx.guarded(_minute_item, heading, outline, ctx, about=sources_of([*heading.sources, *heading.body]))
         for heading in outline.items
     )
     return tuple(item for item in items if item is not None)
 
 
-def _minute_item(heading: OutlineItem, ctx: Context) -> MinuteItem:
+def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> MinuteItem:
     """Build one item."""
     if heading.failure is not None:
         raise heading.failure
@@ -105,6 +105,6 @@ def _minute_item(heading: OutlineItem, ctx: Context) -> MinuteItem:
         resolutions=resolution_records(decisions, ctx),
         applications=extract_applications(heading.applications, ctx),
         actions=read_actions(body, ctx),
-        tables=read_tables(body, ctx),
+        tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
         where=cite([*heading.sources, *body], ctx),
     )

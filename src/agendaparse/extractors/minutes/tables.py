@@ -5,37 +5,27 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block, RoleName
-from agendaparse.document import Table as SourceTable
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.citations import cite
 from agendaparse.grammar.debates.actions import ActionText, actions_in, column_actions, column_owners, owner_below
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.models import Action, Table
-from agendaparse.roles.printed_tables import read_printed
+from agendaparse.roles.minutes.outline import OutlineItem
+from agendaparse.roles.minutes.payments import find_tables
 
 
-def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
-    """Build the data tables of a minute."""
-    found = (
-        table_record(one.table, next(iter(one.attached(RoleName.CAPTION)), None), ctx)
-        for one in body
-        if one.table is not None
-    )
-    return tuple(record for record in found if record is not None)
-
-
-def table_record(table: SourceTable, caption: Block | None, ctx: Context) -> Table | None:
-    """Build one table. Its title is the caption above it, or else its own title row."""
-    contents = read_printed(table)
-    if contents is None:
-        return None
-    return Table(
-        title=caption.text.rstrip(" :") if caption else contents.title,
-        columns=contents.columns,
-        rows=contents.rows,
-        notes=" ".join(contents.notes) or None,
-        where=ctx.where(caption.sources if caption else [], table),
+def read_tables(item: OutlineItem, after: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
+    """Build the data tables of a minute. `after` are the closing words, among which payments may be appended."""
+    return tuple(
+        Table(
+            title=text.title,
+            columns=text.columns,
+            rows=text.rows,
+            notes=" ".join(text.notes) or None,
+            where=ctx.where(*(block.table or block.sources for block in blocks)),
+        )
+        for text, blocks in (*find_tables(item.title, item.sources, item.body), *find_tables(None, (), after))
     )
 
 

@@ -1,4 +1,4 @@
-"""Parse amounts in table cells: pounds with their scale, percentages, and negatives with a sign or in brackets."""
+"""Parse amounts in table cells: pounds with their scale, percentages, and negatives (a sign, brackets, "CR")."""
 
 from __future__ import annotations
 
@@ -17,10 +17,11 @@ _AMOUNT = regex.compile(
     r"""
     (?P<open>\()? \s* (?P<sign>[-–−+])? \s* (?P<pound>£)? \s* (?P<sign2>[-–−+])? \s*     # (£ or -£ or £-
     (?P<number> \d{1,3}(?:,\d{3})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*              # 1,250.50
-    (?P<scale>k|m|million)? \s* (?P<percent>%)? \s* (?P<close>\))? \s* (?P<after>[-–−])?
+    (?P<scale>k|m|million)? \s* (?P<percent>%)? \s* (?P<close>\))? \s* (?P<after>[-–−]|CR\.?)?  # "CR" is a credit
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_SPACED_PENCE = regex.compile(r"£ ?[\d,]+ ?\. ?\d ?\d")  # mistyped, or wrapped in a narrow cell: "£9.5 0"
 _UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
     ("£m", regex.compile(r"£\s*m(?:illions?|n)?\b", regex.IGNORECASE)),
     ("£000", regex.compile(r"£\s*[‘’'`]?\s*(?:000|k\b)|£\s*thousands?\b", regex.IGNORECASE)),
@@ -57,9 +58,10 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
         text: The cell.
         unit: The unit of the column. A unit in the cell takes precedence.
     """
-    if not any(map(str.isdecimal, text)) or (match := _AMOUNT.fullmatch(text.strip())) is None:
+    if not any(map(str.isdecimal, text)):
         return None
-    if bool(match["open"]) != bool(match["close"]):
+    match = _AMOUNT.fullmatch(text.strip()) or (_SPACED_PENCE.fullmatch(text) and _AMOUNT.match(text.replace(" ", "")))
+    if not match or bool(match["open"]) != bool(match["close"]):
         return None
     number = parse_float(match["number"].replace(",", ""))
     if number is None:

@@ -7,10 +7,17 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import SCALE, Amount, Unit, read_amount, unit_of
+from agendaparse.grammar.tables.payments import (
+    Subject,
+    is_balance_label,
+    is_receipt_label,
+    is_sum_of_last,
+    is_total_label,
+    subject_of,
+)
 
-MIN_SUMMED_ROWS = 2  # rows that must add up to an unlabelled amount before it counts as their total
+MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
 MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
-PENNY = 0.005  # pounds by which a total may differ from the sum of its rows
 
 _IDENTIFIER_HEADER = regex.compile(
     r"""(?ix)
@@ -34,29 +41,11 @@ _TOTAL_HEADER = regex.compile(
 )
 _COUNTS = regex.compile(r"(?i)\b(?:numbers?|no\.?)\s+of\b|\b(?:count|votes|headcount|fte)\b")
 _PAYEE_HEADER = regex.compile(r"(?i)\b(?:payees?|paid\s+to|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b")
-_DIRECTION = regex.compile(
-    r"""(?ix) \b(?:
-      (?P<out> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits
-             | (?: schedule | list ) \s+of\s+ (?: expenditure | accounts ) | (?: spend\w* | expenditure ) \s+over
-             | ^expenditure\W*$ | taliadau | talu )
-    | (?P<other> receipts? | income | received | balances? | budget | reconciliation | reserves | derbyniadau )
-    )(?!\w)"""
-)
 _NOT_PAID_HEADER = regex.compile(r"(?i)\b(?:vat|taw|balance|receipts?|income|credits?|in|budget|variance)\b")
 _PAID_HEADERS = (  # the column that has the amount paid, best first
     regex.compile(r"(?i)\b(?:gross|total|cyfanswm|inc\w*\W*vat)\b"),
     regex.compile(r"(?i)\b(?:amount|amt|payments?|paid|payable|debits?|out|expenditure|value|cost|sum|swm)\b"),
     regex.compile(r"(?i)\bnett?\b"),
-)
-_TOTAL_LABEL = regex.compile(
-    r"""(?ix)
-      ^(?: (?: grand | sub | net | gross | monthly | running ) [\s-]* )? (?: totals? | cyfanswm )
-        (?: \W*$ | \W+ (?: payments? | paid | expenditure | spend | spent | receipts | income | cash | for | of | to
-                         | this | all | cheques | amount | value | costs? | due | payable | net | gross | \d+ )\b )
-    | \b (?: sub[\s-]? )? totals? \W*$                                          # "Staff costs total"
-    | ^balances? (?: \W*$ | \W+ (?: at | as | on | in | per | [bc] \W? f (?:wd)? | \d+ )\b )   # not "Balance of fee"
-    | \b(?: opening | closing | bank | cash | account | cashbook ) \s+ balances?\b
-    | \b(?: brought | carried ) \s+ (?: forward | fwd | down )\b | ^[bc]/f(?:wd)?\b"""
 )
 _WITH_VAT = regex.compile(r"(?i)\b(?:inc|ex|of)\w*\W*vat\b")
 _PENCE = regex.compile(r"\d\.\d\d(?!\d)")
@@ -106,39 +95,53 @@ def read_money(
     grid = _MoneyColumns(headers, rows, captions, context)
     paid_column = grid.paid_column()
     summed_column = paid_column if paid_column is not None else grid.last_money_column()
-    outgoing = True
+    subject = grid.subject
+    above: list[float] = []
     since_total: list[float] = []
-    for row in rows:
+    follows_amount = False
+    for index, row in enumerate(rows, 1):
         amounts = [read_amount(text, unit) for text, unit in zip(row, grid.units, strict=False)]
         labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
-        if len(labels) == 1 and not any(amounts) and len(labels[0].split()) <= 3:  # a heading such as "Receipts"
-            outgoing = _lists_payments(labels, unknown=outgoing)
+        subject = heading_subject(row) or subject
         summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
         pounds = summed.pounds if summed else None
-        total = _is_total(labels, pounds, since_total)
+        total = any(is_total_label(label) or is_balance_label(label) for label in labels)
+        if pounds is not None and not total:
+            unlabelled = not labels and all(amount.unit for amount in amounts if amount)
+            if not labels or "total" in " ".join(labels).casefold():  # "Total Gas Ltd" is a payee, unless the sum fits
+                total = is_sum_of_last(pounds, above)
+            if unlabelled and follows_amount and paid_column is not None and grid.has_labels and since_total:
+                total |= pounds >= (max(since_total) if index == len(rows) else sum(since_total))  # it may be wrong
         if total:
             since_total.clear()
         elif pounds is not None:
+            above.append(pounds)
             since_total.append(pounds)
-        paid = outgoing and not total and pounds is not None
+        follows_amount = pounds is not None
+        paid = subject == "payments" and not total and pounds is not None and not is_receipt_label(" ".join(labels))
         yield [MoneyCell(amount, total, paid and column == paid_column) for column, amount in enumerate(amounts)]
 
 
-def _is_total(labels: Sequence[str], pounds: float | None, above: Sequence[float]) -> bool:
-    """Whether a row is a total, by its label or by arithmetic. "Total Gas Ltd" is a payee, unless the sum fits."""
-    if any(map(_TOTAL_LABEL.search, labels)):
-        return True
-    if pounds is None or len(above) < MIN_SUMMED_ROWS or (labels and "total" not in " ".join(labels).casefold()):
-        return False
-    return abs(sum(above) - pounds) < PENNY
+def heading_subject(row: Sequence[str]) -> Subject | None:
+    """The subject of the rows below, if a row is a heading such as "Receipts"."""
+    texts = [text for text in row if text]
+    is_heading = len(texts) == 1 and texts[0] == row[0] and len(texts[0].split()) <= MAX_HEADING_WORDS
+    return subject_of(texts[0]) if is_heading and not is_total_label(texts[0]) else None
 
 
-def _lists_payments(texts: Sequence[str | None], *, unknown: bool) -> bool:
-    """Whether the first text that mentions a kind of money mentions only payments, not receipts or balances."""
-    for text in filter(None, texts):
-        if directions := {found.lastgroup for found in _DIRECTION.finditer(text)}:
-            return directions == {"out"}
-    return unknown
+def names_payees(headers: Sequence[str]) -> bool:
+    """Whether a table has a column for the payee, the cheque or the invoice."""
+    return any(map(_PAYEE_HEADER.search, headers))
+
+
+def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Sequence[str | None]) -> Subject | None:
+    """What a table lists, according to its headers and the nearest text that says so."""
+    if any(header.casefold().rstrip("s £()") == "payment" for header in headers):
+        return "payments"
+    if own := next(filter(None, map(subject_of, captions)), None):
+        return own
+    around = next(filter(None, map(subject_of, context)), None)
+    return "payments" if around in (None, "balances") and names_payees(headers) else around
 
 
 class _MoneyColumns:
@@ -157,9 +160,9 @@ class _MoneyColumns:
             [row[column] for row in rows if column < len(row) and read_amount(row[column])] for column in range(width)
         ]
         self._captions = captions
-        names_payees = any(map(_PAYEE_HEADER.search, headers))
-        has_ledger_column = any(header.casefold().rstrip("s £()") == "payment" for header in headers)
-        self._payments = has_ledger_column or _lists_payments([*captions, *context], unknown=names_payees)
+        self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
+        self.subject = _subject(headers, captions, context)
+        self._payments = self.subject == "payments" or any(heading_subject(row) == "payments" for row in rows)
         self.units = [self._unit(column) for column in range(width)]
         unnamed = [column for column in range(width) if self._numbers[column] and not self._is_identifier(column)]
         if self._payments and unnamed and self.last_money_column() is None:
@@ -175,13 +178,18 @@ class _MoneyColumns:
         if not self._payments or not columns:
             return None
         named = (column for pattern in _PAID_HEADERS for column in reversed(columns) if pattern.search(headers[column]))
-        return next(named, max(reversed(columns), key=lambda column: len(self._numbers[column])))
+        return next(named, max(reversed(columns), key=self._size))
+
+    def _size(self, column: int) -> tuple[int, float]:
+        """How many numbers a column has, and how large they are."""
+        amounts = filter(None, map(read_amount, self._numbers[column]))
+        return len(self._numbers[column]), sum(abs(amount.number) for amount in amounts)
 
     def _money_columns(self) -> list[int]:
         return [column for column, unit in enumerate(self.units) if unit in SCALE and self._numbers[column]]
 
     def _unit(self, column: int) -> Unit | None:
-        header, numbers = self._headers[column], self._numbers[column]
+        header = self._headers[column]
         if printed := unit_of(header):
             return printed
         if self._is_identifier(column):
@@ -191,10 +199,14 @@ class _MoneyColumns:
             return table_unit or "£"
         if self._payments:  # whole numbers under no header are cheque or invoice numbers
             return table_unit or "£" if self._looks_like_money(column) else None
-        return table_unit or ("£" if numbers and 2 * sum("£" in text for text in numbers) > len(numbers) else None)
+        return table_unit or ("£" if self._has_pound_signs(column) else None)
 
     def _is_identifier(self, column: int) -> bool:
-        return _IDENTIFIER_HEADER.search(self._headers[column]) is not None
+        """Whether a column holds cheque numbers or the like. Pound signs outrank a header, which may be misplaced."""
+        return _IDENTIFIER_HEADER.search(self._headers[column]) is not None and not self._has_pound_signs(column)
+
+    def _has_pound_signs(self, column: int) -> bool:
+        return 2 * sum("£" in text for text in self._numbers[column]) > len(self._numbers[column])
 
     def _looks_like_money(self, column: int) -> bool:
         return any("£" in text or _PENCE.search(text) for text in self._numbers[column])

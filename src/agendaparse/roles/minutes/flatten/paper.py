@@ -36,6 +36,7 @@ from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
 from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import ignore_reference_style
+from agendaparse.roles.minutes.payments import is_table_of_amounts, mark_payment_lines
 from agendaparse.roles.outlines import BlockStyle, body_style
 from agendaparse.roles.repair import join_wrapped_numbers, join_wrapped_titles, with_number
 
@@ -59,6 +60,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     return_serial_numbers(blocks)
     number_titles(blocks)
     mark_listed_items(blocks)
+    mark_payment_lines(blocks)
     return blocks
 
 
@@ -78,7 +80,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned"
+        borderless = not item.ruled and item.method != "aligned" and not is_table_of_amounts(item)
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):

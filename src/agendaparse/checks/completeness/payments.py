@@ -1,0 +1,145 @@
+"""Checks that the payments in tables are all the payments that are printed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.completeness.printed import Blocks
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.tables.money_columns import heading_subject, read_money
+from agendaparse.grammar.tables.payments import (
+    PENNY,
+    has_money,
+    introduces_list,
+    is_balance_label,
+    is_receipt_label,
+    is_sentence,
+    is_sum_of_last,
+    money_in,
+    read_entries,
+    sentence_on_money,
+    split_heading,
+    subject_of,
+)
+from agendaparse.models import Diagnostic, Minutes, SectionBlock, Table
+
+MAX_HEADING_WORDS = 10
+MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer applies
+
+_PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
+_BANK = regex.compile(r"(?i)\b(?:balances?|bank|account)\b")
+
+
+def check_payments(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report totals that differ from their rows, and amounts under a heading about payments that are in no table."""
+    tables = [(table, item.title) for item in minutes.items for table in item.tables]
+    yield from check_totals(tables)
+    titles = {item.title for item in minutes.items}
+    if listed := list(_under_payment_headings(blocks, titles)):
+        yield from _check_unclaimed(listed, tables)
+
+
+def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnostic]:
+    """Compare each total in a list of payments with the payments above it, which may start in an earlier table.
+
+    Args:
+        tables: The tables of a paper, each with the title of its item or report.
+    """
+    paid: list[float] = []
+    for table, title in tables:
+        if not any(has_money(cell) for row in table.rows for cell in row):
+            continue
+        money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
+        start = len(paid)
+        for row, cells in zip(table.rows, money, strict=True):
+            paid += [cell.amount.number for cell in cells if cell.payment and cell.amount]
+            totals = [cell.amount.number for cell in cells if cell.total and cell.amount and cell.amount.unit]
+            found = sum(paid[start:])
+            is_own = len(paid) > start and not any(
+                is_balance_label(one) or subject_of(one) == "receipts" for one in row
+            )
+            if totals and is_own and not any(abs(one - found) < PENNY or is_sum_of_last(one, paid) for one in totals):
+                name = quoted(table.title or title or "a table")
+                message = (
+                    f"The payments in {name} add up to £{found:,.2f}, but the printed total is £{max(totals):,.2f}."
+                )
+                counts = {"rows": len(paid) - start}
+                yield Diagnostic(code="payments-total-mismatch", message=message, where=table.where, counts=counts)
+            if totals or heading_subject(row) not in (None, "payments"):
+                start = len(paid)
+
+
+def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
+    """Yield each sentence, line or row with an amount that follows a heading about payments."""
+    if not any(block.table is not None or has_money(block.text) for block in blocks):
+        return
+    remaining = 0  # words without an amount that the heading still covers
+    for block in blocks:
+        is_numbered = any(map(str.isalnum, block.label or ""))
+        if block.text in titles or (is_numbered and not read_entries(block.text)):
+            remaining = 0
+        for text, is_row in _texts(block):
+            subject = subject_of(text)
+            if subject and not is_row and (introduces_list(sentence_on_money(text)) or _is_heading(text)):
+                remaining = MAX_WORDS_WITHOUT_AMOUNT if subject == "payments" else 0
+            elif not has_money(text):
+                remaining -= text.count(" ") + 1
+            if remaining > 0 and has_money(text):
+                labels = [label for entry in read_entries(text) for label in entry.before]
+                remaining = 0 if any(map(is_balance_label, labels)) else MAX_WORDS_WITHOUT_AMOUNT
+                if remaining and subject in (None, "payments") and (is_row or _is_about_paying(text)):
+                    yield block, text
+
+
+def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
+    """The rows or the sentences of a block, each with whether it is a row with an amount."""
+    if block.table is not None:
+        rows = [block.table.title or "", *("\t".join(filter(None, row)) for row in block.table.rows)]
+        return [(row, has_money(row)) for row in rows]
+    if not has_money(block.text):
+        return [(block.text, False)]
+    heading, rest = split_heading(block.text, in_list=False)
+    parts = [(rest, True)] if read_entries(rest) else [(one, False) for _, one in sentences(rest)]
+    return [(heading, False), *parts]
+
+
+def _is_heading(text: str) -> bool:
+    return text.count(" ") < MAX_HEADING_WORDS and not has_money(text) and not is_sentence(text)
+
+
+def _is_about_paying(sentence: str) -> bool:
+    return _PAYING.search(sentence) is not None and _BANK.search(sentence) is None
+
+
+def _check_unclaimed(
+    listed: Sequence[tuple[SectionBlock, str]], tables: Sequence[tuple[Table, str | None]]
+) -> Iterator[Diagnostic]:
+    """Report the texts none of whose amounts is a payment, a total or the sum of a list."""
+    claimed: set[float] = set()
+    paid: list[float] = []
+    ends: list[int] = []  # of each table, in `paid`
+    for table, title in tables:
+        for row in read_money(table.columns, table.rows, (table.title, table.notes), (title,)):
+            claimed.update(abs(cell.amount.number) for cell in row if cell.amount and (cell.payment or cell.total))
+            paid += [cell.amount.number for cell in row if cell.amount and cell.payment]
+        ends.append(len(paid))
+    missed = [(block, text) for block, text in listed if not _is_claimed(text, claimed, paid, ends)]
+    if missed:
+        block, text = missed[0]
+        more = f" and {len(missed) - 1} more" if len(missed) > 1 else ""
+        message = f"Amounts under a heading about payments are in no list of payments: {quoted(text)}{more}."
+        yield Diagnostic(code="payments-unclaimed", message=message, where=block.where, counts={"lines": len(missed)})
+
+
+def _is_claimed(text: str, claimed: set[float], paid: Sequence[float], ends: Sequence[int]) -> bool:
+    """Whether each entry of a line, or a sentence as a whole, has an amount that is accounted for."""
+    entries = [" ".join((*one.before, *one.amounts, *one.after)) for one in read_entries(text)]
+    for part in entries if len(entries) > 1 else [text]:
+        amounts = [abs(one) for one in money_in(part) if one]
+        if not amounts or not claimed.isdisjoint(amounts) or is_receipt_label(part):
+            continue
+        if not any(is_sum_of_last(max(amounts), paid[:end]) for end in ends):
+            return False
+    return True

@@ -1,0 +1,306 @@
+"""The wording of lists of payments: their headings, their totals, and the amounts in a line of text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import accumulate, pairwise
+from typing import Literal, NamedTuple, cast
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.sentences import sentences
+
+Subject = Literal["payments", "receipts", "balances", "other"]
+"""What the amounts under a heading are. "other" is for budgets, quotations, and receipts mixed with payments."""
+
+PENNY = 0.005  # pounds by which a total may differ from the sum of its rows
+MAX_ROW_WORDS = 30  # running text has more
+MAX_ROW_AMOUNTS = 6
+MAX_LIST_ROWS = 500  # rows that one total can cover
+
+_SUBJECT = regex.compile(
+    r"""(?ix) \b(?:
+      (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
+    | (?P<receipts> (?: payments? | cheques? | paid | money | monies ) \s+ (?: (?: was | were | ha[sv]e?\s+been ) \s+ )?
+                    (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
+                  | receipts | income | derbyniadau )
+    | (?P<other> budgets? | quotes | quotations | tenders | estimates | unpresented | uncleared
+               | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
+    | (?P<balances> balances? | reconciliations? | reserves )
+    | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
+                  | outgoings | (?: schedule | list | following ) \s+ (?: of\s+ )? (?: expenditure | accounts )
+                  | (?: spend\w* | expenditure ) \s+ (?: over | since | approved | authorised )
+                  | (?: approve | authorise ) \s+ expenditure | accounts \s+ for \s+ (?: approval | authorisation )
+                  | invoice \s+ received | ^expenditure (?= \W*$ ) | taliadau | talu )
+    | (?P<received> received )
+    )(?!\w)"""
+)
+_POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below)\b")
+_POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills)\b")
+_FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
+_PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
+_RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^receipts?\s*(?:[:–-]|$)")
+_TOTAL = regex.compile(
+    r"""(?ix)
+      ^(?: (?: grand | sub | net | gross | monthly | running ) [\s-]* )? (?: totals? | cyfanswm )
+        (?: \W*$ | \W+ (?: payments? | paid | expenditure | spend | spent | receipts | income | cash | for | of | to
+                         | this | all | cheques | amount | value | costs? | due | payable | net | gross | \d+ )\b )
+    | \b (?: sub[\s-]? )? totals? \W*$                                          # "Staff costs total"
+    """
+)
+_BALANCE = regex.compile(
+    r"""(?ix)
+      ^balances? (?: \W*$ | \W+ (?: at | as | on | in | per | after | [bc] \W? f (?:wd)? | \d+ )\b )  # not "of"
+    | \b(?: opening | closing | bank | cash | account | cashbook | current ) \s+ balances?\b
+    | \b(?: brought | carried ) \s+ (?: forward | fwd | down )\b | ^[bc]/f(?:wd)?\b
+    | \b(?: current | deposit | savings | reserve | business | community | premium | treasurer\W?s? ) \s+
+        (?: account | a/c ) \W* (?: \w+ \W* )?$ | \bas \s+ at \s+ \d
+    | ^(?: less \W+ )? payments \W*$                                            # a line of a bank reconciliation
+    """
+)
+_POUND_OR_PENCE = regex.compile(r"£|\.\d\d")
+_POUNDS = r"(?: \d{1,3} (?: ,\d{3} ){1,3} | \d{1,9} )"
+_MONEY = regex.compile(
+    rf"""(?x)
+    (?: (?<= ^ | \t ) [-−] )?
+    (?: £ \ ? -? {_POUNDS} (?: \ ?\.\ ?\d\d(?!\d) | \.\d (?: \ \d (?= \t | $ ) )? )?     # "£50", "£ 1,250.00"
+      | (?<! [\w.,/:$€£] | [$€]\ | \bat\  ) {_POUNDS} \.\d\d                             # "50.00", but not a time
+        (?! \ ? (?i: [ap]\.?m | hours | hrs | miles )\b )
+      | (?<= \t ) {_POUNDS} \.\d (?= \t | $ ) )                                         # "50.5" from a spreadsheet
+    (?! [\d%] | [.,/]\d | \ ? (?i: k | m | bn | million )\b )
+    (?: \ ? (?: CR | Cr | cr )\b )?"""
+)
+_BRACKETS = regex.compile(r"\([^()]{0,200}\)")
+_WITHIN_ROW = regex.compile(  # between the amounts of one payment: "£50.00 plus VAT £10.00 = £60.00"
+    r"(?i)(?:[^\p{L};]|\b(?:vat|nett?|gross|total|plus|less|inc|incl|includ\w+|of|which|nil|n/a|x|each)\b)*+"
+)
+_ADDED = regex.compile(r"(?i)\+|\bplus\b")
+_END_OF_ROW = regex.compile(r"[^;]*;|\s*(?:\([^()]*\))?[,.]?")  # after its amount, in a list that is run in
+_VERB = regex.compile(
+    r"""\b(?: was | were | is | are | has | have | had | will | would | should | could | stands? | stood | totall\w+
+            | it | [Pp]roposed | reported | asked | suggested | amount(?:s|ed|ing)\ to | sum\ of )\b
+      | \b(?: for | of | paying ) \ £ \ ? [\d,.]{1,15} \ \p{Ll}           # "a cheque for £50 to the bank"
+    """,
+    regex.VERBOSE,
+)
+_HEADING_END = regex.compile(r"(?r):[-–]?|(?<=^(?i:payments|receipts|income|expenditure))(?:\t|\ [-–])")
+_BREAK = regex.compile(r"(?r)\t|\ [-–]\ |(?<=\p{Ll}{4})[.;]\ ")
+_END_OF_CLAUSE = regex.compile(r"[\t.,;:–-]|$")
+_LEADER = regex.compile(r"[.…_]{3,}")
+_WORD = regex.compile(r"\p{L}")
+_PUNCTUATION = " -–—:;,=…"
+
+
+class Entry(NamedTuple):
+    """A line of a list of amounts.
+
+    Attributes:
+        before: The cells before its amounts.
+        amounts: Its amounts as printed, such as net, VAT and gross.
+        after: The cells after them.
+    """
+
+    before: tuple[str, ...]
+    amounts: tuple[str, ...] = ()
+    after: tuple[str, ...] = ()
+
+    @property
+    def paid(self) -> int:
+        """The index of the amount that was paid, which is the largest."""
+        return max(reversed(range(len(self.amounts))), key=lambda at: abs(pounds_of(self.amounts[at])), default=0)
+
+    @property
+    def pounds(self) -> float:
+        """The amount that was paid."""
+        return pounds_of(self.amounts[self.paid]) if self.amounts else 0.0
+
+
+def subject_of(text: str | None) -> Subject | None:
+    """What a heading or a paragraph says that the amounts under it are; None if it does not say."""
+    sentence = sentence_on_money(text or "")
+    following = _FOLLOWING.search(sentence)
+    found = (following and _subjects(sentence[following.start() :])) or _subjects(sentence)
+    if "other" in found or {"payments", "receipts"} <= set(found):
+        return "other"
+    return cast("Subject", next((one for one in found if one != "received"), "receipts" if found else None))
+
+
+def sentence_on_money(text: str) -> str:
+    """The last sentence of a text that mentions a kind of money; empty if none does."""
+    found = [one for _, one in sentences(text) if _subjects(one)] if _SUBJECT.search(text) else []
+    return found[-1] if found else ""
+
+
+def _subjects(text: str) -> list[str | None]:
+    return [match.lastgroup for match in _SUBJECT.finditer(text) if match.lastgroup != "ignored"]
+
+
+def introduces_list(text: str) -> bool:
+    """Whether a text refers to what is printed below it."""
+    return text.rstrip(" -–").endswith((":", ";")) or _POINTS_DOWN.search(text) is not None
+
+
+def reference_to_list_above(text: str) -> str:
+    """The words by which a text calls the list above it payments; empty if it has none."""
+    return match[0] if (match := _POINTS_UP.search(text)) else ""
+
+
+def is_sentence(text: str) -> bool:
+    """Whether a text is running text, and not a heading or a line of a list. Words in brackets do not count."""
+    return _VERB.search(_BRACKETS.sub("", text)) is not None
+
+
+def is_total_label(text: str) -> bool:
+    """Whether the words of a row call it a total. "Total Gas Ltd" is a payee."""
+    return _TOTAL.search(text) is not None
+
+
+def is_balance_label(text: str) -> bool:
+    """Whether the words of a row call it a balance."""
+    return _BALANCE.search(text) is not None
+
+
+def is_receipt_label(text: str) -> bool:
+    """Whether the words of a row say that the money came in. An invoice that was received is paid."""
+    return _RECEIPT.search(text) is not None and _PAYMENT_OR_INVOICE.search(text) is None
+
+
+def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
+    """Whether an amount is the sum of the last two or more of some amounts."""
+    sums = list(accumulate(reversed(amounts[-MAX_LIST_ROWS:])))
+    return any(abs(one - total) < PENNY for one in sums[1:])
+
+
+def has_money(text: str) -> bool:
+    """Whether a text has an amount with a pound sign or with pence."""
+    return _POUND_OR_PENCE.search(text) is not None and _MONEY.search(text) is not None
+
+
+def money_in(text: str) -> list[float]:
+    """The amounts in a text, in pounds."""
+    return [pounds_of(match[0]) for match in _MONEY.finditer(text)]
+
+
+def pounds_of(text: str) -> float:
+    """The value of a printed amount."""
+    amount = read_amount(text)
+    return amount.number if amount else 0.0
+
+
+def split_heading(line: str, *, in_list: bool) -> tuple[str, str]:
+    """Split a line into a heading about money, which may be empty, and the list that is run in after it.
+
+    Within a list only a colon ends a heading, because dashes and tabs separate the cells of its rows.
+    """
+    first = _MONEY.search(line)
+    if first is None:
+        return "", line
+    for pattern in (_HEADING_END,) if in_list else (_HEADING_END, _BREAK):
+        if end := pattern.search(line, 0, first.start()):
+            heading, rest = line[: end.start()], line[end.end() :].strip()
+            if subject_of(heading) and _WORD.search(rest) and not is_total_label(heading):
+                return f"{heading}:", rest
+    return "", line
+
+
+def read_entries(line: str) -> list[Entry]:
+    """Read a line, with tabs between any cells, as one or more entries; none if it is prose or has no amount.
+
+    Amounts in brackets, and in the text of a line that has a cell of its own for the amount, only describe the entry.
+    """
+    if not _POUND_OR_PENCE.search(line):
+        return []
+    masked = _BRACKETS.sub(lambda match: " " * len(match[0]), line)
+    groups = _groups(line, list(_MONEY.finditer(masked)) or list(_MONEY.finditer(line))[:1])
+    in_cells = [group for group in groups if "\t" in line and any(_is_cell(line, one) for one in group)]
+    if not groups:
+        return []
+    groups = in_cells or _without_parts(line, groups)
+    amount_first = not _WORD.search(line, 0, groups[0][0].start())
+    cuts = [
+        after[0].start() if amount_first else _row_end(line, before[-1].end(), after[0].start())
+        for before, after in pairwise(groups)
+    ]
+    parts = list(zip(groups, pairwise([0, *cuts, len(line)]), strict=True))
+    rows = [(group, span) for group, span in parts if in_cells or not _is_in_sentence(line, group, *span)]
+    return [_entry(line, group, *span) for group, span in rows] if 2 * len(rows) > len(parts) else []
+
+
+def _is_in_sentence(line: str, group: _Group, start: int, end: int) -> bool:
+    """Whether some amounts are part of running text. A remark that follows them after punctuation does not count."""
+    clause = _END_OF_CLAUSE.search(line, group[-1].end(), end)
+    text = line[start : clause.start() if clause else end]
+    return is_sentence(text) or _BRACKETS.sub("", text).count(" ") >= MAX_ROW_WORDS
+
+
+_Group = list["regex.Match[str]"]
+
+
+def _groups(line: str, found: Iterable[regex.Match[str]]) -> list[_Group]:
+    """Group the amounts by payment. An amount that is added to another is a payment too, unless the sum is printed."""
+    groups: list[_Group] = []
+    for match in found:
+        if groups and _is_same_payment(line, groups[-1], match):
+            groups[-1].append(match)
+        else:
+            groups.append([match])
+    return [
+        part
+        for group in groups
+        for part in (
+            [group[:1], group[1:]]
+            if len(group) == 2 and _ADDED.search(line, group[0].end(), group[1].start()) and _is_smaller(*group)
+            else [group]
+        )
+    ]
+
+
+def _is_same_payment(line: str, group: _Group, match: regex.Match[str]) -> bool:
+    """Whether an amount belongs with those before it. Net, VAT and gross are complete, and a total must add up."""
+    between = _WITHIN_ROW.fullmatch(line, group[-1].end(), match.start())
+    if between is None or len(group) >= MAX_ROW_AMOUNTS:
+        return False
+    values = [pounds_of(one[0]) for one in group]
+    if is_sum_of_last(values[-1], values[:-1]):
+        return False
+    return "total" not in between[0].casefold() or is_sum_of_last(pounds_of(match[0]), values)
+
+
+def _is_smaller(first: regex.Match[str], second: regex.Match[str]) -> bool:
+    return pounds_of(second[0]) < pounds_of(first[0])
+
+
+def _without_parts(line: str, groups: list[_Group]) -> list[_Group]:
+    """Keep only the sum, if a line gives one payment and its parts: "Clerk £320.00, salary £300.00, travel £20.00"."""
+    amounts = [one for group in groups for one in group]
+    if len(groups) < 2 or len(amounts) < 3 or ";" in line:
+        return groups
+    values = [pounds_of(one[0]) for one in amounts]
+    at = next((at for at in (0, -1) if abs(sum(values) - 2 * values[at]) < PENNY), None)
+    return groups if at is None else [[amounts[at]]]
+
+
+def _is_cell(line: str, match: regex.Match[str]) -> bool:
+    return line[match.start() - 1 : match.start()] in "\t" and line[match.end() : match.end() + 1] in "\t"
+
+
+def _row_end(line: str, start: int, end: int) -> int:
+    match = _END_OF_ROW.match(line, start, end)
+    return match.end() if match else start
+
+
+def _entry(line: str, group: _Group, start: int, end: int) -> Entry:
+    """The entry in part of a line. If words come between its amounts, only the one that was paid is set apart."""
+    if any(_WORD.search(line, one.end(), other.start()) for one, other in pairwise(group)):
+        group = [max(reversed(group), key=lambda one: abs(pounds_of(one[0])))]
+    before, after = line[start : group[0].start()], line[group[-1].end() : end]
+    if before.endswith("(") and after.startswith(")"):
+        if before.endswith("\t("):  # a credit, as in accounts
+            return Entry(_cells(before[:-1]), (f"({group[0][0]})",), _cells(after[1:]))
+        before, after = before[:-1], after[1:]
+    return Entry(_cells(before), tuple(one[0] for one in group), _cells(after.removeprefix("p ")))
+
+
+def _cells(text: str) -> tuple[str, ...]:
+    cells = (cell.strip(_PUNCTUATION) for cell in _LEADER.sub("\t", text).split("\t"))
+    return tuple(cell for cell in cells if any(map(str.isalnum, cell)))
