@@ -108,6 +108,12 @@ ENTRIES = (
         "Nothing. If they are item numbers, report the page as a bug.",
     ),
     CatalogueEntry(
+        "margin-comments-removed",
+        "info",
+        "A page has a reviewer's comments or tracked changes in its margin. They were left out of the text.",
+        "Read them in the message. They may dispute what the paper says, so look for a final version of it.",
+    ),
+    CatalogueEntry(
         "picture-not-read",
         "warning",
         "A page has an image that appears to contain a table or text. Its words are not in the result.",

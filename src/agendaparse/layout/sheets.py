@@ -19,6 +19,7 @@ from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables import GridCache
 from agendaparse.layout.tolerances import ALIGNED_PT, FOOTER_SHARE, HEADER_SHARE, MIN_GUTTER_PT
+from agendaparse.layout.wording import Wording
 
 MIN_PROSE_LINES = 5  # in each half
 MIN_PROSE_SPACES = 7  # in a line
@@ -46,7 +47,7 @@ def find_halves(document: Document) -> dict[int, list[Page]]:
 
 
 def take_furniture_from_halves(
-    pages: Sequence[Page], halves: Mapping[int, list[Page]], traits: SourceTraits
+    pages: Sequence[Page], halves: Mapping[int, list[Page]], traits: SourceTraits, wording: Wording
 ) -> list[Furniture]:
     """Remove and return the furniture of a document, counting each half as a page.
 
@@ -54,7 +55,7 @@ def take_furniture_from_halves(
     """
     parts = [part for page in pages for part in halves.get(page.number, [page])]
     counted = [replace(part, number=number) for number, part in enumerate(parts, pages[0].number)]
-    by_number = take_furniture(counted, traits, GridCache())
+    by_number = take_furniture(counted, traits, GridCache(), wording)
     found: list[Furniture] = []
     for part, copy in zip(parts, counted, strict=True):
         part.runs = copy.runs

@@ -25,7 +25,9 @@ from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.pages import lay_out_conversion
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
+from agendaparse.layout.furniture.comments import remove_comments
 from agendaparse.layout.furniture.line_numbers import remove_line_numbers
+from agendaparse.layout.furniture.running_heads import take_repeated_openings
 from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
@@ -52,15 +54,18 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
         layout.notes += _report_halves(sorted(halves))
         layout.pages = _lay_out_pages(document, halves, wording)
         if document.paged:
+            take_repeated_openings(layout.pages)
             return layout
         # Plain text without form feeds has its furniture between the lines, like Markdown.
         document.items = [_without_position(item) for page in layout.pages for item in page.items]
     layout.pages = lay_out_conversion(document, wording)
+    if document.paged:
+        take_repeated_openings(layout.pages)
     return layout
 
 
 def _prepare(document: Document) -> list[Notice]:
-    """Drop hidden text and line numbers, attach underlines and links to runs, and report unreadable pages."""
+    """Drop hidden text, comments and line numbers, attach underlines and links to runs, and report unreadable pages."""
     notes: list[Notice] = []
     for page in document.pages:
         if page.problem:
@@ -68,6 +73,7 @@ def _prepare(document: Document) -> list[Notice]:
         visible = [run for run in page.runs if not run.hidden]
         if len(visible) > len(page.stamps):  # otherwise the hidden text is the text layer of a scan
             page.runs = visible
+        notes += remove_comments(page)
         decorate(page)
         _attach_links(page)
     notes += _report_textless(document.pages)
@@ -78,7 +84,7 @@ def _prepare(document: Document) -> list[Notice]:
 
 def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: Wording) -> list[PageLayout]:
     grids = GridCache()
-    furniture = _furniture(document, halves, grids)
+    furniture = _furniture(document, halves, grids, wording)
     tagged = read_structure_tree(document, grids)
     pages: list[PageLayout] = []
     open_columns = 0  # of a table in plain text that reaches the bottom of the page before
@@ -103,14 +109,16 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
     return pages
 
 
-def _furniture(document: Document, halves: dict[int, list[Page]], grids: GridCache) -> dict[int, list[Furniture]]:
+def _furniture(
+    document: Document, halves: dict[int, list[Page]], grids: GridCache, wording: Wording
+) -> dict[int, list[Furniture]]:
     """The furniture of each page. A source without pages has no margins, so `lay_out_conversion` finds it there."""
     found = document.furniture or []
     if document.paged and document.furniture is None:
         traits = SourceTraits(document.drawn, document.measured, ids_exclude_furniture(document))
         if not halves:
-            return take_furniture(document.pages, traits, grids)
-        found = take_furniture_from_halves(document.pages, halves, traits)
+            return take_furniture(document.pages, traits, grids, wording)
+        found = take_furniture_from_halves(document.pages, halves, traits, wording)
     by_page: dict[int, list[Furniture]] = defaultdict(list)
     for furniture in found:
         by_page[furniture.page].append(furniture)

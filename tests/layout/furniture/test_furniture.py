@@ -7,7 +7,20 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Box, Furniture, FurnitureKind, Page, PageLayout, Run, Shape
-from tests.layout.build import BODY, blocks, every_block, layout_pages, page, rule, run, texts, vertical_rule, wrapped
+from agendaparse.pipeline.layout import lay_out_pack
+from tests.layout.build import (
+    BODY,
+    blocks,
+    document,
+    every_block,
+    layout_pages,
+    page,
+    rule,
+    run,
+    texts,
+    vertical_rule,
+    wrapped,
+)
 
 
 def body(number: int = 1) -> list[Run]:
@@ -358,3 +371,29 @@ def test_a_sentence_that_ends_the_text_of_several_pages_is_no_foot(foot, text_en
         for name, y in zip(("Ash", "Elm", "Oak", "Yew"), text_ends, strict=True)
     ]
     assert [foot.text in texts(layout) for layout in pages(*contents)] == [is_text] * 4
+
+
+@pytest.mark.parametrize(
+    ("first_line", "is_head"),
+    [("would be felled in the spring.", True), ("4. Allotments", True), ("Subject: Allotments", False)],
+)
+def test_an_issuer_and_a_date_on_one_page_of_a_pack(first_line: str, is_head: bool) -> None:
+    second = page([run("CABINET - 22.4.32", y=70), run(first_line, y=100)], number=2)
+    layout = lay_out_pack(document(page(body(1)), second, page(body(3), number=3))).pages[1]
+    assert [one.text for one in layout.furniture] == ["CABINET - 22.4.32"] * is_head
+
+
+@pytest.mark.parametrize(
+    ("opening", "numbers", "is_head"),
+    [
+        ("SERVING THE PEOPLE OF THE VALLEY", "12", True),
+        ("SERVING THE PEOPLE OF THE VALLEY", "", False),  # they may be two papers
+        ("PASSED", "12", False),
+        ("There were no declarations.", "12", False),
+    ],
+)
+def test_a_letterhead_below_the_margin(opening: str, numbers: str, is_head: bool) -> None:
+    first, second = pages(*([run(opening, y=130), *(run(n, 290, 800) for n in numbers[at : at + 1])] for at in (0, 1)))
+    assert texts(first)[0] == opening
+    assert [one.text for one in furniture_of(second, "running_head")] == [opening] * is_head
+    assert (opening in texts(second)) != is_head

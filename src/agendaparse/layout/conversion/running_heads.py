@@ -12,11 +12,11 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import fold
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
+from agendaparse.layout.furniture.single_heads import is_issuer_and_date
 from agendaparse.layout.wording import Wording
 
 MAX_WORDS = 16
@@ -26,7 +26,6 @@ MIN_SENTENCE_CHARS = 31  # of a block that may be an interrupted sentence
 
 _FINAL_NUMBER = regex.compile(r"(?<!\d)\d++\s*$")
 _ADDRESS = regex.compile(r"[^\s@]++@[^\s@]+\.[^\s@]+|(?:https?://|www\.)\S+")
-_FINAL_DATE = regex.compile(r"\s*[-–—,]?\s*\d{1,2}([./-])\d{1,2}\1\d{2,4}$")  # " - 22.4.32"
 
 
 class _Neighbour(NamedTuple):
@@ -59,7 +58,7 @@ def _heads_among(copies: Mapping[int, Block], found: FoundFurniture, wording: Wo
     first, block = next(iter(copies.items()))
     text = block.text
     if len(copies) == 1:
-        is_head = _is_issuer_and_date(text, wording) and (_interrupts(found, first) or _starts_page(found, first))
+        is_head = is_issuer_and_date(text, wording) and (_interrupts(found, first) or _starts_page(found, first))
         return [first] if is_head else []
     if len(copies) >= MIN_COPIES and _ADDRESS.fullmatch(text):  # a contact address on every page
         return list(copies)
@@ -70,17 +69,6 @@ def _heads_among(copies: Mapping[int, Block], found: FoundFurniture, wording: Wo
     if len(proven) >= MIN_COPIES or (proven and (any(map(str.isdecimal, text)) or wording.mentions_issuer(text))):
         return [index for index in copies if index in proven or index != first]
     return []
-
-
-def _is_issuer_and_date(text: str, wording: Wording) -> bool:
-    """Whether a text is like "CABINET - 22.4.32"."""
-    if not any(map(str.isdecimal, text)):
-        return False
-    date = _FINAL_DATE.search(text)
-    spans = [date.span()] if date else [(one.start, one.end) for one in find_dates(text)]
-    if len(spans) != 1 or spans[0][1] < len(text.rstrip()):
-        return False
-    return wording.is_issuer_before_date(text[: spans[0][0]].rstrip(" -–—,"))
 
 
 def _starts_title(found: FoundFurniture, index: int, block: Block) -> bool:

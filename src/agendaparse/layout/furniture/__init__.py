@@ -14,17 +14,21 @@ from agendaparse.layout.furniture.strips import MarginStrip, SourceTraits, strip
 from agendaparse.layout.furniture.tabs import paper_heads, take_tabs
 from agendaparse.layout.furniture.watermarks import take_watermarks
 from agendaparse.layout.tables import GridCache
+from agendaparse.layout.wording import Wording
 
 MAX_BLANK_NOTICE_RUNS = 12
 
 
-def take_furniture(pages: Sequence[Page], traits: SourceTraits, grids: GridCache) -> dict[int, list[Furniture]]:
+def take_furniture(
+    pages: Sequence[Page], traits: SourceTraits, grids: GridCache, wording: Wording
+) -> dict[int, list[Furniture]]:
     """Remove the furniture from the runs of each page, and return it by PDF page.
 
     Args:
         pages: All pages of the document.
         traits: What the source shows about its pages.
         grids: The cache of each page's ruled grids, shared with later steps.
+        wording: Recognises the name of an issuer in a running head.
     """
     found = _Collected()
     for page in pages:
@@ -43,7 +47,7 @@ def take_furniture(pages: Sequence[Page], traits: SourceTraits, grids: GridCache
         rest = without_text_tables(rest, pages, [strip for strip in strips if found.has(strip)])
     for strip in running_heads(rest, pages, found.by_page, grids):
         found.add(strip, "running_head" if strip.at_top else "running_foot")
-    for strip in list(single_heads([strip for strip in rest if not found.has(strip)], pages, found.by_page)):
+    for strip in list(single_heads([strip for strip in rest if not found.has(strip)], pages, found.by_page, wording)):
         found.add(strip, "running_head")
     for strip in list(paper_heads(rest, found.by_page)):
         found.add(strip, "running_head")

@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise, takewhile
+from typing import TypeGuard
 
-from agendaparse.document import Furniture, Page
+from agendaparse.document import Block, Box, Furniture, Item, Page, PageLayout
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.stamps import DIGITS
@@ -21,6 +22,7 @@ from agendaparse.layout.tolerances import (
     ALIGNED_PT,
     FOOTER_SHARE,
     MAX_FIELD_GAP_EM,
+    MAX_HEAD_DRIFT_PT,
     MAX_PARAGRAPH_STEP_EM,
     SAME_HEIGHT_PT,
 )
@@ -29,6 +31,9 @@ MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
 MAX_COINCIDENCES = 3  # pages that may start with the same line by chance
 MIN_PROSE_SPACES = 9  # in a line
+MAX_HEAD_BLOCKS = 5
+MAX_HEAD_CHARS = 90  # of one of those blocks
+MIN_HEAD_WORDS = 4  # in all of them; two pages may start with fewer by chance
 MAX_HEADER_LINES = 4  # of a table in plain text
 MAX_HEADER_CHARS = 32  # of one of its columns
 
@@ -204,6 +209,41 @@ def _rows_from_edge(strips: Sequence[MarginStrip]) -> Iterator[list[list[MarginS
         edges[strip.page, strip.at_top][strip.row].append(strip)
     for rows in edges.values():
         yield [rows[row] for row in sorted(rows)]
+
+
+def take_repeated_openings(pages: Sequence[PageLayout]) -> None:
+    """Move to the furniture the blocks that open a later page of a paper as they opened the page before.
+
+    `running_heads` misses these: a letterhead deeper than the margin, or a head that drifts in a scan.
+    """
+    openings = [list(filter(_may_be_head, takewhile(_may_be_head, page.items[:MAX_HEAD_BLOCKS]))) for page in pages]
+    for (before, above), (page, opening) in pairwise(zip(pages, openings, strict=True)):
+        head = [block for _, block in takewhile(_are_copies, zip(above, opening, strict=False))]
+        is_head = sum(block.word_count for block in head) >= MIN_HEAD_WORDS and len(head) < len(page.items)
+        if is_head and _continues_paper(page, before):
+            boxes = ((block, block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)) for block in head)
+            page.furniture.extend(Furniture("running_head", block.text, page.number, box) for block, box in boxes)
+            del page.items[: len(head)]
+
+
+def _may_be_head(item: Item) -> TypeGuard[Block]:
+    """Whether an item is a short line that no tag calls text, and is not a sentence, a field or a list item."""
+    if not isinstance(item, Block) or item.label or (item.tag and item.lines) or len(item.text) >= MAX_HEAD_CHARS:
+        return False
+    return not (_PART_OF_TEXT.search(item.text) or _SENTENCE_END.search(item.text) or _FIELD.match(item.text))
+
+
+def _are_copies(blocks: tuple[Block, Block]) -> bool:
+    first, second = (block.lines[0].box.top if block.lines else 0.0 for block in blocks)
+    return blocks[0].text == blocks[1].text and abs(first - second) <= MAX_HEAD_DRIFT_PT
+
+
+def _continues_paper(page: PageLayout, before: PageLayout) -> bool:
+    """Whether a page has a number after 1 or a running head, and no stamp of another item."""
+    values = {one.kind: one.value for one in page.furniture}
+    if values.get("page_number") == "1" or page.stamped_item not in (None, before.stamped_item):
+        return False
+    return "page_number" in values or "running_head" in values
 
 
 def without_text_tables(

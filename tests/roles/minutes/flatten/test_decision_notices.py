@@ -4,10 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.document import Block, Table
-from agendaparse.roles.minutes.block_roles import DECIDED
+from agendaparse.document import Table
 from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns
-from agendaparse.roles.minutes.flatten.split_blocks import without_running_heads
 from tests.extractors.minutes.build import minutes_of, table
 
 
@@ -221,11 +219,6 @@ def test_a_table_of_motions_gives_those_with_a_plain_outcome():
         ("Ash", "Elm", "carried"),
         ("Elm", "Ash", "lost"),
     ]
-
-
-def test_a_decision_that_recurs_at_the_top_of_a_page_is_not_a_running_head():
-    blocks = [Block(text="PASSED", pages=(page,), role=DECIDED) for page in (1, 2)]
-    assert len(without_running_heads(blocks)) == 2
 
 
 def test_a_decision_of_one_word_is_not_part_of_the_next_number():

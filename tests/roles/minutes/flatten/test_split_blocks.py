@@ -1,12 +1,10 @@
-"""Titles and numbers that wrap, and running heads that layout leaves in."""
+"""Titles and numbers that wrap, and running heads in minutes of two pages."""
 
 import pytest
 
-from agendaparse.document import Block
-from agendaparse.extractors.context import Context
 from agendaparse.roles.minutes import label_minutes
-from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
-from tests.extractors.minutes.samples import FULL_LINE, PREAMBLE
+from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import FULL_LINE
 from tests.layout.build import layout_pages, lines, page, run
 
 LONG_TITLE = "REVENUE BUDGET MONITORING REPORT FOR THE QUARTER ENDING SEPTEMBER"
@@ -101,16 +99,3 @@ def test_a_number_wrapped_over_three_lines():
         runs += [*lines("CAB/", f"{count}/31-", "32", y=y, bold=True), run(title, 120, y, bold=True)]
         runs.append(run(TEXT, 120, y + 28))
     assert headings_on_pages(runs) == [(f"CAB/{count}/31-32", title) for count, title in enumerate(CABINET_TITLES, 1)]
-
-
-def test_a_running_head_that_only_one_page_has():
-    paper = paper_of(
-        PREAMBLE + "**1. Trees**\nMs Ash said that the elms\nCABINET - 22.4.32\nwould be felled.\n**2. Land**\nNone.\n"
-    )
-    page_break = next(
-        at for at, b in enumerate(paper.items) if isinstance(b, Block) and b.text.startswith("CABINET - 22")
-    )
-    for at, item in enumerate(paper.items):
-        item.pages = (1 if at < page_break else 2,)
-    minutes = read_minutes(paper, Context())
-    assert "CABINET" not in " ".join(p.text for item in minutes.items for p in item.paragraphs)
