@@ -499,3 +499,25 @@ def test_a_reports_own_bookmark_starts_no_paper() -> None:
     pages = [page(1, *AGENDA), page(2, *REPORT, item="5"), page(3, *TEXT)]
     outline = [("Agenda", 0, 1), ("5 Flood Relief", 0, 2), ("9. Background Papers", 1, 3)]
     assert [paper.first_page for paper in split(document(*pages, outline=outline), {}).papers] == [1, 2]
+
+
+@pytest.mark.parametrize(
+    ("bookmark", "texts", "is_minutes"),
+    [
+        ("1 Minutes", ("Present: Cllr. Comfrey", "Recommendations", "Background", "Financial implications"), True),
+        (
+            "1 Flood Relief",
+            ("Present: Cllr. Comfrey", "Recommendations", "Background", "Financial implications"),
+            False,
+        ),
+        ("1 Minutes of the Pier Committee", REPORT, False),
+    ],
+)
+def test_a_bookmark_that_names_minutes_outranks_the_classifier(bookmark, texts, is_minutes) -> None:
+    layout = document(page(1, *AGENDA), page(2, *texts), outline=[("Agenda", 0, 1), (bookmark, 0, 2)])
+    assert (split(layout, {}).papers[1].kind == "minutes") == is_minutes
+
+
+def test_the_paper_that_is_bookmarked_as_the_agenda_of_a_pack_is_its_front_sheet() -> None:
+    layout = document(page(1, *REPORT), page(2, *REPORT), outline=[("Agenda", 0, 1), ("1 Flood Relief", 0, 2)])
+    assert [paper.kind for paper in split(layout, {}).papers] == ["front_sheet", "report"]

@@ -6,7 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import DocumentLayout, Item, Notice, PageLayout
-from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
+from agendaparse.document.texts import OPENING_BLOCKS, blocks_in, opening_texts
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
@@ -25,6 +28,7 @@ from agendaparse.split.pages.first_pages import (
     names_report,
 )
 from agendaparse.split.pages.kinds import likely_kinds
+from agendaparse.split.pages.minutes_pages import is_minutes_title
 from agendaparse.split.pages.titles import main_heading
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper
@@ -32,6 +36,10 @@ from agendaparse.split.reconcile import reconcile
 from agendaparse.split.sources import cut_pages, filler_pages, find_starts, is_blank_verso, second_paper_page
 from agendaparse.split.starts import Start
 
+_MINUTES_HEADING = regex.compile(
+    r"(?:(?:draft|unconfirmed|unapproved|approved|printed|public)\s+)*minutes(?:\s+\(draft\))?|cofnodion(?:\s+drafft)?",
+    regex.IGNORECASE,
+)
 _FRONT_KINDS = ("front_sheet", "supplement_letter")
 
 
@@ -60,7 +68,10 @@ def front_paper(layout: DocumentLayout, before: int | None = None) -> Paper | No
     list_end = _list_end(layout)
     end = min(filter(None, (second_paper_page(layout, list_end), before)), default=None)
     pages = [page for page in layout.pages if end is None or page.number < end]
-    kinds = likely_kinds(_pages_to_classify(pages, layout.paged), first=True)
+    is_stated = not layout.paged and _kind_of_web_part(pages) == "front_sheet"
+    kinds: dict[SectionKind, float] = (
+        {"front_sheet": 1.0} if is_stated else likely_kinds(_pages_to_classify(pages, layout.paged), first=True)
+    )
     kinds = _as_front_sheet(kinds) if list_end else kinds
     if kinds.keys().isdisjoint(_FRONT_KINDS):
         return None
@@ -133,8 +144,10 @@ def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, pag
     sample = _pages_to_classify(pages, paged)
     if not first and is_distribution_list(pages[0], bookmark):
         return Paper("other", bookmark or main_heading(sample, "other"), None, pages, bookmarked=bookmark is not None)
-    kinds = (None if paged else _kind_of_web_part(pages)) or likely_kinds(sample, first=first, title=bookmark)
-    kinds = _as_front_sheet(kinds) if has_agenda else kinds
+    stated = _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
+    kinds: dict[SectionKind, float] = {stated: 1.0} if stated else likely_kinds(sample, first=first, title=bookmark)
+    heads_items = first and is_agenda_heading(bookmark or "") and any(start.item for start in starts)
+    kinds = _as_front_sheet(kinds) if has_agenda or (heads_items and "front_sheet" not in kinds) else kinds
     follows_first_paper = any(start.child for start in own_starts)
     kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
     is_certain_report = kind == "report" and ("work_plan" in kinds or kind != next(iter(kinds)))
@@ -148,13 +161,24 @@ def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, pag
     )
 
 
-def _kind_of_web_part(pages: Sequence[PageLayout]) -> dict[SectionKind, float] | None:
-    """The kind of a part of a web page that is headed "Minutes" or has only headings; None for any other part."""
+def _kind_in_bookmark(pages: Sequence[PageLayout], bookmark: str | None) -> SectionKind | None:
+    """Minutes, if the bookmark says so and the first page lists those present. It may also name a report about them."""
+    if bookmark is None or not is_minutes_title(bookmark) or has_report_title_block(pages[0]):
+        return None
+    return "minutes" if any(map(starts_present_list, opening_texts(pages[0]))) else None
+
+
+def _kind_of_web_part(pages: Sequence[PageLayout]) -> SectionKind | None:
+    """The kind that the markup or the heading of a part of a web page states, or None.
+
+    The reader of a meeting's page tags its items, and the start of its minutes after its agenda.
+    """
     blocks = [block for page in pages for block in blocks_in(page.items)]
-    if blocks and blocks[0].text.strip(" :").lower() in ("minutes", "cofnodion"):
-        return {"minutes": 1.0}
-    only_headings = all(block.kind == "heading" and block.label is None for block in blocks)
-    return {"other": 1.0} if only_headings else None
+    if blocks and blocks[0].tag != "Document" and any(block.tag == "Item" for block in blocks):
+        return "front_sheet"
+    if blocks and _MINUTES_HEADING.fullmatch(blocks[0].text.strip(" :")):
+        return "minutes"
+    return "other" if all(block.kind == "heading" and block.label is None for block in blocks) else None
 
 
 def _pages_to_classify(pages: list[PageLayout], paged: bool) -> list[PageLayout]:

@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import DocumentLayout, PageLayout
+from agendaparse.document.texts import blocks_in
 from agendaparse.split.pages.first_pages import (
     appendix_names,
     heads_further_minutes,
@@ -90,7 +91,8 @@ def _starts_without_pages(pages: Sequence[PageLayout], titles: Mapping[str, str]
     stamped = (
         start for start in stamp_starts(pages, needs_heading=True) if not is_title_block_only(pages[: start.page - 1])
     )
-    return [*title_starts(pages, titles), *stamped]
+    tagged = (page.number for page in pages if any(block.tag == "Document" for block in blocks_in(page.items[:1])))
+    return [*title_starts(pages, titles), *stamped, *(Start(number, "title") for number in tagged)]
 
 
 def _are_complete(bookmarks: Sequence[Start], pages: Sequence[PageLayout]) -> bool:

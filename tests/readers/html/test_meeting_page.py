@@ -235,3 +235,21 @@ def test_a_note_between_items_is_not_an_item(tmp_path: Path, title: str) -> None
     pack = _minutes_page(tmp_path, _item("1.", "Apologies", noted), _item("", title), _item("2.", "Roads", noted))
     assert [item.number for item in pack.agenda] == [item.number for item in pack.minutes[0].items] == ["1", "2"]
     assert pack.minutes[0].items[0].paragraphs[-1].text == title
+
+
+@pytest.mark.parametrize(
+    ("heading", "draft"),
+    [
+        ("Agenda and draft minutes", True),
+        ("Agenda, decisions and draft minutes", True),
+        ("Agenda a chofnodion drafft", True),
+        ("Draft minutes", True),
+        ("Agenda and decisions", False),
+        ("Rhaglen a chofnodion", False),
+    ],
+)
+def test_the_markup_decides_the_papers_whatever_the_heading(heading: str, draft: bool) -> None:
+    page = (PAGES.parent / "meeting-page.html").read_bytes().replace(b"Agenda and minutes", heading.encode())
+    pack = agendaparse.parse(page)
+    assert [section.kind for section in pack.sections] == ["front_sheet", "minutes"]
+    assert [(len(pack.agenda), len(one.items), one.draft) for one in pack.minutes] == [(3, 3, draft)]

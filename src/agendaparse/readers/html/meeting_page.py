@@ -27,7 +27,12 @@ _NOTE_TITLE = regex.compile(
 _DECISION_CUE = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
 _RESOLUTION_START = regex.compile(r"(?i:resolved|penderfynwyd)\b|.*\b(?:RESOLVED|AGREED)\b")
 _PROPOSAL = regex.compile(r"^To \p{Ll}|\b(?:recommend|will\b|should\b|(?:is|are) (?:asked|invited))", regex.IGNORECASE)
-_SECTION_HEADING = regex.compile(r"agenda\b.*|(?:agenda )?items|eitemau|media", regex.IGNORECASE)  # of the page itself
+_SECTION_HEADING = regex.compile(
+    r"(?:agenda|rhaglen)\b.*|(?:agenda )?items|eitemau|media", regex.IGNORECASE
+)  # of the page itself
+_DRAFT = regex.compile(  # "Agenda and draft minutes", "Agenda a chofnodion drafft"
+    r"\b(?:draft|unconfirmed|unapproved) minutes|\bminutes \(draft\)|\bch?ofnodion drafft", regex.IGNORECASE
+)
 _COMMITTEE_LABEL = regex.compile(r"(?:committee|meeting|body)\s*:?", regex.IGNORECASE)
 _MEETING_LABEL = regex.compile(r"(?:committee|meeting|body|date|time|venue|location|place)\s*:?", regex.IGNORECASE)
 _VENUE = regex.compile(r"(?:venue|location|lleoliad)\s*:\s*\S", regex.IGNORECASE)
@@ -62,7 +67,9 @@ class MeetingPage:
             return []
         header = page[: self.header_length]
         headings = _meeting_headings(header)
-        is_draft = any("draft minutes" in block.text.lower() for block in headings)
+        is_draft = any(
+            _DRAFT.search(item.text) for item in header if isinstance(item, Block) and item.kind == "heading"
+        )
         return [
             Block("heading", "Draft minutes" if is_draft else "Minutes", level=1, bold=True, tag="Document"),
             *(replace(block) for block in headings if not _is_section_heading(block)),

@@ -42,9 +42,14 @@ def are_minutes(pages: Sequence[PageLayout]) -> bool:
     """Whether pages are titled as minutes and record a meeting: who was present, or what was decided."""
     printed = [page for page in pages if page.items][: MAX_PAGES_BEFORE_RECORD + 1]
     first = printed[:2] if printed and _is_letterhead(printed[0]) else printed[:1]
-    return _is_minutes_title([text for page in first for text in opening_texts(page)]) and any(
+    return _opens_with_title([text for page in first for text in opening_texts(page)]) and any(
         map(_records_meeting, printed)
     )
+
+
+def is_minutes_title(text: str) -> bool:
+    """Whether a heading or a bookmark names minutes, and not an item about them."""
+    return _TITLE.fullmatch(text) is not None or text.casefold() in ("minutes", "cofnodion")
 
 
 def is_narrative(text: str) -> bool:
@@ -79,7 +84,7 @@ def _is_letterhead(page: PageLayout) -> bool:
     return page.starts_paper is not None and len(texts) < TITLE_BLOCKS and not any(map(find_dates, texts))
 
 
-def _is_minutes_title(texts: Sequence[str]) -> bool:
+def _opens_with_title(texts: Sequence[str]) -> bool:
     """Whether the first line that names a kind of paper names minutes."""
     for text in texts[:HEAD_BLOCKS]:
         if is_agenda_heading(text) or starts_present_list(text) or not _OTHER_TITLES.isdisjoint(cues_in(text)):
