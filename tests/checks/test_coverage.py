@@ -74,3 +74,28 @@ def test_boilerplate_is_not_lost() -> None:
 
 def test_a_date_that_wraps_to_the_next_line_is_not_reported() -> None:
     assert messages("Minutes of a meeting held in Wickmere Hall on Monday 3rd", held="Wickmere Hall") == []
+
+
+@pytest.mark.parametrize(
+    ("papers", "severities"),
+    [
+        ([("minutes", 60, 40)], ["warning"]),
+        ([("report", 150, 120)], ["info"]),
+        ([("report", 100, 120)], ["warning"]),
+        ([("work_plan", 10, 40)], ["warning"]),
+        ([("front_sheet", 20, 80), ("report", 900, 10)], ["warning", "info"]),
+        ([("supplement_letter", 40, 60)], ["info"]),  # its greetings
+        ([("front_sheet", 40, 60), ("report", 40, 60)], ["warning", "warning"]),  # only the pack's is low
+        ([("other", 0, 500)], ["info"]),  # it has no records
+    ],
+)
+def test_low_coverage_is_a_warning(papers, severities) -> None:
+    def paper(kind, held, lost):
+        return Paper(
+            kind, None, None, [PageLayout(1, 595, 842)], [Block(text="pier")] * held + [Block(text="weir")] * lost
+        )
+
+    ctx = Context()
+    pack = AgendaPack(source=SOURCE, agenda=(AgendaItem(title="pier"),))
+    check_coverage(pack, [paper(*one) for one in papers], SourceRoles(), ctx)
+    assert [one.severity for one in ctx.diagnostics] == severities

@@ -5,7 +5,7 @@ The check compares text, not citations: a record may cite a block and still leav
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
 from itertools import pairwise
@@ -26,7 +26,10 @@ from agendaparse.split import Paper
 MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result
 MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
 MAX_LABEL_WORDS = 2  # a longer label may include names
-MAX_UNCLAIMED_IN_MINUTES = 0.3  # share of the words; a front sheet often has more, in its notes for the public
+# Coverage below these shares is low. A front sheet has notes for the public, and a letter its greetings, that are no
+# records. So a few lost words count only below the last share.
+MIN_COVERAGE_OF_MINUTES, MIN_COVERAGE, MIN_COVERAGE_OF_SHORT_TEXT = 0.7, 0.5, 0.3
+FEW_WORDS = 100
 QUOTED_WORDS = 8
 
 _PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
@@ -64,28 +67,48 @@ class Coverage(NamedTuple):
         """The share of the words that records hold; None if there are no words."""
         return round(1 - self.unclaimed / self.words, 3) if self.words else None
 
+    def is_low(self, *, of_minutes: bool = False) -> bool:
+        """Whether so much is lost that a person should check the result."""
+        usual = MIN_COVERAGE_OF_SHORT_TEXT if self.unclaimed < FEW_WORDS else MIN_COVERAGE
+        return self.words - self.unclaimed < (MIN_COVERAGE_OF_MINUTES if of_minutes else usual) * self.words
+
+
+def total_coverage(coverages: Sequence[Coverage]) -> Coverage:
+    """The coverage of several papers together."""
+    return Coverage(sum(one.words for one in coverages), sum(one.unclaimed for one in coverages))
+
 
 def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles, ctx: Context) -> list[Coverage]:
-    """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds."""
+    """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds.
+
+    It is a warning if the coverage of the paper, or of the whole pack, is low.
+    """
     index = RecordIndex(pack)
-    return [_check_paper(paper, index, roles, ctx) for paper in papers]
+    measured = [(paper, *_measure(paper, index, roles)) for paper in papers]
+    coverages = [Coverage() if paper.kind == "other" else coverage for paper, coverage, _ in measured]
+    is_pack_low = total_coverage(coverages).is_low()
+    for (paper, coverage, lost), counted in zip(measured, coverages, strict=True):
+        if not lost:
+            continue
+        start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:QUOTED_WORDS])
+        name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
+        message = f"{coverage.unclaimed} words of the {name} are in no typed record: “{start} …”"
+        counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
+        ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts)
+        lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words
+        if lowers_pack or counted.is_low(of_minutes=paper.kind == "minutes"):
+            ctx.diagnostics[-1] = ctx.diagnostics[-1].model_copy(update={"severity": "warning"})
+    return coverages
 
 
-def _check_paper(paper: Paper, index: RecordIndex, roles: SourceRoles, ctx: Context) -> Coverage:
+def _measure(paper: Paper, index: RecordIndex, roles: SourceRoles) -> tuple[Coverage, list[Block]]:
+    """The coverage of a paper, and its blocks that no record holds."""
     if paper.kind == "appendix":  # only its tables become records
-        return Coverage()
+        return Coverage(), []
     blocks = [block for block in paper.blocks if block.text and not _is_boilerplate(block, roles.of(block))]
     missing = index.lacks({block.text for block in blocks})
     lost = [block for block in blocks if block.text in missing]
-    words, unclaimed = sum(block.word_count for block in blocks), sum(block.word_count for block in lost)
-    if lost:
-        start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:QUOTED_WORDS])
-        name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
-        message = f"{unclaimed} words of the {name} are in no typed record: “{start} …”"
-        ctx.add_diagnostic("unclaimed-text", message, lost, counts={"unclaimed": unclaimed, "words": words})
-        if paper.kind == "minutes" and unclaimed > MAX_UNCLAIMED_IN_MINUTES * words:
-            ctx.diagnostics[-1] = ctx.diagnostics[-1].model_copy(update={"severity": "warning"})
-    return Coverage() if paper.kind == "other" else Coverage(words, unclaimed)
+    return Coverage(sum(block.word_count for block in blocks), sum(block.word_count for block in lost)), lost
 
 
 def _is_boilerplate(block: Block, role: Role | None) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from agendaparse.checks.coverage import Coverage
+from agendaparse.checks.coverage import Coverage, total_coverage
 from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
 
@@ -32,8 +32,7 @@ def with_quality(pack: AgendaPack, coverages: Sequence[Coverage] = ()) -> Agenda
         section.model_copy(update={"quality": assess(_concerning(section, serious), coverage.share)})
         for section, coverage in zip(pack.sections, coverages or [Coverage()] * len(pack.sections), strict=True)
     )
-    total = Coverage(sum(one.words for one in coverages), sum(one.unclaimed for one in coverages))
-    return pack.model_copy(update={"sections": sections, "quality": assess(serious, total.share)})
+    return pack.model_copy(update={"sections": sections, "quality": assess(serious, total_coverage(coverages).share)})
 
 
 def reassessed(pack: AgendaPack) -> AgendaPack:
