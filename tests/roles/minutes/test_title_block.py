@@ -69,6 +69,10 @@ def test_council_and_committee(title_block: str, council: str | None, committee:
         "Ambry PC\nPresent: Cllrs Ash and Elm\nMonday 3 July 2023\n**1. Roads**\nThe sign is up.",
         "Ambry Annual Assembly 2023\nheld Monday 3rd July, 7.30 pm" + BUSINESS,
         "Ambry PC, July 2023\nMonday 3rd July, 7.30 pm" + BUSINESS,
+        pytest.param(
+            "Ambry PC minutes\nMeeting of the Council Monday 3 July 2023 at 7 pm " + "The plan was agreed. " * 80,
+            id="all the text in one paragraph",
+        ),
     ],
 )
 def test_a_date_below_the_attendance_or_without_its_year(text: str) -> None:

@@ -94,6 +94,7 @@ OF_MEETING = 5.0  # in a sentence about a meeting
 IN_HEADING = 3.0
 ON_SHORT_LINE = 2.5
 IN_RUNNING_HEAD = 1.0
+IN_MERGED_TEXT = 0.5  # with a time and about a meeting, at the start of a very long paragraph
 WITH_TIME, IN_TITLE, IN_PROSE = 2.0, 0.5, -3.0  # added to those
 
 NEAR_CHARS = 40  # from a date to a word that it belongs with
@@ -102,6 +103,7 @@ TIME_SEARCH_BEFORE_CHARS, TIME_SEARCH_AFTER_CHARS = 160, 110  # around the date,
 MAX_LABEL_CHARS = 40
 MAX_HEADING_EXTRA_CHARS, MAX_HEADING_WORDS = 70, 25
 MAX_SENTENCE_CHARS, MAX_STATEMENT_CHARS = 200, 1500
+MAX_MERGED_HEADING_CHARS = 500  # at the start of a longer statement
 MAX_EXTRA_CHARS = 8  # beside a date that still counts as alone on its line
 MAX_NOTICE_DAYS = 120  # days between an agenda's date and its meeting
 
@@ -169,14 +171,18 @@ def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list
     found: list[MeetingDate] = []
     statements = statements_of(front)
     for index, statement in enumerate(statements):
-        if (not statement.before_items and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
+        if not statement.before_items and not front.letter:
             continue
-        for date in find_dates(statement.text, default_year=default_year):
+        is_merged = len(statement.text) > MAX_STATEMENT_CHARS  # a whole paper in one paragraph starts with its heading
+        text = statement.text[:MAX_MERGED_HEADING_CHARS] if is_merged else statement.text
+        for date in find_dates(text, default_year=default_year):
             line = _line_with(statement.lines, date)
             is_heading = _is_meeting_heading(date, statements, index)
-            weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, statement.text, line)
+            weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, text, line)
+            if is_merged:
+                weight = IN_MERGED_TEXT * (weight >= OF_MEETING + WITH_TIME)
             if weight > 0:
-                found.append(MeetingDate(date, line, statement.text, statement.lines, weight))
+                found.append(MeetingDate(date, line, text, statement.lines, weight))
     return sorted(found, key=lambda mention: -mention.weight)
 
 

@@ -24,7 +24,7 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.front.announcement import pack_title_of
 from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import NamedBody, council_of, is_link
-from agendaparse.roles.front.dates import MeetingDate, find_meeting_dates, time_of
+from agendaparse.roles.front.dates import MAX_STATEMENT_CHARS, MeetingDate, find_meeting_dates, time_of
 from agendaparse.roles.front.lines import FrontMatter, lines_of_items
 from agendaparse.roles.front.venue import venue_of
 
@@ -144,12 +144,13 @@ def _as_printed(blocks: Iterable[Block]) -> list[Item]:
 
 
 def _opening_of(outline: Outline) -> list[Item]:
-    """The preamble and the start of what was taken for the first item."""
+    """The preamble and the start of what was taken for the first item, which may be all the text in one paragraph."""
     first_with_text = next((index for index, item in enumerate(outline.items) if item.body), 0)
     items = outline.items[: first_with_text + 1]
     blocks = [*outline.preamble, *(block for item in items for block in item.sources)]
     blocks += items[-1].body[:OPENING_PARAGRAPHS] if items else []
-    return _as_printed(block for block in blocks if not _OTHER_MEETING.search(block.text))
+    own = (block for block in blocks if len(block.text) > MAX_STATEMENT_CHARS or not _OTHER_MEETING.search(block.text))
+    return _as_printed(own)
 
 
 def _own_title(properties: Mapping[str, str], dates: Sequence[MeetingDate]) -> PackTitle | None:
