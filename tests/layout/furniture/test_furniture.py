@@ -7,6 +7,9 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Box, Furniture, FurnitureKind, Page, PageLayout, Run, Shape
+from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.furniture.running_heads import take_repeated_openings
+from agendaparse.layout.lines import lines_of
 from agendaparse.pipeline.layout import lay_out_pack
 from tests.layout.build import (
     BODY,
@@ -397,3 +400,15 @@ def test_a_letterhead_below_the_margin(opening: str, numbers: str, is_head: bool
     assert texts(first)[0] == opening
     assert [one.text for one in furniture_of(second, "running_head")] == [opening] * is_head
     assert (opening in texts(second)) != is_head
+
+
+@pytest.mark.parametrize(("y", "is_head"), [(30, True), (90, False)])
+def test_a_head_that_is_tagged_as_text(y: float, is_head: bool) -> None:
+    head = "Minutes - 4 May 2031 - continued"
+    runs = [[run(head, y=y, mcid=0), run(f"Text {'ab'[n]} of the page.", y=200, mcid=1)] for n in (0, 1)]
+    layouts = [
+        PageLayout(n, 595, 842, [make_block(lines_of([one], n), tag="P") for one in own])
+        for n, own in enumerate(runs, 1)
+    ]
+    take_repeated_openings(layouts)
+    assert (head not in texts(layouts[1])) == is_head

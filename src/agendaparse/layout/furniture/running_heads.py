@@ -9,9 +9,8 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise, takewhile
-from typing import TypeGuard
 
-from agendaparse.document import Block, Box, Furniture, Item, Page, PageLayout
+from agendaparse.document import Block, Box, Furniture, Page, PageLayout
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.stamps import DIGITS
@@ -25,6 +24,7 @@ from agendaparse.layout.tolerances import (
     MAX_HEAD_DRIFT_PT,
     MAX_PARAGRAPH_STEP_EM,
     SAME_HEIGHT_PT,
+    TOP_MARGIN_SHARE,
 )
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
@@ -212,25 +212,45 @@ def _rows_from_edge(strips: Sequence[MarginStrip]) -> Iterator[list[list[MarginS
 
 
 def take_repeated_openings(pages: Sequence[PageLayout]) -> None:
-    """Move to the furniture the blocks that open a later page of a paper as they opened the page before.
+    """Move to the furniture the blocks that open a later page of a paper as they opened a page just before it.
 
-    `running_heads` misses these: a letterhead deeper than the margin, or a head that drifts in a scan.
+    `running_heads` misses these: a letterhead deeper than the margin, a head that drifts in a scan, or one that was
+    typed on each page and so is tagged as text.
     """
-    openings = [list(filter(_may_be_head, takewhile(_may_be_head, page.items[:MAX_HEAD_BLOCKS]))) for page in pages]
-    for (before, above), (page, opening) in pairwise(zip(pages, openings, strict=True)):
-        head = [block for _, block in takewhile(_are_copies, zip(above, opening, strict=False))]
-        is_head = sum(block.word_count for block in head) >= MIN_HEAD_WORDS and len(head) < len(page.items)
-        if is_head and _continues_paper(page, before):
+    openings = [list(_opening(page)) for page in pages]
+    for at, (before, page) in enumerate(pairwise(pages), 1):
+        earlier = openings[max(0, at - MAX_PAGE_STEP) : at]
+        shared = (list(takewhile(_are_copies, zip(above, openings[at], strict=False))) for above in earlier)
+        head = [block for _, block in max(shared, key=len)]
+        if sum(block.word_count for block in head) < MIN_HEAD_WORDS:
+            continue
+        if _continues_paper(page, before) or all(_is_typed_head(block, page) for block in head):
             boxes = ((block, block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)) for block in head)
             page.furniture.extend(Furniture("running_head", block.text, page.number, box) for block, box in boxes)
             del page.items[: len(head)]
+            page.blank = not page.items
 
 
-def _may_be_head(item: Item) -> TypeGuard[Block]:
-    """Whether an item is a short line that no tag calls text, and is not a sentence, a field or a list item."""
-    if not isinstance(item, Block) or item.label or (item.tag and item.lines) or len(item.text) >= MAX_HEAD_CHARS:
-        return False
-    return not (_PART_OF_TEXT.search(item.text) or _SENTENCE_END.search(item.text) or _FIELD.match(item.text))
+def _opening(page: PageLayout) -> Iterator[Block]:
+    """The short lines that a page starts with, up to a sentence, a field, a list item or what a tag calls text."""
+    for item in page.items[:MAX_HEAD_BLOCKS]:
+        if not isinstance(item, Block) or item.label or len(item.text) >= MAX_HEAD_CHARS:
+            return
+        is_tagged_text = item.tag is not None and bool(item.lines) and not _is_typed_head(item, page)
+        if (
+            is_tagged_text
+            or _PART_OF_TEXT.search(item.text)
+            or _SENTENCE_END.search(item.text)
+            or _FIELD.match(item.text)
+        ):
+            return
+        yield item
+
+
+def _is_typed_head(block: Block, page: PageLayout) -> bool:
+    """Whether a block is a plain line in the top margin with a date or a page number."""
+    is_in_margin = bool(block.lines) and block.lines[0].box.top <= TOP_MARGIN_SHARE * page.height
+    return is_in_margin and not block.emphasised and DIGITS.search(block.text) is not None
 
 
 def _are_copies(blocks: tuple[Block, Block]) -> bool:
