@@ -84,6 +84,7 @@ def test_a_date_that_wraps_to_the_next_line_is_not_reported() -> None:
         ([("report", 100, 120)], ["warning"]),
         ([("work_plan", 10, 40)], ["warning"]),
         ([("front_sheet", 20, 80), ("report", 900, 10)], ["warning", "info"]),
+        ([("front_sheet", 120, 180), ("report", 900, 10)], ["info", "info"]),  # notes for the public
         ([("supplement_letter", 40, 60)], ["info"]),  # its greetings
         ([("front_sheet", 40, 60), ("report", 40, 60)], ["warning", "warning"]),  # only the pack's is low
         ([("other", 0, 500)], ["info"]),  # it has no records

@@ -27,8 +27,9 @@ MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the resul
 MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
 MAX_LABEL_WORDS = 2  # a longer label may include names
 # Coverage below these shares is low. A front sheet has notes for the public, and a letter its greetings, that are no
-# records. So a few lost words count only below the last share.
-MIN_COVERAGE_OF_MINUTES, MIN_COVERAGE, MIN_COVERAGE_OF_SHORT_TEXT = 0.7, 0.5, 0.3
+# records. The same allowance is made wherever few words are lost.
+MIN_COVERAGE, MIN_COVERAGE_WITH_NOTES = 0.5, 0.3
+MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(("front_sheet", "supplement_letter"), MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
 QUOTED_WORDS = 8
 
@@ -67,10 +68,10 @@ class Coverage(NamedTuple):
         """The share of the words that records hold; None if there are no words."""
         return round(1 - self.unclaimed / self.words, 3) if self.words else None
 
-    def is_low(self, *, of_minutes: bool = False) -> bool:
-        """Whether so much is lost that a person should check the result."""
-        usual = MIN_COVERAGE_OF_SHORT_TEXT if self.unclaimed < FEW_WORDS else MIN_COVERAGE
-        return self.words - self.unclaimed < (MIN_COVERAGE_OF_MINUTES if of_minutes else usual) * self.words
+    def is_low(self, kind: str = "") -> bool:
+        """Whether so much of a pack, or of a paper of some kind, is lost that a person should check the result."""
+        usual = MIN_COVERAGE_WITH_NOTES if self.unclaimed < FEW_WORDS else MIN_COVERAGE
+        return self.words - self.unclaimed < MIN_COVERAGE_BY_KIND.get(kind, usual) * self.words
 
 
 def total_coverage(coverages: Sequence[Coverage]) -> Coverage:
@@ -96,7 +97,7 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
         counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
         ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts)
         lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words
-        if lowers_pack or counted.is_low(of_minutes=paper.kind == "minutes"):
+        if lowers_pack or counted.is_low(paper.kind):
             ctx.diagnostics[-1] = ctx.diagnostics[-1].model_copy(update={"severity": "warning"})
     return coverages
 
