@@ -224,7 +224,7 @@ def take_repeated_openings(pages: Sequence[PageLayout]) -> None:
         head = [block for _, block in max(shared, key=len)]
         if sum(block.word_count for block in head) < MIN_HEAD_WORDS:
             continue
-        if _continues_paper(page, before) or all(_is_typed_head(block, page) for block in head):
+        if _continues_paper(page, before, head):
             boxes = ((block, block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)) for block in head)
             page.furniture.extend(Furniture("running_head", block.text, page.number, box) for block, box in boxes)
             del page.items[: len(head)]
@@ -248,9 +248,9 @@ def _opening(page: PageLayout) -> Iterator[Block]:
 
 
 def _is_typed_head(block: Block, page: PageLayout) -> bool:
-    """Whether a block is a plain line in the top margin with a date or a page number."""
+    """Whether a block is a plain, tagged line in the top margin with a date or a page number."""
     is_in_margin = bool(block.lines) and block.lines[0].box.top <= TOP_MARGIN_SHARE * page.height
-    return is_in_margin and not block.emphasised and DIGITS.search(block.text) is not None
+    return is_in_margin and block.tag is not None and not block.emphasised and DIGITS.search(block.text) is not None
 
 
 def _are_copies(blocks: tuple[Block, Block]) -> bool:
@@ -258,12 +258,12 @@ def _are_copies(blocks: tuple[Block, Block]) -> bool:
     return blocks[0].text == blocks[1].text and abs(first - second) <= MAX_HEAD_DRIFT_PT
 
 
-def _continues_paper(page: PageLayout, before: PageLayout) -> bool:
-    """Whether a page has a number after 1 or a running head, and no stamp of another item."""
+def _continues_paper(page: PageLayout, before: PageLayout, head: Sequence[Block]) -> bool:
+    """Whether a page has a number after 1 or a running or typed head, and no stamp of another item."""
     values = {one.kind: one.value for one in page.furniture}
     if values.get("page_number") == "1" or page.stamped_item not in (None, before.stamped_item):
         return False
-    return "page_number" in values or "running_head" in values
+    return "page_number" in values or "running_head" in values or all(_is_typed_head(block, page) for block in head)
 
 
 def without_text_tables(
