@@ -7,7 +7,8 @@ ENTRIES = (
         "unclaimed-text",
         "info",
         "Some text is in no typed record, such as an agenda item, a minute or a report. It is a `warning` if that is "
-        "over 30 % of a set of minutes.",
+        "over 30 % of a set of minutes, over 70 % of a front sheet, or over half of another paper or of the whole "
+        "pack (70 % if it is under 100 words).",
         "Read it in `Section.blocks` or on the page given in `where`. Report it as a bug if it should be a record.",
     ),
     CatalogueEntry(
