@@ -32,7 +32,7 @@ def recommended(pack):
     ("old", "new", "names"),
     [
         ("", "REVISED REPORT", "ab"),
-        ("Draft report", "", "ab"),
+        ("DRAFT", "", "ab"),
         ("Version 2", "Version 3", "ab"),
         ("Revised 20 May 2030", "Revised 28 May 2030", "ab"),
         ("", "This report replaces the earlier version.", "ab"),

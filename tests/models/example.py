@@ -314,6 +314,7 @@ def pack() -> m.AgendaPack:
                 blocks=BLOCKS,
                 quality=m.Quality(needs_review=False, coverage=1.0),
                 model=m.ModelUse(name="manual", parts=("heading",)),
+                watermark="DRAFT",
                 where=HERE,
             ),
         ),

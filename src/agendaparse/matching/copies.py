@@ -20,6 +20,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.editions import Edition, fuller_first, in_order, why_preferred
+from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
 from agendaparse.matching.titles import Terms, same_body, terms_of
 from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, WorkPlan
@@ -32,7 +33,7 @@ MAX_MISPRINTS = 20
 MAX_QUOTE_CHARS = 80
 
 _ARTICLES = frozenset({"a", "an", "the", "that"})
-_PARTICULAR = regex.compile(r"(?<=[\p{Ll},] )\p{Lu}\p{Ll}+|\d+")  # a name within a sentence, or a number
+_PARTICULAR = regex.compile(r"(?<=[\p{Ll},] )\p{Lu}\p{Ll}\p{L}*|\d+")  # a name within a sentence, or a number
 _POUNDS_AND_PENCE = regex.compile(r"\d[\d,]{0,14}\.\d\d")
 
 
@@ -262,8 +263,16 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
     own, others = (
         {one.reference for one in getattr(record, "applications", ())} - {None} for record in (first, second)
     )
-    is_other_item = None not in (a.edition.item, b.edition.item) and a.edition.item != b.edition.item
-    return bool(own and others and not own & others) or (is_other_item and bool(_particulars(a, b)))
+    if isinstance(first, Report) and isinstance(second, Report):
+        if {(bool(one.decision), bool(one.recommendations)) for one in (first, second)} == {
+            (True, False),
+            (False, True),
+        }:
+            return True  # the record of a decision quotes the report that recommended it
+    labels = {label_in(one.edition.file.name) for one in (a, b)}
+    items = {a.edition.item, b.edition.item}
+    is_elsewhere = any(len(places - {None}) > 1 for places in (items, labels))
+    return bool(own and others and not own & others) or (is_elsewhere and bool(_particulars(a, b)))
 
 
 def _overlap(a: _Content, b: _Content) -> float:
@@ -344,12 +353,12 @@ def _changes(copy: _Content, preferred: _Content) -> dict[str, str]:
 
 
 def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
-    sums = sorted(part.sums - others.sums)
+    sums = part.sums - others.sums
     if other is None:
         lacking = _decision_not_in(part, own, None, others)
         return f"only one has {_quote(lacking)}" if lacking else None
-    if sums and (instead := sorted(other.sums - own.sums)):
-        return f"{_pounds(instead[0])} in one and {_pounds(sums[0])} in the other"
+    if sums and (other_sums := other.sums - own.sums):
+        return f"{_pounds(max(other_sums))} in one and {_pounds(max(sums))} in the other"
     if lacking := _decision_not_in(part, own, other, others) or _decision_not_in(other, others, part, own):
         return f"only one has {_quote(lacking)}"
     decided, instead = (sums_in("\n".join(one.decisions)) for one in (part, other))

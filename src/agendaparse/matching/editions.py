@@ -19,6 +19,7 @@ from agendaparse.models.texts import texts_in
 OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
 MAX_NOTICE_BLOCKS = 20  # of a paper that only says that a meeting is cancelled or moved
+LANGUAGE_CHARS = 5000  # of a record, which show its language
 _CHANGE_STEMS = ("cancel", "postpon", "reschedul", "arranged", "moved", "originally", "previously", "will now")
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans"]
@@ -93,7 +94,7 @@ class Edition:
     @cached_property
     def is_welsh(self) -> bool:
         """Whether it is in Welsh."""
-        return welsh_words(self.text) > 0
+        return welsh_words(self.text[:LANGUAGE_CHARS]) > 0
 
     @cached_property
     def marks(self) -> EditionMarks:
@@ -175,7 +176,8 @@ def opening_lines(pack: AgendaPack) -> list[str]:
 
 
 def _lines(section: Section | None, blocks: int) -> list[str]:
-    return [line for block in section.blocks[:blocks] for line in block.full_text.split("\n")] if section else []
+    texts = (section.watermark, *(block.full_text for block in section.blocks[:blocks])) if section else ()
+    return [line for text in texts if text for line in text.split("\n")]
 
 
 def notice_in(pack: AgendaPack) -> str | None:

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
+from itertools import chain
 from pathlib import PurePosixPath
 from typing import Final
 from urllib.parse import unquote, urlsplit
@@ -294,8 +295,9 @@ class _Content:
         for dossier, words in counts.items():
             for paper in dossier.papers:
                 words.update(paper.words if paper.minutes is None else ())
-        self._items_with = Counter(word for words in counts.values() for word in words)
-        self._size = len(dossiers)
+        items_with = Counter(chain.from_iterable(counts.values()))
+        rarity = [math.log((1 + len(dossiers)) / max(items, 1)) for items in range(len(dossiers) + 1)]
+        self._rarity = {word: rarity[items] for word, items in items_with.items() if not word.isdecimal()}
         self._vectors: dict[Dossier | Paper, dict[str, float]] = {one: self._vector(counts[one]) for one in dossiers}
 
     def cosine(self, paper: Paper, dossier: Dossier) -> float:
@@ -307,10 +309,11 @@ class _Content:
         return math.fsum(own[word] * other[word] for word in shared) * min(len(shared) / MIN_SHARED_WORDS, 1.0)
 
     def _vector(self, words: Counter[str]) -> dict[str, float]:
+        rarity = self._rarity
         weights = {
-            word: (1 + math.log(count)) * math.log((1 + self._size) / self._items_with[word])
+            word: rarity[word] if count == 1 else rarity[word] * (1 + math.log(count))
             for word, count in words.items()
-            if word in self._items_with and not word.isdecimal()
+            if word in rarity
         }
         length = math.hypot(*weights.values()) or 1.0
         return {word: weight / length for word, weight in weights.items()}

@@ -93,6 +93,9 @@ class Section(MarkdownMixin, Record):
     model: ModelUse | None = Field(
         default=None, description="The language model that read it, or null if only the rules did."
     )
+    watermark: str | None = Field(
+        default=None, description="The watermark on its first page ('DRAFT', 'CANCELLED'), or null."
+    )
     where: Evidence = ()
 
     @property

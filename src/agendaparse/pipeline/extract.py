@@ -120,12 +120,14 @@ def _source(document: Document) -> models.Source:
 
 def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.Section:
     boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages)
+    watermarks = [one.text for page in paper.pages[:1] for one in page.furniture if one.kind == "watermark"]
     return models.Section(
         kind=paper.kind,
         title=paper.title,
         agenda_item=paper.agenda_item,
         first_page=paper.first_page if ctx.paged else None,
         last_page=paper.last_page if ctx.paged else None,
+        watermark=max(watermarks, key=len, default=None) or None,
         blocks=ctx.guarded(extract_blocks, paper, ctx, joins) or (),
         where=tuple(dict.fromkeys(ctx.cite_box(number, box) for number, box in boxes)),
     )

@@ -82,7 +82,7 @@ class Comparison:
         entries = self._rows_by_key(
             catalogue, "agenda_items", ("id", "pack", "meeting_key", "title", "item_id"), repeated
         )
-        members = self._rows_by_key(catalogue, "members", ("id", "pack", "meeting_key", "person_key"), repeated)
+        members = self._rows_by_key(catalogue, "members", ("id", "pack", "meeting_key", "person_key"), shared)
         for key, rows in documents.items():
             self.links += _links(key, agendas[key], rows)
             self.copies += _repeated_rows(key, agendas[key], entries.get(key, ()), "item_id")

@@ -116,9 +116,9 @@ def _with_matters(new: list[Row], kept: list[Row], stored: list[Row]) -> list[Ro
     kept_ids = {row["id"] for row in kept}
     rows, changed = defaultdict[str, list[Row]](list), defaultdict[str, list[Row]](list)
     for row in (*new, *kept):
-        rows[row["council"] or _meeting_of(row)].append(row)
+        rows[_council_of(row)].append(row)
     for row in (row for row in (*new, *stored) if row["id"] not in kept_ids):
-        changed[row["council"] or _meeting_of(row)].append(row)
+        changed[_council_of(row)].append(row)
     result = {row["id"]: row for row in kept}
     for council, some in changed.items():
         affected = affected_by(some, rows[council])
@@ -127,6 +127,10 @@ def _with_matters(new: list[Row], kept: list[Row], stored: list[Row]) -> list[Ro
             matter, evidence = found.get(row["id"], (None, None))
             result[row["id"]] = row | {"matter_id": matter, "matter_evidence": evidence}
     return list(result.values())
+
+
+def _council_of(item: Row) -> str:
+    return str(item["council"] or _meeting_of(item)).casefold()
 
 
 def _meeting_of(item: Row) -> str:
