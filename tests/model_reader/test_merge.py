@@ -91,6 +91,17 @@ def test_the_rules_doubt_about_a_replaced_part_is_dropped(tmp_path):
     assert "motion-outcome-conflict" in parse(paper, answer | {"items": None}, tmp_path / "some").quality.reasons
 
 
+def test_agreement_on_a_title_settles_the_rules_doubt(tmp_path, monkeypatch):
+    doubt = agendaparse.Diagnostic(code="title-block-uncertain", message="Another reading is about as likely.")
+    monkeypatch.setattr(stages, "check_readings", lambda *given: [doubt])
+    paper = (
+        "Report to: Cabinet\n\nDate: 4 March 2031\n\nSubject: The pier\n\n## Recommendation\n\nThat the pier be let.\n"
+    )
+    answer = {"kind": "report", "recommendations": ["@That the pier be let."]}
+    assert doubt in parse(paper, answer, tmp_path / "silent").diagnostics
+    assert doubt not in parse(paper, answer | {"title": "@The pier"}, tmp_path / "agrees").diagnostics
+
+
 @pytest.mark.parametrize("silent_on", [None, "motions", "resolutions"])
 def test_a_resolution_names_its_motion(tmp_path, silent_on):
     paper = MINUTES.replace("## 3.", "RESOLVED that the rent be £40 from 1 October.\n\n## 3.")

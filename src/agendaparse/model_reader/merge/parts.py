@@ -202,10 +202,15 @@ class _Merge:
         record = self._record(owner)
         before = getattr(record, name)
         if _is_same(field.value, before):
+            if name == "title" and before is not None and "heading" in self.flagged:  # it settles the rules' doubt
+                self._note_heading()
             return
         if before is not None:
             self._disagree("heading", [disagreements.on_field(name, field.value, before, field.where)], [before])
         self.result.pack = self._with(owner, with_evidence(record, field.where).model_copy(update={name: field.value}))
+        self._note_heading()
+
+    def _note_heading(self) -> None:
         self.result.parts += ["heading"] * ("heading" not in self.result.parts)
 
     def _disagree(self, part: str, found: Iterable[models.Diagnostic], rules: Sequence[object]) -> None:
