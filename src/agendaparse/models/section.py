@@ -94,7 +94,7 @@ class Section(MarkdownMixin, Record):
         default=None, description="The language model that read it, or null if only the rules did."
     )
     watermark: str | None = Field(
-        default=None, description="The watermark on its first page ('DRAFT', 'CANCELLED'), or null."
+        default=None, description="The watermark at its start ('DRAFT', 'CANCELLED'), or null."
     )
     where: Evidence = ()
 

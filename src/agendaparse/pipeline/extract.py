@@ -120,7 +120,7 @@ def _source(document: Document) -> models.Source:
 
 def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.Section:
     boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages)
-    watermarks = [one.text for page in paper.pages[:1] for one in page.furniture if one.kind == "watermark"]
+    watermarks = [one.text for page in paper.pages[:2] for one in page.furniture if one.kind == "watermark"]
     return models.Section(
         kind=paper.kind,
         title=paper.title,
