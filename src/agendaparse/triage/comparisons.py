@@ -68,14 +68,19 @@ def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
     councils = _grouped((one for one in meetings if one.row["meeting_key"]), "council")
     # Minutes without a council may be any council's, and a meeting that was not held has no minutes.
     excused = {one.date for one in meetings if not one.row["meeting_key"]}
-    excused |= {row["meeting_date"] for row in archive.tables["all_meetings"].rows() if row.get("not_held")}
+    excused |= {
+        row["meeting_date"]
+        for row in archive.tables["all_meetings"].rows("meeting_date", "not_held")
+        if row["not_held"]
+    }
     findings = list(_nobody_present(meetings, archive))
     for council in councils:
         findings += (*_unlisted_members(council, archive.pack), *_missing_minutes(council, excused))
         findings += _number_gaps(council)
     by_pack: dict[str, list[Diagnostic]] = defaultdict(list)
     for row in archive.tables["diagnostics"].where(code="editions-conflict").rows("pack", "code", "message"):
-        by_pack[row.pop("pack")].append(Diagnostic(**row))  # linking finds it, so it is in no stored result
+        # Linking finds this, so it is in no stored result.
+        by_pack[row["pack"]].append(Diagnostic(code=row["code"], message=row["message"]))
     for meeting, diagnostic in findings:
         by_pack[meeting.row["pack"]].append(diagnostic)
     return by_pack

@@ -77,7 +77,7 @@ PERSONS: Final = define_table(
         ("first_date", DATE, "Date of the first meeting that names them."),
         ("last_date", DATE, "Date of the last."),
         ("evidence", TEXTS, "A sentence for each spelling that says why it is this person."),
-        ("warnings", TEXTS, "A sentence for each other spelling that may be this person."),
+        ("warnings", TEXTS, "A sentence for each other spelling or surname that may be this person."),
     ),
     label="name",
 )

@@ -16,6 +16,7 @@ from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
+from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, StoredFile, files_by_pack
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import STEPS, read_parts
@@ -193,6 +194,8 @@ class Tables(Mapping[str, TableReader]):
         }
         readers["meetings"] = TableReader("meetings", self.catalogue, compute=cache(lambda: _meetings(documents)))
         readers["decisions"] = TableReader("decisions", self.catalogue, compute=cache(lambda: _decisions(readers)))
+        persons = TableReader("persons", self.catalogue)
+        readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
         return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
 
     def _narrowed(self, reader: TableReader) -> TableReader:
@@ -231,6 +234,11 @@ def _files(catalogue: Catalogue) -> dict[str, StoredFile]:
 def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
     rows = {name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()}
     return combine_decisions(rows, _files(readers["files"].catalogue))
+
+
+def _persons(stored: TableReader) -> pa.Table:
+    attendance = TableReader("attendance", stored.catalogue).rows(*LIST_COLUMNS)
+    return pa.Table.from_pylist(with_similar_names(stored.rows(), attendance), stored.about.schema)
 
 
 def _meetings(documents: TableReader) -> pa.Table:

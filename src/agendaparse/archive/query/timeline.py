@@ -216,7 +216,7 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
 
 def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[_Step]:
     """The steps of an item at its meeting."""
-    yield _Step("item", item, item["title"], item.get("not_held"))
+    yield _Step("item", item, item["title"], item["not_held"])
     recommendations = records["recommendations", item["id"]]
     # An appendix in the form of a report is not a step, but a report that recommends nothing may be the only one.
     reports = [row for row in records["reports", item["id"]] if row["written_for"] or row["report_date"]]

@@ -1,0 +1,113 @@
+"""Warn of people with different surnames who may be one: a misprint, an added surname or a change of name.
+
+Linking resolves one surname at a time and never merges these. Only a profile can say that they are one person.
+"""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import combinations
+from typing import Any, Final
+
+from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
+from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.names.words import HONORIFICS
+from agendaparse.grammar.text import fold, folded_words
+
+Row = dict[str, Any]
+
+MIN_MISPRINT_LETTERS = 5  # of the longer surname; "Hall" and "Hill" are just two names
+MAX_HANDOVER: Final = dt.timedelta(days=100)  # from the last list with one name to the first with the other
+
+LIST_COLUMNS: Final = ("person_id", "meeting", "meeting_date", "status")
+"""The columns of `attendance` that are needed."""
+
+
+@dataclass(eq=False)
+class _Person:
+    """A row of `persons`, and the date of each meeting that lists them as a member."""
+
+    row: Row
+    meetings: Mapping[str, dt.date | None]
+
+    @cached_property
+    def surname(self) -> str:
+        return (fold(self.row["name"]).split() or [""])[-1]
+
+    @cached_property
+    def given(self) -> str:
+        """The words before the surname, with any honorific."""
+        return fold(self.row["name"]).rpartition(" ")[0]
+
+    @cached_property
+    def first_name(self) -> str:
+        return next((word for word in folded_words(self.given) if word not in HONORIFICS), "")
+
+    @cached_property
+    def span(self) -> tuple[dt.date, dt.date] | None:
+        dates = [date for date in self.meetings.values() if date]
+        return (min(dates), max(dates)) if dates else None
+
+
+def with_similar_names(persons: Sequence[Row], attendance: Sequence[Row]) -> list[Row]:
+    """Return the rows of `persons`, with a warning for each member who may be a person of another surname."""
+    listed: dict[str, dict[str, dt.date | None]] = defaultdict(dict)
+    for row in (row for row in attendance if row["status"] in MEMBER_STATUSES):
+        listed[row["person_id"]][row["meeting"]] = row["meeting_date"]
+    councils: dict[str, list[_Person]] = defaultdict(list)
+    for row in sorted(persons, key=lambda row: (row["name"], row["id"])):
+        councils[fold(row["council"] or row["pack"])].append(_Person(row, listed[row["id"]]))
+    warnings: dict[str, list[str]] = defaultdict(list)
+    for people in councils.values():
+        for one, other in _candidates(people):
+            if one.meetings.keys().isdisjoint(other.meetings) and (why := _likeness(one, other, people)):
+                for a, b in ((one, other), (other, one)):
+                    warnings[a.row["id"]].append(f"{b.row['name']!r} may be this person: {why}, and no list has both.")
+    return [row | {"warnings": [*(row["warnings"] or ()), *warnings[row["id"]]]} for row in persons]
+
+
+def _candidates(people: Sequence[_Person]) -> Iterator[tuple[_Person, _Person]]:
+    """The pairs with a member in them that share a first name, a part of a surname, or all but one of its letters."""
+    groups: dict[str, list[int]] = defaultdict(list)
+    for index, person in enumerate(people):
+        for key in {*person.surname.split("-"), *_shortened(person.surname), f"{person.first_name} "}:
+            groups[key] += [index] * (len(key.strip()) > 2)
+    for first, second in sorted({pair for group in groups.values() for pair in combinations(group, 2)}):
+        one, other = people[first], people[second]
+        if one.surname != other.surname and (one.meetings or other.meetings):
+            yield one, other
+
+
+def _shortened(word: str) -> set[str]:
+    """A word, and its forms with one letter left out."""
+    return {word, *(word[:index] + word[index + 1 :] for index in range(len(word)))}
+
+
+def _likeness(one: _Person, other: _Person, council: Sequence[_Person]) -> str | None:
+    """Why two people may be one, or None."""
+    agreement = same_person(f"{one.given} Ash".strip(), f"{other.given} Ash".strip())
+    if agreement is None:
+        return None
+    if any(
+        a.surname in folded_words(b.row["name"])[1:] + b.surname.split("-") for a, b in ((one, other), (other, one))
+    ):
+        return "one surname is part of the other"
+    is_long = max(len(one.surname), len(other.surname)) >= MIN_MISPRINT_LETTERS
+    if is_long and not _shortened(one.surname).isdisjoint(_shortened(other.surname)):
+        return "the surnames differ by a letter"
+    if len(one.first_name) > 1 and one.first_name == other.first_name and _is_handover(one, other, council):
+        return "one name replaces the other"
+    return None
+
+
+def _is_handover(one: _Person, other: _Person, council: Sequence[_Person]) -> bool:
+    """Whether one member is first listed just after the other is last, and alone, unlike those of an election."""
+    if one.span is None or other.span is None:
+        return False
+    (_, left), (joined, _) = sorted((one.span, other.span))
+    newcomers = sum(person.span is not None and person.span[0] == joined for person in council)
+    return dt.timedelta() < joined - left <= MAX_HANDOVER and newcomers == 1
