@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.split import split
+from agendaparse.split.pages import kinds
 from agendaparse.split.pages.minutes_pages import are_minutes
 from tests.split.build import MINUTES, REPORT, document, page
 
@@ -41,3 +42,9 @@ def test_minutes_are_not_split_before_their_close(pages: list[tuple[str, ...]], 
     papers = split(document(*(page(number, *texts) for number, texts in enumerate(pages, 1))), {}).papers
     assert [paper.first_page for paper in papers] == starts
     assert papers[0].kind == "minutes"
+
+
+@pytest.mark.parametrize(("label", "kind"), [("Apologies", "minutes"), ("Sponsors", "other")])
+def test_notes_without_a_title_that_list_attendance_and_apologies(label, kind, monkeypatch):
+    monkeypatch.setattr(kinds, "kinds_of", lambda *_, **__: [("other", 0.7), ("minutes", 0.2)])
+    assert list(kinds.likely_kinds([page(1, "Attendees", "Ann Ash", label, "Ben Elm")], first=True)) == [kind]

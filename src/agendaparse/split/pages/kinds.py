@@ -15,7 +15,7 @@ from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.models.section import SectionKind
 from agendaparse.split.pages.agenda_pages import is_agenda
 from agendaparse.split.pages.features import features
-from agendaparse.split.pages.minutes_pages import are_minutes
+from agendaparse.split.pages.minutes_pages import are_minutes, lists_attendance
 
 MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
 MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`
@@ -78,6 +78,8 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
     best = kinds_of(pages, first=first, title=title)[:2]
     if first and best[0][0] != FIRST_ONLY_KIND and are_minutes(pages):
         return {"minutes": 1.0}  # they have a time, a venue and a list of items too, and may quote reports
+    if first and [kind for kind, _ in best] == ["other", "minutes"] and lists_attendance(pages):
+        return {"minutes": 1.0}  # informal notes have no title, and few of the usual words
     if first and best[0][0] == "other":  # a cover and guidance for the public may come before the agenda
         start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
         from_agenda = kinds_of(pages[start:], first=first, title=title)[:2] if start else best

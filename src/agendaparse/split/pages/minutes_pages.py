@@ -52,6 +52,12 @@ def is_minutes_title(text: str) -> bool:
     return _TITLE.fullmatch(text) is not None or text.casefold() in ("minutes", "cofnodion")
 
 
+def lists_attendance(pages: Sequence[PageLayout]) -> bool:
+    """Whether the first page lists those present, and has apologies."""
+    texts = next((opening_texts(page) for page in pages if page.items), [])
+    return any(map(starts_present_list, texts)) and any("apologies" in cues_in(text) for text in texts)
+
+
 def is_narrative(text: str) -> bool:
     """Whether a text tells what was said, moved or decided."""
     return any(cue in _RECORD_CUES or cue in ("narrative", "apologies recorded") for cue in cues_in(text))
