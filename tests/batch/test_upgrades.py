@@ -12,6 +12,7 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch.plan import KnownFiles
 from tests.batch.archives import table
 from tests.cli.commands import run
+from tests.matching.papers import agenda, minutes
 from tests.readers.word.build import docx, p, packed
 
 pytestmark = pytest.mark.usefixtures("shared_workers")
@@ -142,3 +143,26 @@ def test_a_stored_duplicate_is_parsed_if_the_run_is_not_given_its_original(paper
     assert "1 parsed" in batch("--corrections", "saved.json", source="backup")
     assert titles() == {"Precept"}
     assert locations() == {"papers/agenda.md": "parsed", "backup/agenda.md": "duplicate"}
+
+
+def test_the_content_that_a_file_has_now_is_preferred(papers):
+    for amount in ("£500", "£900", "£500"):
+        (papers / "minutes.md").write_text(minutes({"Grant": f"{amount} be paid"}), "utf8")
+        assert "Warning" not in batch()
+        assert (
+            f'that {amount} be paid."\n'
+            == run("query", "archive", "select text from decisions", "--format", "csv").stdout[8:]
+        )
+
+
+def test_batch_and_check_report_conflicting_editions_and_meetings_that_were_not_held(papers):
+    (papers / "a.md").write_text(minutes({"Grant": "£500 be paid"}), "utf8")
+    (papers / "b.md").write_text(minutes({"Grant": "£900 be paid"}), "utf8")
+    (papers / "c.md").write_text(agenda("Pier", day=11, note="CANCELLED"), "utf8")
+    output = batch()
+    assert "Warning: editions of a paper differ in 2 files (a.md, b.md)" in output
+    assert "not in the table `meetings`: 1 meeting." in output
+    assert "£500 in one and £900 in the other" in " ".join(run("check", "archive").output.split())
+    (papers / "b.md").rename(papers / "b revised.md")
+    assert "Warning" not in batch()
+    assert "editions-conflict" not in run("check", "archive").output

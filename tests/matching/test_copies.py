@@ -65,6 +65,15 @@ def test_editions_that_differ_in_substance_are_both_kept_with_a_warning(first, s
     assert has_conflict(reports) == has_conflict(sets) == (kept == 2)
 
 
+def test_the_record_of_a_decision_is_not_an_edition_of_its_report():
+    pack = parsed(report("Pier", "it be let"))
+    record = pack.reports[0].model_copy(update={"recommendations": (), "decision": "That it be let."})
+    other = parsed(report("Pier", "it be sold")).model_copy(update={"reports": (record,)})
+    both = merge_packs([pack, other])
+    assert len(both.reports) == 2
+    assert not has_conflict(both)
+
+
 def test_two_reports_on_one_form_are_not_copies():
     crown = report("Premises Licence", "it be determined", about="the Crown", item=2, top="REVISED REPORT")
     swan = report("Premises Licence", "it be determined", about="the Swan", item=3)

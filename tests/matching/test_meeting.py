@@ -118,6 +118,9 @@ HOURS = report("r2.pdf", "Library Opening Hours", "Readers asked for evenings.",
         (file("Dates.pdf", kind="work_plan"), "7"),
         (report("r3.pdf", "Ferry Timetable", LEANING), None),
         (report("Appendix A Rota.pdf", "Staff", agenda_item="4", date=dt.date(2030, 1, 8)), "5"),  # a reprint
+        (report("Appendix A.pdf", "Towpath Repairs", LEANING, committee="Harbour Board"), None),
+        (report("Appendix C.pdf", "Mill Lane Flood Wall", LEANING, committee="Harbour Board"), "4"),
+        (file("Appendix A Harbour Board Report.pdf", LEANING), None),
         (earlier_minutes("Cabinet", 7), "2"),
         (earlier_minutes("Harbour Board", 14), "3"),
         (earlier_minutes("Ferry Panel", 14), None),
@@ -138,6 +141,12 @@ def headed(name, heading, text=""):
 @pytest.mark.parametrize(("heading", "number"), [("Appendix A", "4"), ("Appendix A: Ferry Timetable", None)])
 def test_a_label_is_not_enough_if_the_heading_has_another_subject(heading, number):
     assert numbers(WALL, report("r2.pdf", "Library Opening Hours"), headed("s481.pdf", heading)) == ["4", "5", number]
+
+
+def test_a_reprint_does_not_follow_the_item_number_of_its_own_meeting():
+    paper = headed("s481.pdf", "Appendix A, Item 6")
+    reprint = paper.pack.model_copy(update={"reports": (m.Report(title="Moorings", committee="Harbour Board"),)})
+    assert [numbers(one) for one in (paper, MeetingFile(reprint, paper.name))] == [["6"], [None]]
 
 
 def test_a_listed_form_does_not_take_those_of_other_items():

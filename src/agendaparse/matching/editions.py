@@ -190,7 +190,10 @@ def notice_in(pack: AgendaPack) -> str | None:
     parts = spaced_name(PurePosixPath(pack.source.name or "").stem).split() if pack.meeting else ()
     named = [word.strip("()-") for word in parts if word.strip("()-").casefold() in ("cancelled", "postponed")]
     text = "\n".join((*named, *opening_lines(pack)))
-    return text if contains_any(text.casefold(), _CHANGE_STEMS) and change_in(text, heading and heading.date) else None
+    date = heading.date if heading else None
+    change = change_in(text, date) if contains_any(text.casefold(), _CHANGE_STEMS) else None
+    was_held = isinstance(heading, Minutes) and (heading.items or heading.attendance)
+    return text if change and (not was_held or (date and change.moved_to == date)) else None
 
 
 def change_in(notice: str | None, own: dt.date | None) -> DateChange | None:

@@ -18,6 +18,7 @@ from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.items import Item
 from agendaparse.matching.papers import CONTENT_CHARS, Listed, MeetingName, Paper
 from agendaparse.matching.titles import (
+    KINDS_OF_BODY,
     Terms,
     has_acronym,
     has_reference,
@@ -162,11 +163,17 @@ class Scorer:
 
     def is_reprint(self, paper: Paper) -> bool:
         """Whether a paper was written for another meeting, whose item number it may still print."""
+        if paper.heading and (paper.minutes or self._names_other_body(paper.name)):
+            return True
         date = None if paper.for_old_date else self._meeting.date
         return any(
             (one.date and date and one.date != date) or not same_body(one.committee, self._meeting.committee)
             for one in paper.reports[:1]
         )
+
+    def _names_other_body(self, name: str) -> bool:
+        """Whether a file is named as another body's report: "Appendix A Cabinet Report"."""
+        return "report" in folded_words(name) and not KINDS_OF_BODY.isdisjoint(terms_of(name) - self._common)
 
     def _best(self, titles: Sequence[Terms], others: Iterable[Terms]) -> float:
         """The highest similarity of two titles; 0 if it could be chance."""

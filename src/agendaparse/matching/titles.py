@@ -25,6 +25,7 @@ _PAPER_WORDS = frozenset(
 )
 """Words that say what kind of paper it is, and not what it is about."""
 _SYNONYMS = {"quarter": "q", "qtr": "q", "program": "programme", "updated": "update", "chairman": "chair"}
+KINDS_OF_BODY = frozenset("assembly board cabinet commission committee executive group panel scrutiny".split())
 _BODY_WORDS = frozenset({"committee", "full", "meeting"})
 _JOINED_WORDS = regex.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"
 _STANDING = regex.compile(

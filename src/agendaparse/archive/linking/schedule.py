@@ -20,11 +20,10 @@ from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar.meetings.editions import DateChange
 from agendaparse.matching.editions import change_in
 from agendaparse.matching.sittings import Outline, find_sittings, shared_business, start_of
-from agendaparse.matching.titles import same_title, terms_of
+from agendaparse.matching.titles import KINDS_OF_BODY, same_title, terms_of
 
 MAX_POSTPONEMENT: Final = dt.timedelta(days=92)  # if no new date is given
 MIN_SHARED_BUSINESS = 0.75  # of a postponed meeting and the one that took its place
-_OTHER_BODIES: Final = frozenset({"committee", "cabinet", "executive", "board", "panel", "commission", "group"})
 
 
 class NotHeld(NamedTuple):
@@ -234,9 +233,9 @@ def _named_in(file: StoredFile, change: DateChange, place: Meeting, known: Itera
         for meeting in known
         if meeting.name.council == council and meeting.name.date in dates
         if (words := terms_of(meeting.name.committee)) <= terms
-        if meeting.name.committee != council or terms.isdisjoint(_OTHER_BODIES)  # the council is in every letterhead
+        if meeting.name.committee != council or terms.isdisjoint(KINDS_OF_BODY)  # the council is in every letterhead
     }
     best = [meeting for meeting, words in named.items() if words == max(named.values())]
     if best:
         return best[0] if len(best) == 1 else None
-    return place if change.date in (None, place.name.date) and terms.isdisjoint(_OTHER_BODIES) else None
+    return place if change.date in (None, place.name.date) and terms.isdisjoint(KINDS_OF_BODY) else None
