@@ -91,6 +91,13 @@ def test_rates_leave_out_a_list_that_was_not_read(archive):
     assert "Attended 0 of 5 meetings; 1 left out" in oak._repr_html_()
 
 
+def test_control_characters_in_a_file_name_are_escaped(tmp_path):
+    unread = paper("June", 3, "4 May", lost=["Ann Ash", "Bo Elm", "Cy Hall"])
+    unread = unread.model_copy(update={"source": unread.source.model_copy(update={"name": "a\x1bb.md"})})
+    with archive_of(tmp_path, [paper("May", 1, "4 April"), unread]) as opened:
+        assert "a\\u001bb.md" in run("check", opened.store.url).stdout
+
+
 def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
     with archive_of(tmp_path, [paper("May", 1, "4 April")], "0.3.0.5") as old:
         assert "stored before JSON 1.4: 1." in str(agendaparse.check(old))

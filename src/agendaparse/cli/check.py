@@ -12,7 +12,7 @@ from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
 from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched
-from agendaparse.display.console import print_message
+from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError
 from agendaparse.pipeline.model_options import ModelOptions
 
@@ -63,7 +63,7 @@ def check(
         report = check_sources(*sources, parser=options.parse, password=password)
         with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
             if output_format == "text":
-                stream.write(f"{report}\n{'' if review else _next_steps(report, sources)}")
+                stream.write(escape_controls(f"{report}\n{'' if review else _next_steps(report, sources)}"))
             else:
                 rows = (
                     [*(getattr(paper, name) for name in _COLUMNS), [one.message for one in paper.findings]]

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import datetime as dt
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
+from operator import itemgetter
 from typing import TYPE_CHECKING, Any, Final
 
 import pyarrow.compute as pc
@@ -134,7 +136,8 @@ def _unlisted_members(council: Sequence[_Meeting], load: Callable[[str], AgendaP
         listed = [name for row in meeting.attendance for name in (row["name"], row["substituting_for"]) if name]
         top, missed = _top_of(meeting, load), []
         for surname in (one for one in members if len(one) > 1 and one in top.replace("'", "")):
-            near = [(date, name) for date, name in members[surname] if dt.timedelta() < abs(date - meeting.date) < YEAR]
+            start, end = (bisect(members[surname], meeting.date + gap, key=itemgetter(0)) for gap in (-YEAR, YEAR))
+            near = [(date, name) for date, name in members[surname][start:end] if date != meeting.date]
             if len({date for date, _ in near}) >= MIN_REGULAR_MEETINGS:
                 missed += _unlisted(surname, sorted({name for _, name in near}, key=_longest_first), listed, top)[:1]
         if missed:

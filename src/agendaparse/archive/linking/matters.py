@@ -1,8 +1,8 @@
 """Join the items of one council into matters: the same piece of business at several meetings.
 
 Items are joined by a decision or application number, or by titles that say the same within a few months. Titles that
-only share words are not enough, because a wrong timeline is worse than a short one. Whether two items are joined
-depends on those two alone, so more papers do not split a matter.
+only share words are not enough, because a wrong timeline is worse than a short one. Only its own title makes an item
+a standing item, so further meetings do not end a matter.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ _ROUTINE_WORDS = terms_of(
     "account action activity adjournment annual apology application appointment attended bank body borough business "
     "chair cheque clerk cllr control corporate councillor county current dashboard debate determination development "
     "director district executive expenditure finance financial forward general going highway income information "
-    "invoice issue leader limited list log management matter mayor meeting member monitoring monthly motion new next "
+    "invoice issue leader limited list log management matter mayor meeting member monitoring monthly motion next "
     "notice officer ongoing other out outside outstanding parish payment performance permission plan planning police "
     "portfolio programme q quarterly receipt received reconciliation reference register representative risk schedule "
     "sub task term time town tracker urgent verbal ward work"
@@ -48,10 +48,10 @@ _ROUTINE_WORDS = terms_of(
 """A title with only these words is that of a standing item, unless it names a period."""
 _CASE_KINDS = terms_of("appeal application disposal hearing licence licensing license nomination order permit premises")
 _CASE_WORDS = _CASE_KINDS | _ROUTINE_WORDS | terms_of(
-    "act alcohol asset carriage certificate club community consent diversion driver enforcement event footpath funding "
-    "grant granted hackney hire land objection operator personal preservation private property refused regulation "
-    "renewal respect section site street taxi temporary trading traffic transfer tree under value variation vary "
-    "vehicle"
+    "act alcohol asset carriage certificate club community consent diversion driver enforcement event footpath "
+    "funding grant granted hackney hire land new objection operator personal preservation private property refused "
+    "regulation renewal respect section site street taxi temporary trading traffic transfer tree under value "
+    "variation vary vehicle"
 )  # fmt: skip
 """A title with a kind of case and only these words is a general heading. It does not say which case an item is."""
 _PLACE_WORDS = terms_of("arms avenue close drive farm hill hotel house inn land lane park road site square street way")
