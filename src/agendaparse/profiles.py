@@ -118,6 +118,14 @@ class AttendanceLabels(_WordTable):
     substitutes: Words = ()
 
 
+class Posts(_WordTable):
+    """Posts and job titles, by what they say of their holder."""
+
+    elected: Words = ()
+    paid: Words = ()
+    external: Words = ()
+
+
 class DecisionCues(_WordTable):
     """Words that introduce a decision, by the kind of resolution."""
 
@@ -220,6 +228,7 @@ class Profile(_TomlTable):
     statuses: RagStatuses = Field(default=RagStatuses(), description="More RAG status words.")
     directions: RagDirections = Field(default=RagDirections(), description="More words for directions of travel.")
     rag_columns: RagColumns = Field(default=RagColumns(), description="More column headers of RAG tables.")
+    posts: Posts = Field(default=Posts(), description="More posts of members, officers and visitors.")
 
     @classmethod
     @checks_types()
@@ -303,6 +312,7 @@ def vocabulary_of(profile: Profile) -> Vocabulary:
             "rag_columns": profile.rag_columns.meanings(),
             "report_labels": profile.report_labels.meanings(),
             "statuses": profile.statuses.meanings(),
+            "posts": profile.posts.meanings(),
             "committees": profile.committee_names(),
             "members": {spelling: name for name in profile.members for spelling in _spellings(name)},
         },

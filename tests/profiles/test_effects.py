@@ -305,3 +305,20 @@ def test_the_kind_of_the_first_paper_is_taken_from_the_profile():
 
 def test_an_empty_profile_changes_nothing():
     assert parse(TITLE + PRESENT + BUSINESS, {}) == parse(TITLE + PRESENT + BUSINESS)
+
+
+def test_posts_decide_who_is_an_officer_or_a_visitor():
+    people = (
+        "Present: Ann Ash (Chair), Bo Elm (Lengthsman), Cy Fir (Beat Bobby), Di Oak, Town Reeve, Ida Yew (Verderer)"
+    )
+    paper = f"{TITLE}{people}\n\n{BUSINESS}".encode()
+    posts = {"paid": ["Lengthsman"], "external": ["Beat Bobby"], "elected": ["Town Reeve"]}
+    found = agendaparse.parse(paper, profile={"posts": posts}).minutes[0].attendance
+    assert [(one.status, one.position) for one in found] == [
+        ("present", None),
+        ("officer", "Lengthsman"),
+        ("also_present", "Beat Bobby"),
+        ("present", "Town Reeve"),
+        ("present", None),
+    ]
+    assert {one.status for one in agendaparse.parse(paper).minutes[0].attendance} == {"present"}

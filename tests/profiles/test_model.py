@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pickle
+from hashlib import sha256
 from typing import get_args
 
 import pytest
@@ -50,6 +51,10 @@ def test_a_file_a_mapping_and_a_model_are_the_same_profile(load):
 def test_the_digest_follows_the_content_and_not_the_layout(load):
     assert load(TOML).digest == load(f"\ufeff# a comment\n{TOML}\n[statuses]\n").digest
     assert load(TOML).digest != load(TOML.replace("June", "May")).digest
+
+
+def test_a_key_that_a_profile_does_not_use_is_no_part_of_its_digest(load):
+    assert load('council = "Hazelmoor"').digest == sha256(b'{"council":"Hazelmoor"}').hexdigest()[:12]
 
 
 @pytest.mark.parametrize(

@@ -39,6 +39,7 @@ ListName = Literal[
     "rag_columns",
     "committees",
     "members",
+    "posts",
 ]
 PaperKind = Literal["front_sheet", "minutes", "report", "work_plan"]
 

@@ -77,3 +77,8 @@ def test_an_adjournment_before_the_end_time_is_skipped():
         "2018-04-05",
         "21:00:00",
     )
+
+
+def test_the_next_meeting_is_not_the_first_date_of_a_diary() -> None:
+    items = "**8. Forthcoming Meetings**\nPlaygroup, 5 June 2031\n**9. Date of Next Meeting**\n9 July 2031 at 7 pm"
+    assert str(minutes_of(f"{TITLE_BLOCK}Present: Cllrs Ash and Elm\n{items}").next_meeting) == "2031-07-09"

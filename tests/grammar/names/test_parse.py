@@ -173,7 +173,7 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
             ["Mr J Ash [Executive Director]"],
         ),
         ("Cllr Ann Ash O.B.E and Cllr Bo Elm J.P.", ["Cllr Ann Ash", "Cllr Bo Elm"]),
-        ("Clerk Mrs J Ash Hazelmoor District Councillor A Elm", ["Mrs J Ash [Clerk]", "Councillor A Elm"]),
+        ("Clerk Mrs J Ash Hazelmoor District Councillor A Elm", ["Mrs J Ash [Clerk]", "District Councillor A Elm"]),
         ("Cllr Ash (VC)\nInvitee Dr Olu Moss", ["Cllr Ash {vice_chair}", "Dr Olu Moss [Invitee]"]),
         ("Democratic Services Officer, Head of Grant Funding", []),
         ("Cllr Smith Seconded", ["Cllr Smith"]),

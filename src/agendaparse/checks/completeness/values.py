@@ -110,6 +110,6 @@ def is_plausible_name(name: str) -> bool:
     if sum(word.strip(".") not in _NOT_COUNTED_IN_NAMES for word in words) > MAX_NAME_WORDS:
         return False
     parts = words_in(name.casefold())
-    if parts[-1:] == ["head"]:  # also a surname
+    if parts[-1:] in (["head"], ["mayor"], ["leader"]):  # also surnames
         parts.pop()
     return all(part[0].isalpha() and part not in _NOT_IN_NAMES for part in parts)

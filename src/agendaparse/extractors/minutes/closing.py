@@ -86,7 +86,9 @@ def _about_next_meeting(outline: Outline, earlier: Sequence[Block], ending: Sequ
         earlier: The blocks of the last items before `ending`, in which only a label counts.
         ending: The last texts of the minutes, in which any mention counts.
     """
-    yield from (block.text for block in _titled(outline, NEXT_MEETING))
+    titled = [item for item in outline.items if NEXT_MEETING.search(item.title or "")]
+    for item in sorted(titled, key=lambda item: "next" not in (item.title or "").lower()):  # before a diary of events
+        yield from (block.text for block in (*item.sources, *item.body))
     if outline.items and NEXT_MEETING.search(outline.items[-1].title or ""):
         yield from (block.text for block in outline.closing)
     texts = [*(block.text for block in earlier), *ending]

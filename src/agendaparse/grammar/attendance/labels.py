@@ -85,7 +85,7 @@ _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
     rf"""(?ix) \bother\b | \bnon\s (?:(?:committee|cabinet|executive|panel|board)\s)? members?\b
     | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
-_WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
+_WORD = regex.compile(r"(?:[\s&/]*|-|(?<=Also),\s)(?P<word>\p{L}+)(?:\([sS]\))?")
 _LABEL_END = regex.compile(
     rf"""(?x) (?: \s* \( (?!{ANY_TITLE}\.?\s\p{{Lu}}) (?P<note>[^()]{{1,40}}) \)
           (?=\s*(?:[:;–—-]|$)) )?                                            # "Present (remotely):"
@@ -133,6 +133,7 @@ _POST_BEFORE = regex.compile(
     r"(?:clerk|secretary|councillor|chair\p{L}*)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.IGNORECASE
 )
 _QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
+_STRAY_MARK = regex.compile(r"[.,–-]\s*\p{Lu}")  # instead of a colon: "Present. Cllrs Ash and Elm"
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
 _UPPER_CASE_WORD = regex.compile(r"(?<!\S)(?:\p{Lu}{2,}|&)(?!\S)")
@@ -235,7 +236,8 @@ def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     kind = _kind([word for word, _ in words[:last]]) if last else None
     if kind is None or not _has_word(text[: words[last - 1][1]]):
         return None
-    return kind, words[last - 1][1]
+    end = words[last - 1][1]
+    return kind, end + (_STRAY_MARK.match(text, end) is not None)
 
 
 def join_scattered_label(text: str) -> str:
@@ -266,7 +268,9 @@ def _split_at_built_in_labels(text: str) -> list[str]:
     for colon in _COLON.finditer(text, names):
         begin = colon.start()
         for word in reversed(list(_LETTERS.finditer(text, names, begin))):
-            if word.group().lower() not in _VOCABULARY or text[word.end() : begin].strip(" &/-"):
+            if word.group().lower() not in _VOCABULARY or text[word.end() : begin].strip(
+                " &/-" + "," * (word[0] == "Also")
+            ):
                 break
             begin = word.start()
         if (post := _POST_BEFORE.match(text, begin)) is not None:  # "Ida Yew, Clerk Absent: Cllr Fir"
@@ -276,6 +280,8 @@ def _split_at_built_in_labels(text: str) -> list[str]:
         if text[begin : begin + 1].islower() and before not in ",.;)":  # "Contact the Clerk:"
             continue
         words = text[begin : colon.start()]
+        if before in ("-", "–") and words.lower() in _POSTS:  # "Ann Ash - Chairman: Bo Elm"
+            continue
         is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
         if label is not None and (is_set_apart or _has_word(words, _UNMISTAKABLE)):
             parts.append(text[start:begin].rstrip(" ("))

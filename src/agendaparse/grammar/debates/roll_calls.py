@@ -8,10 +8,10 @@ from functools import lru_cache
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import QuestionReference, reference_in
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
-from agendaparse.grammar.debates.voters import is_name_list, split_count
+from agendaparse.grammar.debates.voters import is_name_list, names_end, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
 from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.grammar.sentences import sentence_end, sentences
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
@@ -169,7 +169,7 @@ def _names_after(heading: regex.Match[str], limit: int) -> tuple[str, int]:
     It ends with its sentence, at the outcome of the vote, or at `limit`, where the next heading starts.
     """
     text = heading.string
-    stop = min(limit, sentence_end(text, heading.end()))
+    stop = names_end(text, heading.end(), limit)
     if (outcome := _OUTCOME_AFTER_NAMES.search(text, heading.end(), stop)) is not None:
         stop = outcome.start()
     names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").removesuffix(" And").strip(" ;,")

@@ -7,9 +7,10 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.votes import SIDES
-from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.attendees import is_mostly_names, people_listed, surname
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLES
+from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import parse_int
 
@@ -27,6 +28,7 @@ OFFICE_STEMS: tuple[str, ...] = ("conven", "chair", "mayor", "provost", "leader"
 
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
+_LAST_NAME = regex.compile(r"\s(?:and|&)\s[^,;]*$")
 _COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"
     r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})(?:\s(?:votes?|members?))?[\s).]*$",
     regex.IGNORECASE,
@@ -54,13 +56,14 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
     text, trailing = split_count(text)
     if not is_name_list(text):
         return []
-    offices = _OFFICE_IN_LIST.finditer(text.rstrip(" .")) if contains_any(text.lower(), OFFICE_STEMS) else ()
+    found = _OFFICE_IN_LIST.finditer(text.rstrip(" .")) if contains_any(text.lower(), OFFICE_STEMS) else ()
+    offices = [one for one in found if not is_known(one.group().strip(" ;,"), attending)]  # "Ash, Mayor and Elm"
     officers = [holder_of(match, attending) for match in offices]
     if officers:
         text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
     expected = trailing if count is None else count
     first: list[PersonText] = []
-    for read in (_surnames_first, _run_together, _listed, _untitled_names):
+    for read in (_surnames_first, _run_together, _listed, _among_remarks, _untitled_names):
         reading = read(text, attending)
         if reading and (not expected or len(officers) + len(reading) == expected):
             return [*officers, *reading]
@@ -70,9 +73,24 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
 
 
 def is_name_list(text: str) -> bool:
-    """Return whether a text can be a list of names: apart from links and brackets, it has no ordinary words."""
+    """Return whether a text can be a list of names: apart from links and brackets, it has no ordinary words.
+
+    A remark on one of several people is allowed.
+    """
     names = _BRACKETS.sub("", split_count(text)[0])
-    return any(map(str.isupper, names)) and not (_ORDINARY_WORD.search(names) or _SIDE_ONLY.fullmatch(names))
+    if _ORDINARY_WORD.search(names):
+        return names.count(",") > 1 and is_mostly_names(names, people_listed(names))
+    return any(map(str.isupper, names)) and not _SIDE_ONLY.fullmatch(names)
+
+
+def names_end(text: str, start: int, limit: int) -> int:
+    """Return where a list of names ends: at `limit` or with its sentence, unless the stop is meant as a comma."""
+    end = sentence_end(text, start)
+    if end >= limit:
+        return limit
+    names, more = text[start:end], text[end : min(limit, sentence_end(text, end))]
+    is_open = "," in names + more and not _LAST_NAME.search(names) and is_name_list(more)
+    return end + len(more) if is_open and len(people_listed(names + more)) > len(people_listed(names)) else end
 
 
 def split_count(text: str) -> tuple[str, int | None]:
@@ -110,6 +128,13 @@ def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     if len(people) < len(parts) and all(is_known(part, attending) for part in parts):
         return []
     return people if len(people) >= MIN_SHARE_OF_NAMES * len(parts) else []
+
+
+def _among_remarks(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
+    """Read a list with other words in it, as an attendance list is read. Most of the names must be of attendees."""
+    people = people_listed(text.strip(" ."))
+    known = sum(is_known(person.name, attending) for person in people)
+    return people if is_mostly_names(text, people) and known > len(people) / 2 else []
 
 
 def _untitled_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:

@@ -8,11 +8,12 @@ from functools import lru_cache
 from itertools import islice, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.boundaries import tokenise
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import is_job_title, name_shaped
-from agendaparse.grammar.names.rewrites import regularise
-from agendaparse.grammar.names.run_ons import separate_run_ons
+from agendaparse.grammar.names.shared_words import write_out
+from agendaparse.grammar.names.split import is_run_on
 from agendaparse.grammar.names.words import CAPITALISED_PARTICLES, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
@@ -32,9 +33,19 @@ _DEPUTY = regex.compile(
     (?= $ | [,.;\n\t] | [ ]\( | [ ]and[ ] | [ ]\p{Lu}{2} )"""
 )
 _SHARED_POST = regex.compile(r"\((?P<who>both|all)\s(?:(?:of|from)\s)?(?!Items?\b)(?P<post>\p{Lu}[^()]{2,80})\)$")
+_FOOTNOTE_MARKS = dict.fromkeys(map(ord, "*†‡"))
+_MISPLACED_HYPHEN = regex.compile(  # "Ann Ash-Chairman", and "Ann Ash- Elm," broken at the end of a line
+    r"""(?x) - (?<=(?P<name>\p{Lu}[\p{L}.]*[ ]\p{Lu}[\p{L}'’]+)-) (?<!Co-)
+    (?: (?= (?P<post> (?:(?:Vice|Deputy)[\s-]*)? (?:Chair|Conven[eo]r|Clerk|Secretary|Treasurer) ) )
+      | [ ] (?! Chair|Conven|Clerk|Secretary|Treasurer|Mayor|Leader ) (?= \p{Lu}\p{Ll}+ (?:,|\sand\s) ) )"""
+)
+_SUBJECT_OF_POST = regex.compile(r"[^,]*\s(?:of|for|Council)\s")
 _CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note
 _INITIAL = regex.compile(r"\p{Lu}\.?")
 _PAGE_NUMBER = regex.compile(r"\s\d{1,3}$(?<!(?i:ward|district|division|seat|place|zone|items?|minutes?)\s\d+)")
+_REMARK = regex.compile(r"\b(?!and\b)\p{Ll}{3}")
+MAX_LEAD = 15  # characters before the first name of a list
+MAX_REMARK_AT_END = 8  # words
 MIN_FULL_NAMES = 3  # two-word names from which a list is taken to use first names and surnames
 
 
@@ -45,13 +56,25 @@ def people_listed(text: str) -> list[PersonText]:
 
 @cached(maxsize=1024)  # competing readings share most of their lines
 def _people_listed(text: str) -> list[PersonText]:
-    text = "\n".join(map(separate_run_ons, regularise(text).split("\n")))
-    people = parse_people("\n".join(map(separate_post, text.split("\n"))), listed=True)
+    text = write_out(text.translate(_FOOTNOTE_MARKS))
+    if "-" in text:
+        text = _MISPLACED_HYPHEN.sub(_with_hyphen_fixed, text)
+    people = parse_people("\n".join(map(_with_post_apart, text.split("\n"))), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
-    if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:
-        people = [one for person in people for one in split_long_name(person)]
     return _with_shared_posts(_without_firms(text, _with_bracketed_initials(_with_shared_surnames(text, people))))
+
+
+def _with_hyphen_fixed(hyphen: regex.Match[str]) -> str:
+    return hyphen.group() if not name_shaped(hyphen["name"]) else " - " if hyphen["post"] else "-"
+
+
+def _with_post_apart(line: str) -> str:
+    """Put a tab before the post in a line that is one entry: "Ann Ash Head of Parks and Clean Air"."""
+    apart = separate_post(line)
+    post = apart.partition("\t")[2]
+    has_more_names = apart != line and tokenise(post).names and not _SUBJECT_OF_POST.match(post)
+    return line if apart == line or has_more_names or is_run_on(line) else apart
 
 
 def _without_firms(text: str, people: list[PersonText]) -> list[PersonText]:
@@ -88,6 +111,15 @@ def is_confirmed(person: PersonText) -> bool:
 
 def _is_titled_or_marked(person: PersonText) -> bool:
     return bool(person.office or person.role or person.party) or is_formal(person)
+
+
+def is_mostly_names(text: str, people: Sequence[PersonText]) -> bool:
+    """Whether a text is a list in spite of a remark in it: it starts and continues with names."""
+    if len(people) < MIN_FULL_NAMES or people[0].start > MAX_LEAD:
+        return False
+    gaps = [text[before.end : one.start] for before, one in pairwise(people)]
+    remarks = sum(_REMARK.search(gap) is not None for gap in gaps)
+    return 2 * remarks <= len(gaps) and len(text[people[-1].end :].split()) <= MAX_REMARK_AT_END * (not remarks)
 
 
 def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays: int) -> bool:

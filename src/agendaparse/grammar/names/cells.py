@@ -19,8 +19,7 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
 )
-from agendaparse.grammar.names.rewrites import ROLE_BEFORE_NAME
-from agendaparse.grammar.names.run_ons import separate_run_ons
+from agendaparse.grammar.names.split import is_run_on
 from agendaparse.grammar.names.words import CHAIR, FIRMS, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.values import has_digits
@@ -60,6 +59,7 @@ _COLUMN_HEADER = regex.compile(
     r"department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
     regex.IGNORECASE,
 )
+_ROLE_BEFORE_NAME = regex.compile(rf"\((?i:(?:(?:vice|deputy)[ -]?)?{CHAIR})\)(?=\s\p{{Lu}})")  # "(Chair) Ann Ash"
 _PRESIDES = regex.compile(rf"\b(?:{CHAIR}|mayor|provost|leader)\b", regex.IGNORECASE)
 
 
@@ -112,7 +112,7 @@ def is_description(text: str) -> bool:
 def is_prose(text: str) -> bool:
     """Whether a text is a sentence, or lists several people with commas or "and"."""
     plain = _BRACKETS.sub("", text)
-    if (_SENTENCE.search(plain) and not is_job_title(plain)) or separate_run_ons(text) != text:
+    if (_SENTENCE.search(plain) and not is_job_title(plain)) or is_run_on(text):
         return True
     if _surname_first(text) is not None and plain.count(",") == 1:
         return False
@@ -178,7 +178,7 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
     if has_open_bracket(above):
         return ")" in below or not is_name_cell(below)
     if below.startswith("("):
-        return not (ROLE_BEFORE_NAME.match(below) and ROLE_BEFORE_NAME.match(above))
+        return not (_ROLE_BEFORE_NAME.match(below) and _ROLE_BEFORE_NAME.match(above))
     if _surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below) and not is_prose(above)):
         return above.endswith((" and", " &"))
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):

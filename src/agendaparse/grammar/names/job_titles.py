@@ -70,6 +70,11 @@ def separate_post(line: str) -> str:
     return line
 
 
+def starts_with_post(text: str) -> bool:
+    """Whether the words after a name start like a post: "Parish Clerk", "Democratic Services", "NHS"."""
+    return _starts_post(text.split(), in_capitals=False)
+
+
 def is_capitalised_surname(word: str, before: str) -> bool:
     """Whether a short word in upper case is a surname, as it follows an office and one name: "Cllr Ann ASH"."""
     titled = TITLED_NAME.fullmatch(before) if word.isupper() and not _VOWELS.isdisjoint(word) else None

@@ -8,32 +8,39 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, names_organisation
+from agendaparse.grammar.names.boundaries import starts_with_name, tokenise
+from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, names_organisation, starts_with_post
 from agendaparse.grammar.names.person import (
     ANY_NAME,
+    HONORARY_POST,
     PersonText,
     build_person,
     is_job_title,
     is_plural_office,
     name_shaped,
     parse_role,
+    post_kind,
     singular_office,
 )
-from agendaparse.grammar.names.segments import ROLE_AT_END, NameSegment, apply_post, read_trailing
-from agendaparse.grammar.names.words import CIVIL_HONORIFICS
+from agendaparse.grammar.names.segments import (
+    ROLE_AT_END,
+    NameSegment,
+    apply_post,
+    is_key,
+    read_among_words,
+    read_trailing,
+    with_remark,
+)
+from agendaparse.grammar.names.words import CIVIL_HONORIFICS, SURNAMES_TOO
 from agendaparse.grammar.sentences import sentence_end
 
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
 _POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)
-_ELECTED_POST = regex.compile(r"\b(?:spokes\w+|leader|mayor|portfolio|cabinet\s+member|whip)\b", regex.IGNORECASE)
 _CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
-_PAID = regex.compile(r"\b(?:clerk|clerc|officer|solicitor)\b", regex.IGNORECASE)
-_DESCRIPTION_BEFORE = regex.compile(  # "local resident Ann Ash"
-    r"""(?x) (?:\p{L}[\p{L}&]*\s+){0,3} \p{Ll}{4,} (?<!\b(?:from|with|that|were|representing)) \s+
-    (?= (?:\p{Lu}[\p{L}.'’-]*\s*){2,4} \.? $ )"""
-)
+_SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s?\([^()]*\))?\.?")
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
+_MAX_REMARK = 4  # words after a name that do not turn a list into a sentence
 _LOOK_AHEAD = 40  # segments
 _MAX_POST_PART = 60  # characters in a part of a job title after a comma
 
@@ -72,6 +79,7 @@ class _Office:
         spread: How many people it was given to.
         civil: Whether one of them had an honorific such as "Mrs".
         closed: Whether its list has ended with "and".
+        last: The last office that anybody had, which a surname alone takes up again.
     """
 
     title: str | None = None
@@ -79,6 +87,7 @@ class _Office:
     spread: int = 0
     civil: bool = False
     closed: bool = False
+    last: str | None = None
 
 
 @dataclass(slots=True)
@@ -109,6 +118,9 @@ class _ListParser:
             self._start_clause(segment)
         if self.listed and segment.kind in ("other", "job") and _SURNAME_AND_POST.fullmatch(segment.value):
             segment = _as_person(self.text, segment)
+        self._start_office(segment)
+        if segment.kind in ("other", "job", "office") and (name := self._name_by_context(index, segment)):
+            self._start_office(segment := name)
         if segment.kind in ("other", "job") and len(self.found) > self.clause:
             segment = self._without_role(segment)
         if segment.kind == "role":
@@ -131,6 +143,10 @@ class _ListParser:
         has_honorific = segment.person is not None and segment.person.office is None and not segment.untitled
         if has_honorific and not self._surnames_follow(segment):
             self.office.title = None
+
+    def _start_office(self, segment: NameSegment) -> None:
+        if segment.plural is not None and is_plural_office(segment.plural):
+            self.office = _Office(singular_office(segment.plural) or self.office.title or "", plural=True)
 
     def _without_role(self, segment: NameSegment) -> NameSegment:
         """Move a role at the end of a segment to the last person: "Councillor Ash, Hazelmoor Council (Chair)"."""
@@ -180,7 +196,7 @@ class _ListParser:
         if segment.kind != "job" or not ARTICLE.match(segment.value) or not self.found:
             return False
         last = self.found[-1]
-        elected = last.office is not None and _PAID.search(segment.value) is not None  # "Cllr Ash, the Clerk"
+        elected = last.office is not None and _is_staff(segment.value)  # "Cllr Ash, the Clerk"
         return segment.separator == "and" or last.position is not None or elected
 
     def _belongs_to_last(self, index: int, segment: NameSegment) -> bool:
@@ -196,11 +212,9 @@ class _ListParser:
         if segment.kind == "qualifier":
             last = read_trailing(last, f" {segment.value}")[0]
         elif last.position is None:
-            is_officer = (
-                last.office is not None and not last.raw.startswith(last.office) and _PAID.search(segment.value)
-            )
+            is_officer = last.office is not None and not last.raw.startswith(last.office) and _is_staff(segment.value)
             last = replace(last, position=clean_title(segment.value), office=None if is_officer else last.office)
-            self.office.title = None
+            self.office.title = self.office.title if _is_members_post(segment.value) else None
         elif segment.separator == "and" and "," not in (more := self.text[last.end : segment.end]):  # "Clerk and RFO"
             last = replace(last, position=f"{last.position} {' '.join(more.split())}")
         else:  # "Director (J Ash), Service Manager, ...": the posts of unnamed people
@@ -210,9 +224,7 @@ class _ListParser:
 
     def _process_name(self, segment: NameSegment) -> None:
         """Process a person, a surname under an office, the rest of a post, or other words."""
-        if segment.plural is not None and is_plural_office(segment.plural):
-            self.office = _Office(singular_office(segment.plural), plural=True)
-        person, evident = (segment.person, segment.evident) if segment.person else self._name_by_context(segment)
+        person, evident = segment.person, segment.evident
         if person is None:
             self._process_words(segment)
         elif self.sentence and segment.untitled:
@@ -224,17 +236,73 @@ class _ListParser:
         else:
             self._add(*self._with_office(person, evident, segment), segment)
 
-    def _name_by_context(self, segment: NameSegment) -> tuple[PersonText | None, bool]:
-        """Read a surname under an office, or a name after a description. Also return whether it is certain."""
-        evident = segment.evident
-        is_under_office = self.office.title is not None and not self.office.closed and not self.sentence
-        if is_under_office and segment.kind == "other":
-            if (person := _surname(self.text, segment)) is not None:
-                return person, not segment.prose_follows
-            evident = False
-        description = _DESCRIPTION_BEFORE.match(segment.value) if self.listed else None  # "local resident Ann Ash"
-        person = _surname(self.text, segment._replace(start=segment.start + description.end())) if description else None
-        return person if person is not None and name_shaped(person.name) else None, evident
+    def _name_by_context(self, index: int, segment: NameSegment) -> NameSegment | None:
+        """Read words that are no name by themselves as one, if the list shows that a name is expected there."""
+        if self.sentence and segment.kind != "other":
+            return None
+        is_open = self.office.title is not None and not self.office.closed and not self.sentence
+        in_post = bool(self.found) and _continues_post(self.found[-1], segment) and len(self.found) > self.clause
+        if is_open or (not in_post and self._continues_surnames(index, segment)):
+            person = _surname(self.text, segment) if self._may_be_surname(index, segment) else None
+            if person is not None and not (in_post and self.office.spread < 2):
+                self.office.title = self.office.title if is_open else self.found[-1].office or self.office.last
+                prose_follows = self.text[person.end : segment.end].strip(" .") != ""
+                return segment._replace(kind="person", person=person, evident=True, prose_follows=prose_follows)
+        if not self.listed or segment.kind == "office" or in_post:
+            return None
+        neighbours = (*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3])
+        among_names = sum(one.person is not None or starts_with_name(one.value) for one in neighbours)
+        if among_names > 1 and _is_everyday_name(segment.value) and not (self.found and self.found[-1].position):
+            return _as_person(self.text, segment)
+        found = read_among_words(self.text, segment)
+        if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):
+            return found
+        return found if self._is_expected(segment, found.person, among_names) else None
+
+    def _is_expected(self, segment: NameSegment, person: PersonText, among_names: int) -> bool:
+        """Whether a name without a title or initial, among other words, is a person and not part of a phrase."""
+        lead, _, rest = self.text[segment.start : segment.end].partition(person.name)
+        rest = rest.strip(" .")
+        if not rest or rest[0] == "(" or person.role or is_key(rest.split()[0], person.name):
+            return bool(among_names or self.found or not rest)
+        if lead or not (among_names or self.found):
+            return False
+        if not rest[0].isupper():
+            return post_kind(rest.split()[0].removesuffix("s")) is None  # "Hazel Moor residents"
+        if not starts_with_post(rest) or (names_organisation(segment.value) and " " not in rest):
+            return False  # "Hazel Moor School"
+        if len(self.found) == self.clause:
+            return True
+        is_own_post = " " in rest or HONORARY_POST.fullmatch(rest) or rest.lower() in SURNAMES_TOO or rest.isupper()
+        last = self.found[-1]
+        return bool(is_own_post and (among_names > 1 or last.role or last.position))  # not "Grant Funding Officer"
+
+    def _may_be_surname(self, index: int, segment: NameSegment) -> bool:
+        """Whether words under an office can be a name. Some posts can: "Councillors Ash, Mayor and Tom Warden"."""
+        if segment.kind == "other":
+            return True
+        if self.office.spread and self._takes_surnames() and _has_post_after_surname(segment.value):
+            return True
+        words = segment.value.lower().split()
+        following = self.segments[index + 1] if self._has_next(index) else None
+        leads = following is not None and following.person is not None and following.separator == ","
+        if len(words) == 1 and (leads or words[0] == "clerk" or not self._takes_surnames()):
+            return False  # "Councillors Ash and Elm, Mayor, Ann Fir"
+        return words[-1] in SURNAMES_TOO and (len(words) == 1 or name_shaped(segment.value))
+
+    def _takes_surnames(self) -> bool:
+        """Whether the last councillor was named by surname alone, or none has been named yet."""
+        last = next((one for one in reversed(self.found[-_LOOK_AHEAD:]) if one.office is not None), None)
+        return last is None or " " not in last.name.removeprefix(f"{last.honorific} ")
+
+    def _continues_surnames(self, index: int, segment: NameSegment) -> bool:
+        """Whether a word continues a list of surnames whose office has lapsed: "Cllr Ash, Elm, Fir"."""
+        if self.sentence or self.office.last is None or segment.separator not in (",", "and"):
+            return False
+        if not _SURNAME.fullmatch(segment.value) or not self._takes_surnames():
+            return False
+        more = self._has_next(index) and _SURNAME.fullmatch(self.segments[index + 1].value) is not None
+        return self.office.plural or self.office.spread > 1 or (more and not self.found[-1].position)
 
     def _process_words(self, segment: NameSegment) -> None:
         """Process words that are no name: they continue the last post or end the list of an office."""
@@ -247,7 +315,8 @@ class _ListParser:
             glue = "" if joined.startswith(",") else " "
             self._extend_last(segment, replace(last, position=f"{last.position}{glue}{joined}"))
             return
-        self.office.title = None
+        if self.office.closed or not self.office.plural or len(segment.value.split()) > _MAX_REMARK:
+            self.office.title = None
         if last is None or self.text[last.end : segment.start].strip() != "," or len(self.found) == self.clause:
             return
         if names_organisation(segment.value):
@@ -281,23 +350,26 @@ class _ListParser:
         title = (person.honorific or "").lower().split(" ")[0].rstrip(".")
         office = self.office
         if person.office is not None:
-            office.title = office.title if segment.plural is not None else None
+            is_repeated = segment.plural is not None or person.office.rstrip(".") == (office.title or "").rstrip(".")
+            office.title = office.title if is_repeated else None
             office.civil = title in CIVIL_HONORIFICS
-        elif office.title is not None and office.closed and " " in person.name and " " not in self.found[-1].name:
+        elif office.closed and " " in person.name and self.found and " " not in self.found[-1].name:
             office.title = None  # "Cllrs Ash and Elm, Bo Fir MP"
         elif office.title is not None:
             spreads = title not in CIVIL_HONORIFICS or office.civil or segment.plural is not None
             spreads = spreads or self._surnames_follow(segment)
             if not spreads and office.plural:
                 spreads = office.spread == 1
-            elected = person.position is None or _ELECTED_POST.search(person.position) is not None
-            if elected and segment.position is None and spreads:
-                person = replace(person, office=office.title)
+            post = person.position or segment.position or self.position
+            spreads = spreads and not (office.closed and person.start > segment.start)  # "local resident Ann Ash"
+            if spreads and segment.position is None and (post is None or _is_members_post(post)):
+                person = replace(person, office=office.title or None)
                 office.civil = office.civil or title in CIVIL_HONORIFICS
                 evident = True
-            else:
+            elif not spreads or post_kind(post or "") is not None:
                 office.title = None
         office.spread += person.office is not None
+        office.last = office.last if office.plural and office.last else person.office or office.last
         return person, evident
 
     def _surnames_follow(self, segment: NameSegment) -> bool:
@@ -310,6 +382,9 @@ class _ListParser:
         """Add a person, with any role and post printed before the name."""
         if segment.separator == "and":  # "... and Councillors Ash, Elm and Fir" begins a list, "and Elm" ends one
             self.office.closed = segment.plural is None
+        remark = self.text[person.end : segment.end].split() if segment.prose_follows else []
+        if remark and self.listed:
+            person = with_remark(self.text, person, segment.end)
         role, position = person.role or segment.role or self.role, self._position_of(person, segment)
         if role != person.role or position != person.position:
             person = replace(person, role=role, position=position)
@@ -320,8 +395,15 @@ class _ListParser:
         self.found.append(person)
         self.uncertain.append(segment.untitled and not evident)
         self.known = self.known or (segment.untitled and evident)
-        if segment.prose_follows:
+        if remark and person.end < segment.end and self._starts_sentence(remark):
             self.sentence, self.office.title = True, None
+
+    def _starts_sentence(self, remark: Sequence[str]) -> bool:
+        """Whether the words after a name turn the list into a sentence, whose capitalised words are not people."""
+        is_open = self.office.plural and not self.office.closed
+        if len(remark) <= _MAX_REMARK and (self.listed or is_open):
+            return False
+        return self.office.closed or not (self.listed or is_open) or remark[-1][0].isupper()
 
     def _position_of(self, person: PersonText, segment: NameSegment) -> str | None:
         """A person's own post, or else the one in the segment before."""
@@ -358,11 +440,35 @@ def _surname(text: str, segment: NameSegment) -> PersonText | None:
 
 
 def _as_person(text: str, segment: NameSegment) -> NameSegment:
-    """Read a surname alone as a person if a job title follows it in brackets: "McAsh (Chief Accountant)"."""
+    """Read everyday words as a person, or a surname alone if a job title follows it: "McAsh (Chief Accountant)"."""
     person = _surname(text, segment)
-    if person is None or person.position is None or is_job_title(person.name):
+    if person is None or not (_is_everyday_name(person.name) or (person.position and not is_job_title(person.name))):
         return segment
     return segment._replace(kind="person", person=person, evident=True)
+
+
+def _has_post_after_surname(text: str) -> bool:
+    """Whether a text is like "Ash Treasurer" or "Ash - Cabinet Member for Parks"."""
+    classes = tokenise(text).classes
+    return classes.startswith("N-") or (
+        classes[0] == "N" and HONORARY_POST.fullmatch(text.partition(" ")[2]) is not None
+    )
+
+
+def _is_everyday_name(text: str) -> bool:
+    """Whether two words are a name that could also be a place or a post: "Dean Lord", "Carol Warden"."""
+    first, _, last = text.partition(" (")[0].strip(" .").partition(" ")
+    is_post = post_kind(first) is not None or tokenise(text).classes[:1] not in ("N", "S")
+    return last.istitle() and last.lower() in SURNAMES_TOO and last != "Clerk" and not is_post
+
+
+def _is_staff(post: str) -> bool:
+    return post_kind(post) == "paid" and not HONORARY_POST.fullmatch(post)
+
+
+def _is_members_post(post: str) -> bool:
+    """Whether a councillor can hold a post: "Cabinet Member for Parks", "Deputy Leader", "Treasurer"."""
+    return (post_kind(post) or is_job_title(post)) in ("elected", True) or HONORARY_POST.fullmatch(post) is not None
 
 
 def _continues_post(last: PersonText, segment: NameSegment) -> bool:

@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
+from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
+from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.grammar.names.words import CHAIR
 
@@ -40,7 +42,8 @@ _CO_OPTED = regex.compile(
     )""",
     regex.IGNORECASE,
 )
-_NOT_A_MEMBER = regex.compile(r"\b(?:advis[eo]r|observer|clerk|secretary|(?<!chief\s)officer)\b", regex.IGNORECASE)
+# On a partnership board the head of a service or of another organisation has a seat, although the post is paid.
+_HAS_SEAT = regex.compile(r"\b(?:chief|director|head|executive|commissioner|manager|lead)", regex.IGNORECASE)
 _PROPER_OFFICER = regex.compile(
     r"""(?x) (?: (?: interim | acting | deputy | assistant | executive | corporate ) \s+ )*
     (?: chief\s+executive | (?: town\s+ | parish\s+ )? clerk | (?: proper | monitoring ) \s+ officer | general\s+counsel
@@ -83,6 +86,8 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
 
 def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
     """The people if the line is a list of them, or one person and a description: "Ann Ash, Elm Road School"."""
+    if is_mostly_names(text, people) and not _SENTENCE.search(text, people[-1].end) and not people[0].position:
+        return people
     if not people or _SENTENCE.search(_BRACKETS.sub("", text)):
         return []
     first = people[0]
@@ -105,9 +110,17 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
         return None
     if person.role in ("chair", "vice_chair", "substitute", "co_opted", "ex_officio"):
         return cast("MemberRole", person.role)
-    if person.office is None and section != "co_opted" and _NOT_A_MEMBER.search(person.position or ""):
+    if person.office is None and section != "co_opted" and not co_opted and _only_attends(person.position or ""):
         return None
     return "co_opted" if section == "member" and co_opted else section
+
+
+def _only_attends(post: str) -> bool:
+    """Whether the holder of a post is listed with the members without being one."""
+    if POSTS.find_added(post):
+        return post_kind(post) != "elected"
+    is_staff = post_kind(post) == "paid" and not HONORARY_POST.fullmatch(post) and not _HAS_SEAT.search(post)
+    return is_staff or is_clerk(post) or "observer" in post.lower()
 
 
 def is_certain_member(text: str) -> bool:

@@ -20,10 +20,13 @@ from agendaparse.grammar.names.words import (
     OFFICE_KINDS,
     OFFICES,
     PLURAL_OFFICES,
+    POST_KINDS,
     POST_NOMINALS,
+    PRINCIPAL_COUNCILS,
     RARE_SURNAMES,
     SHORTENED_NAMES,
     SURNAMES_TOO,
+    PostKind,
 )
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
@@ -82,35 +85,47 @@ class PersonText:
 MEMBERS: WordList[str] = WordList("members")
 """The members that a profile lists, in each spelling. They are names even if they consist of ordinary words."""
 
-_OFFICE_KIND = rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/)(?=counc|cl|coun\.))?"
+POSTS: WordList[PostKind] = WordList("posts", POST_KINDS)
+"""The built-in posts and those that a profile adds."""
+
+HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasurer)\b(?:.{0,12}|\s*[|/,].*)", regex.I)
+"""A post that a member holds unpaid, although its word is that of a paid one."""
+
+_OFFICE_KIND = (
+    rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/|(?-i:[BDPT](?=Cllr)))(?=counc|cl|coun\.))?"
+)
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
-_NO_OFFICE = rf"(?![\p{{L}}.]|\s+(?i:{CLLR})\b)"  # "The Lord Mayor, Councillor Ash" without its comma
+_JOINED = r"(?-i:(?<=\.)(?=\p{Lu})|(?<=[lM]rs?|llors?)(?=\p{Lu}))"  # no space in "Cllrs.Ann", "MrsAsh", "A.Ash"
+_SPACE = rf"(?:\s+|{_JOINED})"
+_NO_OFFICE = rf"(?:{_JOINED}|(?![\p{{L}}.]))(?!\s+(?i:{CLLR})\b)"  # "The Lord Mayor Councillor Ash"
 _NO_INITIALS = r"(?!(?-i:CRS?|crs?|Cr(?<=Wg\sCr))\b)"  # "CR Ash" and "Wg Cr Ash" are no councillors
 OFFICE = rf"{_NO_INITIALS}(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
 # "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
 _PARISH = r"(?!PC\b(?<=(?:\p{Lu}\p{Ll}+|\bthe)[ ]PC))"
 _COUNTY = r"(?!Sir\b(?<=\b(?:[Cc]yngor|[Yy])[ ]Sir))"  # "Cyngor Sir Ashby", "Neuadd y Sir": no knight
 _CIVIC = r"(?!(?i:(?:\s+(?:the\s+)?)?lord[ -](?:mayor|provost|lieutenant)))"  # "The Rt Hon Lord Mayor": no name yet
-HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)})(?:(?<!\.)\.(?=\s))?(?![\p{{L}}.'’\-]){_CIVIC}"
+_HONORIFIC_END = rf"(?:(?<!\.)\.(?=\s|\p{{Lu}}))?(?:{_JOINED}|(?![\p{{L}}.'’\-]))"
+HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)}){_HONORIFIC_END}{_CIVIC}"
 _WORD = r"\p{Lu}[\p{L}\p{M}]*(?:['’\-‐][\p{L}\p{M}]+)*"
-_INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
+INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
+"""An initial with its stop, English or Welsh."""
 _PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
 _DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
 _TOKEN = (
-    rf"(?:(?:{_INITIAL}){{1,4}}(?:\p{{Lu}}\b)?(?!\p{{L}})|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
+    rf"(?:(?:{INITIAL}){{1,4}}(?:\p{{Lu}}\b)?(?!\p{{Ll}})|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
 )
 _SMALL = "de del della van der den ter von da di du dos das la le ap ab ferch bin bint binti ibn al el ul".split()
 PARTICLE = rf"(?:(?:{'|'.join(_SMALL)})\s+)"
 """A lower-case part of a surname, with the space after it."""
 _NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
-_NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:\s+{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
-_FULL_NAME = rf"(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
+_NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:{_SPACE}{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
+_FULL_NAME = rf"(?P<name>(?P<honorific>(?:{HONORIFIC}{_SPACE}){{0,3}}){_NAME})"
 ANY_NAME = regex.compile(rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*[:\-–]?\s*)?{_FULL_NAME}")
 """Capitalised words that may be a name, with any office and honorifics before them."""
 TITLED_NAME = regex.compile(
     rf"""(?x) (?<![\p{{L}}\-'’])
-    (?: (?:[Yy]r?\s+)? (?P<office>{OFFICE}) \s+ {_FULL_NAME}                 # "Cllr Mrs Ann Ash", "y Cynghorydd Onnen"
-      | (?P<name> (?P<honorific>(?:{HONORIFIC}\s+){{1,3}}) {_NAME} )         # "Dr Bo Elm"
+    (?: (?:[Yy]r?\s+)? (?P<office>{OFFICE}) {_SPACE} {_FULL_NAME}            # "Cllr Mrs Ann Ash", "y Cynghorydd Onnen"
+      | (?P<name> (?P<honorific>(?:{HONORIFIC}{_SPACE}){{1,3}}) {_NAME} )    # "Dr Bo Elm"
     )"""
 )
 """A name that an office or an honorific shows to be one."""
@@ -125,17 +140,21 @@ _ROLE_PATTERNS = tuple(
 _POST = {letters.upper() for letters in POST_NOMINALS}
 COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
 """The initials of a council after a name: "Ann Ash HDC"."""
+_ABBREVIATION = regex.compile(r"\p{Lu}{2,3}\p{Ll}?\.?|\p{Lu}{3}C|\p{Lu}{1,2}Mc\p{Lu}")
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
-_NAME_TOKEN = regex.compile(r"\S+")
+_NAME_TOKEN = regex.compile(rf"(?:{INITIAL})++(?=\p{{Lu}}[\p{{L}}'’])|\S+")
 _NAME_START = regex.compile(rf"\p{{Lu}}|{_PREFIXED}|{_DOUBLE_F}")
 _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
+_POST_WORD = regex.compile(r"co-\p{L}+|\p{L}+(?:-bearer)?")
+_CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)
+_POST_PART = regex.compile(r"\s(?:of|for|to)\s|[,(]|\s[-–]\s")  # "Assistant to the Mayor", "Officer (Police Liaison)"
+_MAX_POST_WORDS = 4  # in an entry of the list of posts
 _APOSTROPHES = ("'", "’")
 _TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
 _ROLE_STEMS = "ch hair athaoir conven gad adeir presid sub reserve eilydd opt officio member voting".split()
 _POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")
 _INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
-_COUNCILS = ("county", "district", "borough", "city")  # preceded by the council's name
 
 
 @lru_cache(maxsize=1024)
@@ -153,6 +172,8 @@ def parse_role(text: str) -> str | None:
 @cached(maxsize=1024)
 def is_job_title(text: str) -> bool:
     """Whether a text is a post, such as "Democratic Services Officer" or "Cabinet Member for Health"."""
+    if POSTS.is_added(text.strip(" .")):
+        return True
     words = text.strip(" .").split()
     article = words[:1] == ["the"]
     words = words[1:] if article or words[:1] == ["The"] else words
@@ -160,11 +181,39 @@ def is_job_title(text: str) -> bool:
     if not named or len(words) > _MAX_TITLE_WORDS or MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
         return False
     plain = [word.strip(",.&") for word in words]
-    if not any(
+    if not POSTS.find_added(text) and not any(
         word.lower() in JOB_WORDS or any(part.lower() in JOB_WORDS for part in _JOB_PARTS.split(word)) for word in plain
     ):
         return False
     return len(words) > 1 or words[0].lower().strip(",.") not in ("member", "proper", "prif")
+
+
+@cached(maxsize=1024)
+def post_kind(text: str) -> PostKind | None:
+    """Whether a post is elected, paid or external; None if it has no known word.
+
+    A profile's post decides. Otherwise the last post in the first phrase does, so a "Cabinet Support Officer" is paid
+    and an "Executive Member for Legal Services" is elected. A "Police Support Officer" is external.
+    """
+    if added := POSTS.find_added(text):
+        return POSTS.get(added[0].group())
+    text = text.lower()
+    words = list(_POST_WORD.finditer(text))
+    kinds: list[PostKind] = []
+    at, phrase_end = 0, len(text)
+    while at < len(words) and words[at].start() < phrase_end:
+        phrases = ([word.group() for word in words[at : at + size]] for size in range(_MAX_POST_WORDS, 0, -1))
+        post = next((phrase for phrase in phrases if " ".join(phrase) in POST_KINDS), None)
+        at += len(post) if post else 1
+        if post:
+            kinds.append(POST_KINDS[" ".join(post)])
+            phrase_end = part.start() if (part := _POST_PART.search(text, words[at - 1].end())) else len(text)
+    return "external" if "police" in text[:phrase_end] else kinds[-1] if kinds else None
+
+
+def is_clerk(post: str) -> bool:
+    """Whether a post is that of the body's own clerk or finance officer, who is never a member."""
+    return _CLERK.search(post) is not None
 
 
 def find_people(text: str) -> list[PersonText]:
@@ -222,7 +271,7 @@ def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[
     letters = [] if _ends_name(words[count - 1]) else letters
     last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
     name = " ".join(([*titles.split()] if titles else []) + kept)
-    office = singular_office(match["office"]) if match["office"] else None
+    office = singular_office(match["office"] or "") or None
     used = match.start("name") - match.start() + last_end
     raw = match.group()[:used].rstrip()
     person = PersonText(
@@ -237,15 +286,18 @@ def _name_length(words: Sequence[str], *, titled: bool) -> int:
     is_formal = titled or _INITIALS_CLOSED.fullmatch(words[0]) is not None
     for index, word in enumerate(words):
         lower = word.lower().rstrip(".")
+        is_full = index > 1 and len(words[index - 1].replace(".", "")) > 2 and words[index - 1] not in _SMALL
+        if (index or not titled) and starts_post(words[index : index + 2], after_full_name=is_full):
+            return index
         if index and is_post_nominal(word) and (titled or index > 1):
             return index
         if index and lower in ("cllr", "cllrs", "cr", "crs"):  # "As Cllr Ash was leaving"
             return index
-        if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
+        if is_full and _ABBREVIATION.fullmatch(word) and not words[index - 1].isupper():  # "Ann Ash NHS"
             return index
         is_surname = lower in SURNAMES_TOO or (lower in RARE_SURNAMES and is_formal and index == len(words) - 1 < 2)
         if lower in NEVER_NAMES and not is_surname and len(lower) > 1:
-            return index - 1 if _follows_council_name(words, index, titled=titled) else index
+            return index - 1 if _follows_council_name(words, index) else index
         if lower in JOB_WORDS and not is_surname:
             return index
         if _ends_name(word):
@@ -253,11 +305,23 @@ def _name_length(words: Sequence[str], *, titled: bool) -> int:
     return len(words)
 
 
-def _follows_council_name(words: Sequence[str], index: int, *, titled: bool) -> bool:
+def starts_post(words: Sequence[str], *, after_full_name: bool) -> bool:
+    """Whether a word that could be a surname starts a post: "Parish Clerk", or "Warden" after "Ann Ash"."""
+    first, second = (word.lower().strip(".") for word in (*words, "")[:2])
+    if f"{first} {second}" in POST_KINDS or (first in OFFICE_KINDS and second in JOB_WORDS and after_full_name):
+        return True
+    if POSTS.match_added(" ".join(words)) is not None:
+        return True
+    return after_full_name and (first in JOB_WORDS or (len(first) > 4 and parse_role(first) is not None))
+
+
+def _follows_council_name(words: Sequence[str], index: int) -> bool:
     """Whether the word before `index` is a council's name, as in "B Ash Hazelmoor District Council"."""
-    starts_as_name = titled or len(words[0].rstrip(".")) == 1
-    is_council = words[index].lower().rstrip(".") in _COUNCILS and "".join(words[index + 1 :][:1]) in ("", "Council")
-    return index > 2 and starts_as_name and is_council
+    is_council = words[index].lower().rstrip(".") in PRINCIPAL_COUNCILS and "".join(words[index + 1 :][:1]) in (
+        "",
+        "Council",
+    )
+    return index > 2 and is_council
 
 
 def _is_possessive(word: str) -> bool:
@@ -292,10 +356,10 @@ def _is_name(words: Sequence[str], *, titled: bool) -> bool:
 def singular_office(office: str) -> str:
     """An office as printed, in the singular."""
     words = office.split()
-    last = words[-1].lower()
+    last = "".join(words[-1:])
     for size in (3, 2, 1):
         phrase = " ".join(words[-size:]).lower()
-        found = PLURAL_OFFICES.get(phrase) or OFFICES.get(phrase)
+        found = PLURAL_OFFICES.get(phrase, OFFICES.get(phrase))
         if found is not None:
             capitals = office.isupper() and len(last) > 1
             head = words[:-size] if size <= len(words) else []

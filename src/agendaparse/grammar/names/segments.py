@@ -6,13 +6,15 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.boundaries import BRACKETS, tokenise
 from agendaparse.grammar.names.job_titles import (
+    ARTICLE,
     ATTENDING,
     clean_title,
+    name_after_title,
     names_organisation,
     without_note,
 )
-from agendaparse.grammar.names.name_start import find_name
 from agendaparse.grammar.names.person import (
     ANY_NAME,
     COUNCIL_LETTERS,
@@ -27,10 +29,11 @@ from agendaparse.grammar.names.person import (
     name_shaped,
     parse_role,
 )
-from agendaparse.grammar.names.split import BRACKETS, DASH, LABEL, initials_after_surname
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
+from agendaparse.grammar.names.split import DASH, LABEL, initials_after_surname
+from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE, CLLR
 from agendaparse.grammar.names.words import (
     CHAIR,
+    JOB_WORDS,
     PARTIES,
 )
 from agendaparse.grammar.vocabulary import cached
@@ -79,6 +82,14 @@ _CHAIR_OF = regex.compile(
     regex.IGNORECASE,
 )
 _MAX_LABELLED_WORDS = 150  # in a segment that is searched for nested labels
+_MAX_LEAD_WORDS = 8  # in a job title before a name
+_LEAD_WORDS = frozenset(("present", "from", "apologies", "absent", "attendance", "and", "also", "by"))
+_STYLE = regex.compile(CIVIC_STYLE)
+_BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}{3,})")  # "ABC Cllrs Ash and Elm"
+_OBJECT_OF = regex.compile(r"\b(?:of|the|an?|at|in|on|to|for|that|representing|(?<=\w\s)(?:from|with|by))\W*$")
+_DESCRIBES_NAME = regex.compile(r"(?:^|[wRPQB)(./]|(?P<plural>[CK]))$")  # the class of the last word before a name
+_NICKNAME = regex.compile(r"""\s[("“](?P<nickname>\p{Lu}\p{Ll}+)[)"”]\s(?P<surname>\p{Lu}[\p{L}'’\-]+)(?=\.?$|\s\()""")
+_OPEN_BRACKET = regex.compile(r"[(\[{][^()\[\]{}]*$")
 _SHORT_NOTE = 4  # words after a dash
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
 _KEY = regex.compile(r"\s*|\p{Lu}[\p{L}.'’ ]{0,5}\p{Lu}\p{Ll}?")
@@ -89,7 +100,7 @@ _REPRESENTING = regex.compile(
     r"(?:representing|from)\s+(?:the\s+)?\p{Lu}[\p{L}&'’ -]+|\p{Lu}\p{L}+\s(?:County|District|Borough|City)\sCouncil"
 )  # "Ann Ash representing Hazelmoor Trust"
 _TWO_POSTS = regex.compile(r"\s*[/&]\s*|\s+and\s+")
-_QUALIFIER_SEPARATOR = regex.compile(r"[,;/]|\s?[-–]\s")
+_QUALIFIER_SEPARATOR = regex.compile(r"[,;/|]|\s?[-–]\s")
 _NUMBER = regex.compile(r"\d{3}")
 MIN_LETTERS = 2  # in a post
 _BODY_LETTERS = regex.compile(r",?\s+\p{Lu}{2,4}$")  # "Convenor CC": of the community council
@@ -154,8 +165,8 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
         return None
     name = label["label"].strip()
     office, role, is_label = OFFICE_ALONE.fullmatch(name), parse_role(name), _is_certain_label(label)
-    is_post = is_job_title(name) and TITLED_NAME.fullmatch(name) is None
-    if not (office or role or is_label or is_post):
+    is_post = is_job_title(name)
+    if not (office or role or is_label or is_post) or (not office and _is_titled_name(name)):
         return None
     inner = unclassified
     if words[label.end() :].strip():
@@ -171,6 +182,11 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
     if role is not None or not is_job_title(name):
         return inner._replace(role=role or inner.role)
     return _with_post(text, inner, clean_title(name), unclassified.start, is_label=is_label)
+
+
+def _is_titled_name(text: str) -> bool:
+    titled = TITLED_NAME.fullmatch(text)
+    return titled is not None and build_person(titled, 0, titled=True) is not None
 
 
 def _is_certain_label(label: regex.Match[str]) -> bool:
@@ -200,7 +216,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     part, start = unclassified.value, unclassified.start
     words = without_note(part.strip(" ."))
     job = unclassified._replace(kind="job", value=words) if is_job_title(words) else None
-    match, is_titled, role, position = find_name(part)
+    match, is_titled, role, position = _find_name(part)
     built = build_person(match, start + match.start(), titled=is_titled) if match is not None else None
     if match is None or built is None:
         return job or unclassified
@@ -224,6 +240,92 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
         untitled=not is_titled,
         prose_follows=prose_follows,
     )
+
+
+def _find_name(part: str) -> tuple[regex.Match[str] | None, bool, str | None, str | None]:
+    """Find a titled name, or else an untitled one. Also return whether it is titled, and a role or post before it."""
+    titled, role, position = _titled_name(part)
+    if titled is not None:
+        return titled, True, role, position
+    if start := name_after_title(part):
+        role = parse_role(part[:start])
+        position = None if role else clean_title(part[:start].rstrip(" ("))
+    return ANY_NAME.match(part, start), False, role, position
+
+
+def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
+    """Find a name with an office or honorific, and any role or post printed before it."""
+    bracket = part.find("(")
+    titled = TITLED_NAME.search(part, 0, bracket if bracket > 0 else len(part))
+    if titled is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
+        titled = TITLED_NAME.search(part)
+    if titled is None or titled.start() == 0:
+        return titled, None, None
+    before = part[: titled.start()].strip(" -–:(")
+    last = before.split()[-1] if before.split() else ""
+    if titled["office"] and _STYLE.fullmatch(before):  # "His Worship Mayor Ash"
+        return titled, None, None
+    role = parse_role(before)
+    is_post = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
+    if role is None and is_post and len(before.split()) < _MAX_LEAD_WORDS:
+        return titled, None, clean_title(before)
+    if role is None and not (
+        last.islower() or last.lower() in _LEAD_WORDS or not last or _BODY_FIRST.fullmatch(before)
+    ):
+        return None, None, None
+    return titled, role, None
+
+
+def read_among_words(text: str, segment: NameSegment) -> NameSegment | None:
+    """Find the name in a segment of a certain list, whatever words are around it: "local residents Ann Ash late"."""
+    part = text[segment.start : segment.end]
+    classes, spans, names = tokenise(part)
+    first = next((start for start, end in names if end - start > 1), None)
+    if first is None:
+        return None
+    is_titled = classes[first] == "T"
+    lead = part[: spans[first][0]]
+    described = _DESCRIBES_NAME.search(classes, 0, first)
+    is_description = described is not None and (not described["plural"] or lead.rstrip().endswith("s"))  # "Members"
+    if first > _MAX_LEAD_WORDS or not (is_titled or (is_description and not _OBJECT_OF.search(lead))):
+        return None
+    match = ANY_NAME.match(text, segment.start + len(lead), segment.end)
+    built = build_person(match, match.start(), titled=is_titled) if match is not None else None
+    if match is None or built is None or not (is_titled or name_shaped(built[0].name) or classes[first] == "I"):
+        return None
+    person, used, prose_follows, _ = read_trailing(built[0], text[built[0].end : segment.end])
+    role, post = parse_role(lead), lead.strip(" -–:(")
+    position = clean_title(post) if role is None and is_job_title(post) and classes[first - 1] != "C" else None
+    return segment._replace(
+        kind="person",
+        person=_with_raw(person, text, segment.start if role or position else person.start, person.end + used),
+        plural=match["office"] if match["office"] and is_plural_office(match["office"]) else None,
+        role=role or segment.role,
+        position=position or segment.position,
+        evident=is_titled,
+        untitled=not is_titled,
+        prose_follows=prose_follows,
+    )
+
+
+def with_remark(text: str, person: PersonText, end: int) -> PersonText:
+    """Attach the unknown words between a person and the end of their entry, as a post or else as a note."""
+    nickname = _NICKNAME.match(text, person.start + person.raw.find(person.name) + len(person.name), end)
+    if nickname is not None and " " not in person.name.removeprefix(f"{person.honorific} ") and not person.role:
+        person = replace(person, name=f"{person.name} {nickname['surname']}", notes=(nickname["nickname"],))
+        person = read_trailing(person, text[nickname.end() : end])[0]
+        return _with_raw(person, text, person.start, end)
+    words = " ".join(text[person.end : end].split()).strip(" .:)]")
+    key, _, rest = words.partition(" ")
+    if is_key(key, person.name) or (len(key) == 2 and key.isupper() and key[0] == person.name[0]):
+        person, words = replace(person, notes=(*person.notes, key)), rest
+    is_apart = text[person.end - 1 : person.end + 1].strip(")").startswith(".") or text[person.end] in ".\n"
+    if words[:1].isupper() and (is_job_title(words) or not (is_apart or words.split()[-1].islower())):
+        return _with_raw(apply_post(person, words), text, person.start, end)
+    if not words:
+        return _with_raw(person, text, person.start, end)
+    role = parse_role(words) if person.role is None else None
+    return replace(person, role=role) if role else replace(person, notes=(*person.notes, words))
 
 
 def _ends_sentence(text: str, at: int) -> bool:
@@ -252,8 +354,9 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
     person, position = _with_initials(person, rest)
     confirmed = False
     while (stripped := _next_qualifier(tail := rest[position:])) not in ("", ".", ":", "-"):
-        if bracket := BRACKETS.match(stripped):
-            person, known = _apply_bracket(person, bracket.group()[1:-1], is_first=position == 0)
+        if bracket := BRACKETS.match(stripped) or _OPEN_BRACKET.match(stripped):
+            inside = bracket.group()[1:-1] if bracket.group()[-1] in ")]}" else bracket.group()[1:]
+            person, known = _apply_bracket(person, inside, is_first=position == 0)
             confirmed = confirmed or known
             position += len(tail) - len(stripped) + bracket.end()
             continue
@@ -282,7 +385,7 @@ def _with_initials(person: PersonText, rest: str) -> tuple[PersonText, int]:
 
 def _next_qualifier(text: str) -> str:
     """A text without leading space, and without a comma before a bracket: "J Ash, (Clerk)"."""
-    text = text.lstrip(" \n\t")
+    text = text.lstrip(" \n\t*†‡")
     return text[1:].lstrip() if text.startswith(",") and text[1:].lstrip().startswith("(") else text
 
 

@@ -1,4 +1,4 @@
-"""Split a list of people at the commas, "and"s and line breaks that separate two people."""
+"""Split a list of people into entries: at commas, "and"s and line breaks, and between names that have none."""
 
 from __future__ import annotations
 
@@ -6,6 +6,15 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.names.boundaries import (
+    BRACKETS,
+    Boundary,
+    ListStyle,
+    boundaries_in,
+    starts_with_name,
+    style_of,
+    tokenise,
+)
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.person import (
     HONORIFIC,
@@ -16,9 +25,10 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
     parse_role,
+    post_kind,
 )
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
-from agendaparse.grammar.names.words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.names.titles import CLLR
+from agendaparse.grammar.names.words import NEVER_NAMES, PLURAL_OFFICES
 
 LABEL: regex.Pattern[str] = regex.compile(
     r"""(?x) (?P<label>[^:()\n]{2,60}?) \s* (?:\(\d{1,3}\)\s*)? (?::\s*[-–]?|\s[-–—]) \s+ (?=\S)   # "Labour (3): Ash"
@@ -26,39 +36,24 @@ LABEL: regex.Pattern[str] = regex.compile(
     """
 )
 _NEXT_CELL = regex.compile(r"[^\n]\t[^\n]*")
-BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\[[^\[\]]{0,200}\]")
-_WITH = r"plus|[Aa]lso|(?:together|along)\s+with"
-_TITLE = rf"(?:{OFFICE}|{HONORIFIC})\s"
-_NAME_WORD = r"\p{Lu}[\p{L}.'’\-]*"
-_QUALIFIES_OFFICE = (
-    "County|District|Borough|City|Town|Parish|Ward|Community|Unitary|The|Mayor|Local|Portfolio|Cabinet|Lead"
+_AND = r"(?:and|&|AND|\+|plus|[Aa]lso|ALSO|(?:together|along)\s+with|a/and)"
+_SEPARATOR = regex.compile(
+    rf"""(?x) (?<!\s) (?:
+      \s* [,;] (?!\s*\() \s* (?:(?:{_AND}|ac?)\s+)*          # "Ash, Elm", "Ash; and Elm"
+    | (?: \s+ | (?<=[).]) ) (?:{_AND}\s+)+                  # "Ash and Elm", "Ash (Chair)and Elm"
+    | (?<=\p{{Ll}}{{2}}|\)) (?: \s*& | \s+and ) (?=\p{{Lu}})   # "Ash &Elm"
+    | \s+ (?:ac?|a['’]r) \s+ (?=\p{{Lu}})                    # Welsh: "Ash ac Elm"
+    | [^\S\n]* \n \s*
+    )"""
 )
-_SEPARATORS = (
-    rf"(?<!\s)\s*[,;](?!\s*\()(?:\s*(?:and|&|AND|ac?|{_WITH})\s+|\s*)",  # "Ash, Elm", "Ash; and Elm"
-    rf"(?<!\s)\s+(?:and|&|AND|{_WITH})\s+",  # "Ash and Elm"
-    r"(?<!\s)\s+(?:ac?|a['’]r)\s+(?=\p{Lu})",  # Welsh: "Ash ac Elm"
-    r"(?<!\s)[^\S\n]*\n\s*",  # a line break
-    rf"(?<!\s)\s+/\s+(?={_TITLE})",  # "Cllr Ash / Cllr Elm"
-    rf"(?<=\))\s+(?={_NAME_WORD}(?:[ ]{_NAME_WORD}){{1,2}}(?:\s\(|[,\n]|$))",  # "Ann Ash (AA) Bo Elm (Head)"
-    rf"(?<=[)\]])\s+(?={_TITLE})",  # "Cllr Ash (Labour) Cllr Elm"
-    rf"(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})",  # "Ash (Chair) Elm"
-    r"(?=\sM)(?<=\b\p{Lu}\.?\s\p{Lu}\p{Ll}{2,})\s(?=M(?:rs?|iss|s)\.?\s\p{Lu})",  # "A Ash Mrs B Elm"
-    # "Cllr Ash - Alder Holt Cllr Elm"
-    rf"(?=\s{CLLR}\.?\s\p{{Lu}})(?<={CLLR}\b[^,;()\n]{{3,40}}\s[-–](?:\s{_NAME_WORD}){{1,5}})"
-    rf"(?<!\b(?:{_QUALIFIES_OFFICE}|Substitute))\s",
-    # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
-    rf"(?<=\p{{Ll}}{{2}})(?<!\b(?:{_QUALIFIES_OFFICE}))\s+(?={CLLRS}\.?\s\p{{Lu}})",
-    # "Cllr Ann Ash Cllr Bo Elm"
-    rf"(?=\s+{ANY_TITLE}\b)"
-    rf"(?<=(?:{CLLR}\.?|M(?:iss|rs?|s)\.?)\s(?:{_NAME_WORD}\s){{0,3}}\p{{Lu}}[\p{{L}}'’\-]{{2,}}"
-    rf"(?<!\s(?:M(?:iss|rs)|{CLLR})))\s+(?={ANY_TITLE}\.?\s\p{{Lu}})",
-)
-_SEPARATOR = regex.compile("|".join(_SEPARATORS))
+_NAME_AND_POST = regex.compile(r"T*[NSI]+?[NS](?P<next>[CS]*[RPQ]+|T)")
+_POST_AND_NAME = regex.compile(r"[RPQCSNw]*(?:[RPQC](?P<next>T*[NSI]+[NS])|w[NS]+(?P<next>[NS]{2}))")
 _TITLE_END = regex.compile(
     rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
 )
 _FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
 _TITLE_IN_BRACKETS = regex.compile(rf"\({CLLR}\.?\s")
+_COUNCIL_OF = regex.compile(r"\b(?:Council|Borough|District)\sof(?:\s\p{Lu}[\p{L}'’-]+){1,2}$")  # "... and Hazel Moor"
 _POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
 _NEAR = 120  # characters examined on each side of a separator
 _HOLDER = regex.compile(rf"\s*(?:[,:]|and\b)\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
@@ -68,11 +63,47 @@ _INITIALS_AFTER = regex.compile(
 _GIVEN_BEFORE = regex.compile(r"(?<![\p{L}'’\-])(?P<given>\p{Lu}[\p{L}'’\-]*+\.?)\s+\p{Lu}[\p{L}'’\-]++$")
 _HONORIFIC = regex.compile(HONORIFIC)
 _TITLE_BEFORE = regex.compile(rf"{OFFICE}|{HONORIFIC}|(?i:from|present)")
-DASH: regex.Pattern[str] = regex.compile(r"\s+[-–—]\s*|\s*[–—]\s+|\s*-\s+")
+DASH: regex.Pattern[str] = regex.compile(r"\s+[-–—|]\s*|\s*[–—]\s+|\s*-\s+")
 
 
 def split_list(text: str) -> Iterator[tuple[int, int, str]]:
     """Split a list outside brackets. Yield the start and end of each part, and the separator before it."""
+    bounds = list(_between_separators(text))
+    parts = [text[start:end] for start, end, _ in bounds]
+    if not parts:
+        return
+    style, last = style_of(parts), ""
+    for (start, end, separator), part, following in zip(bounds, parts, [*parts[1:], ""], strict=True):
+        at = start
+        between_commas = _run_on_lines(last, part, following, style) if separator == "," else None
+        for boundary in [between_commas] if between_commas else boundaries_in(part, style):
+            yield at, start + boundary.end, separator
+            at, separator = start + boundary.start, boundary.separator
+        yield at, end, separator
+        last = text[at:end]
+
+
+def is_run_on(text: str) -> bool:
+    """Whether a line has entries with no comma or "and" between them."""
+    return text.count(" ") > 2 and len(list(split_list(text))) > len(list(_between_separators(text)))
+
+
+def _run_on_lines(last: str, part: str, following: str, style: ListStyle) -> Boundary | None:
+    """Find the lost line break between two commas, where each line was a name and a post.
+
+    The list is "Ann Ash, Solicitor Bo Elm, Director" or, with the posts first, "Solicitor, Ann Ash Director, Bo Elm".
+    """
+    classes, spans, _ = tokenise(part)
+    if style.posts_lead and not tokenise(last).names:
+        found = _NAME_AND_POST.fullmatch(classes) if starts_with_name(following) else None
+    else:
+        found = _POST_AND_NAME.fullmatch(classes)
+        is_post = found is not None and (is_job_title(following) or post_kind(following))
+        found = found if is_post and (name_shaped(last) or TITLED_NAME.fullmatch(last)) else None
+    return found and Boundary(spans[found.start("next") - 1][1], spans[found.start("next")][0], "\n")
+
+
+def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:
     closed = (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text))
     inside = {at for match in closed for at in range(match.start() + 1, match.end())}
     start, separator = 0, ""
@@ -121,6 +152,8 @@ def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
         return False
     if _TITLE_END.match(text, resume) is not None and is_job_title(before):
         return True
+    if _COUNCIL_OF.search(before) and tokenise(text[resume : resume + _NEAR]).classes[:1] in ("N", "S"):
+        return True
     last = DASH.split(before)[-1].strip()  # "J Elm – Police and Crime Commissioner"
     if not last or any(word.lower() not in NEVER_NAMES for word in last.split()) or is_job_title(last):
         return False
@@ -145,7 +178,14 @@ def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
         return True
     if all(map(DASH.search, (before.rpartition("\n")[2], after.partition("\n")[0]))):
         return True  # "Chief Executive - J Ash" / "Head of Parks - B Elm"
+    if _starts_with_post(text[:end].rpartition("\n")[2]) and _starts_with_post(after):
+        return True  # "District Councillor, Ann Ash" / "Clerk, Bo Elm"
     return _starts_untitled_entry(text, before, after)
+
+
+def _starts_with_post(line: str) -> bool:
+    post, comma, _ = line.partition("\n")[0].partition(",")
+    return bool(comma) and (is_job_title(post) or OFFICE_ALONE.fullmatch(post) is not None)
 
 
 def _starts_untitled_entry(text: str, before: str, after: str) -> bool:

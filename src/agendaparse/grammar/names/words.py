@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Literal
+
 OFFICES: dict[str, str] = {
     "cllr": "Cllr", "cllr.": "Cllr.", "clr": "Clr", "cllor": "Cllor",
     "cclr": "CClr", "ccllr": "CCllr", "councillor": "Councillor", "councilor": "Councilor",
@@ -22,8 +24,12 @@ PLURAL_OFFICES: dict[str, str] = {
     "councillors": "Councillor", "councilors": "Councilor", "aldermen": "Alderman", "bailies": "Bailie",
     "crs": "Cr", "crs.": "Cr.", "councilmembers": "Councilmember", "council members": "Council Member",
     "cynghorwyr": "Cynghorydd", "gynghorwyr": "Cynghorydd",
+    "cllr's": "Cllr", "cllr’s": "Cllr", "cllrs'": "Cllr", "cllrs’": "Cllr", "cllr(s)": "Cllr",
+    "councillors.": "Councillor", "councillor(s)": "Councillor",
+    "councillors messrs": "Councillor", "councillors mesdames": "Councillor",
+    "messrs": "", "messrs.": "", "mesdames": "", "pcs": "",
 }  # fmt: skip
-"""Offices printed once for many names, and their singular."""
+"""Offices printed once for many names, and their singular. "Messrs" heads names in the same way, but is no office."""
 
 CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd|ch?athaoirleach)"
 """Who presides, as a pattern."""
@@ -33,13 +39,16 @@ OFFICE_KINDS: tuple[str, ...] = (
 )  # fmt: skip
 """Words that may come before "Councillor" as part of the office."""
 
+PRINCIPAL_COUNCILS: tuple[str, ...] = ("county", "district", "borough", "city")
+"""The kinds of principal council. The council's name may come before them."""
+
 HONORIFICS: tuple[str, ...] = (
     "mr", "mrs", "ms", "miss", "mx", "dr", "sir", "dame", "lady", "lord", "baroness", "baron", "viscount",
     "rev", "revd", "reverend", "the rev", "the revd", "the reverend", "prof", "professor", "canon", "father",
     "fr", "rabbi", "imam", "hon", "the hon", "rt hon", "the rt hon", "capt", "captain", "col", "colonel",
     "lt col", "maj", "major", "brigadier", "brig", "cdr", "commander", "sqn ldr", "wg cdr", "archdeacon",
-    "the ven", "madam", "messrs.", "sister", "mr.", "mrs.", "ms.", "dr.", "rev.", "revd.", "prof.", "capt.", "col.",
-    "maj.", "fr.", "hon.", "rt. hon.", "messrs", "pc", "pcso", "sgt", "insp", "ch insp", "chief insp", "supt",
+    "the ven", "madam", "sister", "mr.", "mrs.", "ms.", "dr.", "rev.", "revd.", "prof.", "capt.", "col.",
+    "maj.", "fr.", "hon.", "rt. hon.", "m/s", "wg cr", "pc", "pcso", "sgt", "insp", "ch insp", "chief insp", "supt",
     "cso", "ch supt", "chief supt", "det supt", "det insp", "inspector", "chief inspector", "sergeant",
     "constable", "police constable", "chief superintendent", "chief constable",
     "the right honourable", "right honourable", "the right hon", "right hon", "the right reverend",
@@ -90,17 +99,37 @@ CAPITALISED_PARTICLES = frozenset("Uí Ní Nic Mac Mhic Ap Ab Van Von De Du Le L
 SECOND_SURNAMES: str = "Brown|Davies|Evans|Griffiths|Hughes|Jones|Lewis|Owen|Roberts|Smith|Taylor|Thomas|Williams"
 """Surnames that often follow another without a hyphen ("L. Rees Jones"), as a pattern."""
 
+PostKind = Literal["elected", "paid", "external"]
+"""What a post says of its holder: a member, an officer, or somebody from outside the body."""
+
+_POSTS: dict[PostKind, str] = {
+    "elected": """cabinet, chair, chairman, chairperson, co-chair, co-opted, councillor, governor, leader of the
+        council, mayor, member, portfolio, president, provost, representative, sheriff, speaker, spokesman,
+        spokesperson, spokeswoman, trustee, vice-president, whip""",
+    "paid": """accountant, administrator, adviser, advisor, analyst, apprentice, architect, archivist, assessor,
+        assistant, attendant, attorney, auditor, barrister, bursar, business partner, cao, caretaker, ceo, cfo,
+        clerc, clerk, co-ordinator, commissioner, consultant, controller, coordinator, counsel, cyfarwyddwr,
+        cyfreithiwr, director, engineer, executive, groundsman, head, headteacher, inspector, instructor, lawyer,
+        lead, librarian, mace-bearer, manager, minute taker, officer, pennaeth, planner, practitioner, principal,
+        recorder, registrar, researcher, rfo, rheolwr, secretary, solicitor, specialist, superintendent, supervisor,
+        surveyor, swyddog, team leader, technician, trainee, treasurer, warden, weithredwr, church warden, dog
+        warden, flood warden, footpath warden, snow warden, traffic warden, tree warden, cabinet office, governor
+        services, mayor s office, member development, committee services, committee support, committee team,
+        democratic services, democratic support, democratic team, governance services, governance support,
+        governance team, legal services, legal support, legal team, member services, member support, members
+        services, members support""",
+    "external": """chaplain, constable, coroner, editor, guest, independent person, invitee, journalist, member of
+        the public, minister, observer, ombudsman, pcso, police, reporter, resident, sergeant""",
+}
+POST_KINDS: dict[str, PostKind] = {
+    " ".join(post.split()): kind for kind, posts in _POSTS.items() for post in posts.split(",")
+}
+"""The one list of posts, in lower case. A job title has the kind of its main word."""
+
+_OPEN_POSTS = "chief counsellor deputies deputy leader nurse partner prif proper scrutineer sec tutor"  # of any kind
+_NO_JOB_ALONE = """cabinet chair chairman chairperson co-opted councillor guest observer police portfolio resident"""
 JOB_WORDS: frozenset[str] = frozenset(
-    """accountant administrator adviser advisor analyst apprentice architect assistant auditor barrister
-    chaplain chief clerk commissioner consultant controller coordinator co-ordinator constable counsel
-    counsellor director engineer executive governor head inspector instructor lead leader lawyer librarian manager
-    officer planner principal proper registrar representative researcher scrutineer secretary sergeant
-    solicitor specialist spokesperson superintendent supervisor surveyor technician treasurer warden
-    mayor minister president provost deputy trainee caretaker groundsman bursar ombudsman coroner
-    headteacher practitioner editor journalist reporter partner trustee mace-bearer pcso member
-    clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif weithredwr cyfreithiwr
-    co-chair deputies whip tutor nurse archivist rfo
-    speaker attendant sheriff invitee attorney recorder ceo cao cfo""".split()
+    {post for post in POST_KINDS if " " not in post}.union(_OPEN_POSTS.split()).difference(_NO_JOB_ALONE.split())
 )
 """Words of which a job title contains at least one, in lower case."""
 
@@ -174,7 +203,7 @@ SURNAMES_TOO: frozenset[str] = frozenset(
     towers vale vicar ward way wells west wood woods close bank speaker bishop pope priest knight king
     chaplain nurse wharf mill mills port day week winter summer best major case law price field waters
     monday friday april june august young guest first fairweather bond cannon constable sergeant head warden clerk
-    provost reeve""".split()
+    provost reeve mayor sheriff leader""".split()
 )
 """Everyday words that are surnames too: a name may contain one when something else shows that it is a name."""
 

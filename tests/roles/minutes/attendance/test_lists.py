@@ -341,7 +341,7 @@ def names_by_status(text: str) -> dict[str, list[str]]:
         ),
         (
             "Present: Cllr Ash (Chair), Ida Yew (Minute Secretary), Olu Elm (Police), Wei Fir (HCC), Bo Pine, Sue Lime, Cllr Oak",
-            {"present": ["Ash", "Ida Yew", "Olu Elm", "Wei Fir", "Bo Pine", "Sue Lime", "Oak"]},  # few are councillors
+            {"present": ["Ash", "Ida Yew", "Olu Elm", "Bo Pine", "Sue Lime", "Oak"], "also_present": ["Wei Fir"]},  # few are councillors
         ),
         (
             "Present:\nHazelmoor - Mr Ash, Mrs Elm\nFirside - Miss Fir\nNon-Members of Committee: Councillor Yew",
@@ -490,3 +490,74 @@ def test_not_everyone_named_under_apologies_is_absent(text: str) -> None:
         f"**1. Welcome and apologies**\n{text}\n**2. Finance**\nThe accounts were noted."
     )
     assert [one.status for one in minutes.attendance] == ["present"] * 3
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("Present. Cllrs.Ann Ash, Bo Elm, Cy Oak", {"present": ["Ann Ash", "Bo Elm", "Cy Oak"]}),
+        ("Present: Cllr's Ann Ash, Bo Elm, Cy Oak", {"present": ["Ann Ash", "Bo Elm", "Cy Oak"]}),
+        ("Present: Cllr Ash, Elm, Oak.", {"present": ["Ash", "Elm", "Oak"]}),
+        ("Present: A. Ash - Chairman: Mrs. Elm: C. Oak : D. Fir together with 2 members of the public.", {"present": ["A. Ash", "Mrs. Elm", "C. Oak", "D. Fir"]}),
+        (
+            "Attendance: Cllr Ann Ash AA Chair Cllr Bo Elm BE Cllr Cy Oak CO Ida Yew IY Parish Clerk\n"
+            "Also, in attendance: Cllr Di Fir Borough Council of Alder Holt and Hazel Moor Mr Hal Box Tree Warden",
+            {"present": ["Ann Ash", "Bo Elm", "Cy Oak"], "officer": ["Ida Yew", "Mr Hal Box"], "also_present": ["Di Fir"]},
+        ),
+        (
+            "Attendance: Chairman A Ash Vice Chairman Mrs B Elm Councillors Mrs C Oak Mr D Fir Parish Clerk Mrs I Yew",
+            {"present": ["A Ash", "Mrs B Elm", "Mrs C Oak", "Mr D Fir"], "officer": ["Mrs I Yew"]},
+        ),
+        (
+            "Present: Cllrs Ash and Elm\nIn attendance: District Councillor, Di Fir Clerk, Ida Yew",
+            {"present": ["Ash", "Elm"], "also_present": ["Di Fir"], "officer": ["Ida Yew"]},
+        ),
+        (
+            "Chairman A. Ash\nVice Chairman B. Elm\nParish Councillor C. Oak\nMrs D. Fir\nH. Box\nI. Yew (WDC)",
+            {"present": ["A. Ash", "B. Elm", "C. Oak", "Mrs D. Fir", "H. Box"], "also_present": ["I. Yew"]},
+        ),
+        (
+            "Present: Councillors Dean Lord, Tom Mayor, Major Singh and Carol Warden",
+            {"present": ["Dean Lord", "Tom Mayor", "Major Singh", "Carol Warden"]},
+        ),
+        ("Present: Councillors Bishop, Lord, Mayor and Warden", {"present": ["Bishop", "Lord", "Mayor", "Warden"]}),
+        ("Present: Ann Ash, Bo Elm, Carol Warden, Cy Oak", {"present": ["Ann Ash", "Bo Elm", "Carol Warden", "Cy Oak"]}),
+    ],
+)  # fmt: skip
+def test_each_name_is_found_by_itself(text: str, names: dict[str, list[str]]) -> None:
+    assert names_by_status(text) == names
+
+
+@pytest.mark.parametrize(
+    ("post", "status"),
+    [
+        ("Solicitor", "officer"), ("Barrister", "officer"), ("Financial Controller", "officer"),
+        ("Cabinet Support Officer", "officer"), ("Assistant to the Mayor", "officer"), ("Treasurer", "present"),
+        ("Executive Member for Legal Services", "present"), ("Police Support Officer", "also_present"),
+        ("Reporter", "also_present"),
+    ],
+)  # fmt: skip
+def test_the_kind_of_a_post_decides_the_status_among_councillors(post: str, status: str) -> None:
+    assert attendance(f"Present: Cllr Ann Ash, Cllr Bo Elm, Di Yew ({post})")[-1] == ("Di Yew", status, None)
+
+
+@pytest.mark.parametrize(
+    ("text", "absent"),
+    [
+        ("Cllr Yew apologised as she was abroad. Cllr Fir was at work.", ["Yew", "Fir"]),
+        ("Cllr Yew apologised for her absence as she was ill, Cllr Fir apologised for his absence and Ida Box sent her apology.", ["Yew", "Fir", "Ida Box"]),
+        ("Cllr Ash apologised for the absence of Cllr Yew.", ["Yew"]),
+        ("Apologies were received from Cllrs Yew, Ash who would be late, and Fir.", ["Yew", "Fir"]),
+        ("Apologies were received from: Members Ida Yew and Hal Box and Councillor Di Fir.", ["Ida Yew", "Hal Box", "Di Fir"]),
+        ("Cllr Ash was pleased that everybody had come.", []),
+    ],
+)  # fmt: skip
+def test_reasons_for_absence(text: str, absent: list[str]) -> None:
+    found = attendance("Present: Cllrs Ash and Elm", text)
+    assert [name for name, status, _ in found if status == "apologies"] == absent
+
+
+def test_lists_that_were_taken_for_titles() -> None:
+    text = "**1. Present:A. Ash Chairman, B. Elm, C. Oak**\n**2. Apologies: D. Fir**\n**3. Roads**\nNoted.\n"
+    found = [(one.person.name, one.status) for one in minutes_of(HEAD + text).attendance]
+    assert found == [("A. Ash", "present"), ("B. Elm", "present"), ("C. Oak", "present"), ("D. Fir", "apologies")]

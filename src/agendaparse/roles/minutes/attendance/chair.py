@@ -30,7 +30,7 @@ _MAYOR = regex.compile(
     rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
 )
-_COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
+_COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|president|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
 _COMMITTEE = regex.compile(r"(?:committee|panel|board|cabinet|executive|working|forum)(?!\s+room)", regex.IGNORECASE)
 
@@ -42,7 +42,7 @@ def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
             continue
         at = roster.find(election.person)
         if at is not None and roster.entries[at].status in ("present", "virtual"):
-            roster.entries[at].role = election.role
+            roster.entries[at].role = "chair" if roster.entries[at].role == "chair" else election.role
 
 
 def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:

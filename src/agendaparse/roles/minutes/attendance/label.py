@@ -20,9 +20,10 @@ from agendaparse.grammar.attendance.labels import (
     starts_present_list,
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
-from agendaparse.grammar.names.attendees import people_listed, surname
+from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_group_heading, is_titled
 from agendaparse.grammar.names.parse import find_people
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.chair import (
     apply_chair_from_welcome,
@@ -43,9 +44,12 @@ from agendaparse.roles.minutes.attendance.substitute_table import read_substitut
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Outline, OutlineItem
 
-OPENING_ITEMS = 3  # the first items, in which the chair is named and untitled ones may record attendance
+OPENING_ITEMS = 3  # the first items, in which the chair is named
+UNTITLED_ITEMS = 6  # the first items, which may record attendance if they have no title
+LABEL_BLOCKS = 3  # at the end of the preamble, in which a label may still wait for its names
 TITLE_BLOCKS = 4  # the first blocks, which name the body that met
 MAX_TITLE_LENGTH = 120  # characters in the title of an item on attendance
+_LISTS = ("present", "apologies", "attending")
 _ABSENCE = regex.compile(r"apolog|ymddiheur|absence|regrets", regex.IGNORECASE)
 _PRESENCE = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|\broll\b", regex.IGNORECASE)
 _SUBSTITUTES = regex.compile(r"\breserves?\b|substitut|alternate|eilydd|membership|temporary\s+appoint", regex.I)
@@ -54,7 +58,9 @@ _OPENING = regex.compile(
     r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair|to\s+order|quorum", regex.IGNORECASE
 )
 _RECORDS_ABSENCE = regex.compile(
-    r"\bapolog(?:y|ies)\b.{0,60}\b(?:from|behalf)\b|\b(?:substitut(?:e|ed|ing)|deputising)\s+for\b", regex.IGNORECASE
+    rf"""(?ix) \b apolog(?:y|ies) \b .{{0,60}} \b (?: from | behalf | (?:for|by) \s+ {ANY_TITLE} ) \b
+    | \b (?:sent|gave|given|tendered) \s+ (?:(?:his|her|their)\s+)? apologies \b
+    | \b (?:substitut(?:e|ed|ing)|deputising) \s+ for \b"""
 )
 _CONTINUES_TITLE = regex.compile(r"(?=(?-i:\p{Ll}))|(?:this|these|they)\s+(?=(?:was|were|had)\b)", regex.IGNORECASE)
 _ARRIVAL = regex.compile(
@@ -82,12 +88,15 @@ def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
 
 
 def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
-    misread = list(takewhile(_is_attendance_label, outline.items))
+    is_listing = any(is_label(block.text) for block in outline.preamble[-LABEL_BLOCKS:])
+    misread = list(
+        takewhile(lambda one: _is_attendance_label(one) or (is_listing and _is_attendee(one)), outline.items)
+    )
     preamble = [*_below_letterhead(outline.preamble), *(one for item in misread for one in (*item.sources, *item.body))]
     roster = _read_preamble(preamble, tables)
     elections: list[Election] = []
     for index, heading in enumerate(outline.items[len(misread) :]):
-        is_opening = _OPENING.search(heading.title) is not None if heading.title else index < OPENING_ITEMS
+        is_opening = _OPENING.search(heading.title) is not None if heading.title else index < UNTITLED_ITEMS
         _read_item(heading, tables, roster, is_opening=is_opening)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
         elections.extend(elections_in(heading, roster.people))
@@ -109,6 +118,12 @@ def _is_attendance_label(heading: OutlineItem) -> bool:
     is_own_line = [one.text.strip(" :") for one in heading.sources] == [heading.title]
     is_heading = is_label(f"{heading.title}:") or is_group_heading(heading.title) or is_titled(heading.title)
     return is_own_line and is_heading and not any(has_verb(one.text) for one in heading.body[:1])
+
+
+def _is_attendee(heading: OutlineItem) -> bool:
+    """Whether an unnumbered first item is really a name under the label above it, emphasised for its role."""
+    people = people_listed(heading.title) if heading.title and heading.number is None else []
+    return len(people) == 1 and people[0].role is not None
 
 
 def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster) -> None:
@@ -154,6 +169,10 @@ def _starts_members(block: Block) -> bool:
 def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *, is_opening: bool) -> None:
     """Read the lists and sentences of an item that can record attendance."""
     title = heading.title or ""
+    if _has_names(title):  # "Apologies: Ann Ash", which was taken for a title
+        whole = Block(text=title, sources=sources_of(heading.sources))
+        read_lists(classify_lines(paragraph_lines([whole, *heading.body])), roster)
+        return
     if LABEL_WORDS.is_added(title.rstrip(" :.")):
         _read_lists_in_item(heading, heading.body, tables, roster, LABEL_WORDS.get(title.rstrip(" :.")))
         return
@@ -242,10 +261,16 @@ def _read_arrivals(body: Sequence[Block], roster: Roster, *, is_opening: bool) -
                     roster.add(Attendee(person, status, position=person.position, sources=list(block.sources)))
 
 
+def _has_names(title: str) -> bool:
+    """Whether a title is the label of a list with its names."""
+    label = attendance_label(title) or label_before_names(title)
+    return label is not None and label[0] in _LISTS and any(map(is_confirmed, people_listed(title[label[1] :])))
+
+
 def _starts_list(block: Block) -> bool:
     """Whether a block starts with the label of a list: "Present:", "Apologies received from Ann Ash"."""
     label = attendance_label(block.text) or label_before_names(block.text)
-    return label is not None and label[0] in ("present", "apologies", "attending")
+    return label is not None and label[0] in _LISTS
 
 
 def _split_before_lists(block: Block) -> Iterator[Block]:

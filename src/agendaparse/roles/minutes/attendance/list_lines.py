@@ -19,15 +19,15 @@ from agendaparse.grammar.attendance.labels import (
     names_a_status,
     split_at_labels,
 )
-from agendaparse.grammar.names.attendees import INITIALLED, people_listed
+from agendaparse.grammar.names.attendees import INITIALLED, is_mostly_names, people_listed
+from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import is_one_person
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
-from agendaparse.grammar.names.person import is_job_title, parse_role
+from agendaparse.grammar.names.person import is_job_title, parse_role, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.roles.minutes.attendance.status import is_paid_post
 
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
@@ -38,7 +38,8 @@ _BRACKETS = regex.compile(r"\([^()]*\)")
 _PUBLIC_COUNT = regex.compile(
     r"""(?ix) (?<=[^\s,]) ,? \s+
     (?! (?<=\.\s+) [^.]{10,40} public \s+ (?:was|were|attended) \b )     # not a sentence of its own
-    (?: (?:plus|and|with|&) \s+ (?:\d{1,3}|\p{Ll}+(?:-\p{Ll}+)?)         # "Ann Ash plus several members of the public"
+    (?: (?:plus|and|(?:together\s|along\s)?with|[&+])
+        \s+ (?:\d{1,3}|\p{Ll}+(?:-\p{Ll}+)?)                             # "Ann Ash plus several members of the public"
       | \d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten         # "Ann Ash, 3 members of the public"
     ) \s+ (?:other\s+)? members? \s+ of \s+ (?:the\s+)? public \b (?:\s*\((?P<who>[^()]*)\))?"""
 )
@@ -74,6 +75,9 @@ _BEFORE_LAST_LABEL = regex.compile(  # "Cllrs Ash, Elm and Fir In Attendance"
 )
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
+_CLOSED_LIST = regex.compile(r"\s(?:and|&)\s[^,;]*$")
+_WHO = regex.compile(r",?\swho\s.*")
+_LOWER_CASE_WORD = regex.compile(r"\s(?!and\b)\p{Ll}{3}")
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _LAST_PHRASE = regex.compile(r"(?:^|[,;.]\s)(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
@@ -193,7 +197,7 @@ def _wrapped_label_start(above: str, below: str) -> regex.Match[str] | None:
 def is_staff_label(text: str) -> bool:
     """Whether a text starts with a paid post or a department as a label: "Legal Adviser:", "Democratic Services:"."""
     label = _BEFORE_COLON.match(text)
-    return label is not None and not heads_non_attendees(text) and is_paid_post(label["words"])
+    return label is not None and not heads_non_attendees(text) and post_kind(label["words"]) == "paid"
 
 
 def is_qualified_apology(names: str) -> bool:
@@ -234,7 +238,7 @@ def is_unknown_label(text: str) -> bool:
     words = label["words"]
     if heads_non_attendees(text):
         return True
-    if _MEMBER_WORDS.search(words) or words.lower() in PARTIES or is_paid_post(words):
+    if _MEMBER_WORDS.search(words) or words.lower() in PARTIES or post_kind(words) == "paid":
         return False
     return parse_role(words) is None and not is_job_title(words)
 
@@ -249,11 +253,12 @@ def is_list(text: str) -> bool:
     """Whether most of a text is the names of people."""
     if "\t" in separate_post(text) or INITIALLED.fullmatch(text):
         return True
-    if has_verb(text):
-        return False
+    if has_verb(text):  # a remark on one person does not make a list a sentence
+        people = people_listed(text) if text.count(",") > 1 and starts_with_name(text) else []
+        return is_mostly_names(text, people) and not has_verb(_WHO.sub("", text[people[-1].end :]))
     people = people_listed(text)
-    if sum(" " in person.name for person in people) >= MIN_FULL_NAMES:  # the rest may be their departments
-        return True
+    if sum(" " in person.name for person in people) >= MIN_FULL_NAMES or is_mostly_names(text, people):
+        return True  # the rest may be their departments
     covered = sum(len(person.raw) + 2 for person in people)
     covered += sum(len(one.position) for one in people if one.position and one.position not in one.raw)
     office = _FIRST_WORD.match(text)
@@ -284,6 +289,11 @@ def _labelled_parts(text: str) -> list[str]:
 def _split_sentences(text: str) -> Iterator[str]:
     while (end := sentence_end(text)) < len(text) - 1:
         rest = text[end:].strip()
+        if _is_stop_in_list(text, end):
+            end = sentence_end(text, end)
+            rest = text[end:].strip()
+        if not rest:
+            break
         if not is_list(text[:end]) and not (_COUNCILLORS.match(rest) and len(people_listed(rest)) >= MIN_COUNCILLORS):
             break
         yield text[:end]
@@ -292,6 +302,16 @@ def _split_sentences(text: str) -> Iterator[str]:
         yield from (text[:end], text[end:].strip())
     else:
         yield text
+
+
+def _is_stop_in_list(text: str, end: int) -> bool:
+    """Whether a full stop is printed for a comma or a colon: names follow it, and no "and" has closed the list."""
+    rest = text[end : sentence_end(text, end)].strip()
+    if has_verb(rest) or has_verb(text[:end]) or attendance_label(rest) or _CLOSED_LIST.search(text, 0, end):
+        return False
+    if "," not in rest and _LOWER_CASE_WORD.search(_BRACKETS.sub("", rest)):
+        return False
+    return any(one.end > end for one in people_listed(text)[:-1]) or starts_with_name(rest)
 
 
 def _label_without_colon(text: str) -> LabelMatch | None:

@@ -13,6 +13,7 @@ from agendaparse.document import RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed
+from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import (
     PersonText,
@@ -206,7 +207,9 @@ class _ListReader:
     def _read_sentences(self, line: ListLine) -> bool:
         """Read a line as sentences on attendance, if it is one and not an entry of the open list."""
         current = self._list
-        if not MENTIONS_ATTENDANCE.search(line.text) or parse_role(line.text):
+        is_excusing = current is not None and current.kind == "apologies" and not (current.skipped or line.is_names)
+        is_excusing = is_excusing and starts_with_name(line.text)
+        if not (is_excusing or MENTIONS_ATTENDANCE.search(line.text)) or parse_role(line.text):
             return False
         if current is not None and line.is_names:
             is_first = current.kind == "present" and current.is_empty  # "The Mayor, Cllr Ash, in the Chair"
@@ -214,7 +217,7 @@ class _ListReader:
             if is_first or is_described or (current.kind == "substitutes" and not line.is_entry):
                 return False
         self._flush()  # keeps the printed order
-        if not read_sentences(line.block, self._roster):
+        if not read_sentences(line.block, self._roster, apologies_expected=is_excusing):
             return False
         if current is not None and not line.is_entry:
             current.interrupted = True
@@ -265,6 +268,11 @@ class _ListReader:
         if not people or not all(map(_holds_office, people)):
             return False
         below = self._lines[at + 1 : at + 1 + MAX_CHAIR_LINES]
+        if (
+            people[0].role == "chair"
+            and sum(one.is_names and _is_confirmed(one.text) for one in below) == MAX_CHAIR_LINES
+        ):
+            return True
         labels = (one.label[0] for one in below if one.label and not _STATES_PRESENCE.search(one.text[: one.label[1]]))
         return "present" in labels or names_councillors(", ".join(one.text.partition("\t")[0] for one in below))
 
@@ -283,6 +291,10 @@ class _ListReader:
     def _close(self) -> None:
         self._flush()
         self._list = None
+
+
+def _is_confirmed(text: str) -> bool:
+    return any(map(is_confirmed, people_listed(text)))
 
 
 def _holds_office(person: PersonText) -> bool:
@@ -307,7 +319,7 @@ def _is_new_heading(line: ListLine, above: ListLine) -> bool:
     """Whether a line of several phrases is emphasised, unlike the names above it, and has no title or post."""
     if not line.block.emphasised or above.block.emphasised or "," in line.text:
         return False
-    return not any(map(is_confirmed, people_listed(line.text)))
+    return not _is_confirmed(line.text)
 
 
 def _is_untitled_name(text: str) -> bool:

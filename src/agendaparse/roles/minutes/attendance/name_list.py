@@ -11,14 +11,13 @@ from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, people_listed, split_long_name
 from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people
-from agendaparse.grammar.names.person import TITLED_NAME, is_plural_office, singular_office
+from agendaparse.grammar.names.person import ANY_NAME, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine, is_staff_label
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
-from agendaparse.roles.minutes.attendance.status import is_employee, post_of, status_by_note, status_of
+from agendaparse.roles.minutes.attendance.status import Listed, is_employee, post_of, statuses_of
 
-MEMBERS_PER_OFFICE = 3  # if at least one in so many has an office, the office shows who the members are
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s\([^()]*\))?+")
 _SURNAMES = regex.compile(rf"{_SURNAME.pattern}(?:(?:,?\s(?:and|&)|[,;])\s{_SURNAME.pattern})*+\.?")
@@ -83,7 +82,8 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
     clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
     list_start = len(roster.entries)
-    for (person, lines), status in zip(found, _statuses(found, kind, all_members=names.all_members), strict=True):
+    entries = [Listed(person, lines[0].status or kind, _has_staff_label(person, lines)) for person, lines in found]
+    for (person, lines), status in zip(found, statuses_of(entries, all_members=names.all_members), strict=True):
         if status is None:
             continue
         own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
@@ -113,15 +113,21 @@ def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
     for lines in _groups(names.lines):
         if not lines[0].is_entry:
             text = _running_text(names.office, lines)
-            yield from ((person, lines) for person in people_listed(text) or _surnames(text, names, roster))
+            people = people_listed(text) or _surnames(text, names, roster)
+            yield from ((person, lines) for person in people)
+            if people and " and " not in text and "," not in text:
+                names.office = _plural_office(text) or names.office
             continue
         text = "\t".join(line.text for line in lines)
-        titled = TITLED_NAME.match(text)
-        if titled is not None and titled["office"] and is_plural_office(titled["office"]):
-            names.office = titled["office"]
+        names.office = _plural_office(text) or names.office
         for person in read_entry(text):
             inherits = names.office and not person.office and not is_employee(person)
-            yield replace(person, office=singular_office(names.office or "")) if inherits else person, lines
+            yield replace(person, office=singular_office(names.office or "") or None) if inherits else person, lines
+
+
+def _plural_office(text: str) -> str | None:
+    name = ANY_NAME.match(text)
+    return name["office"] if name is not None and is_plural_office(name["office"] or "") else None
 
 
 def _surnames(text: str, names: NameList, roster: Roster) -> list[PersonText]:
@@ -192,25 +198,6 @@ def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present
     if (not members_known and councillors >= MIN_COUNCILLORS) or (not anybody_present and is_only_list):
         return "present"
     return "officer" if 2 * employees >= len(people) - councillors else "attending"
-
-
-def _statuses(
-    found: Sequence[ListedPerson], kind: AttendanceKind, *, all_members: bool
-) -> Iterator[AttendanceStatus | None]:
-    """The status of each person of a list; None for one who only apologised for lateness."""
-    councillors = sum(person.office is not None for person, _ in found)
-    by_office = MEMBERS_PER_OFFICE * councillors >= len(found) > 0
-    only_councillors, after_members = True, False
-    for person, lines in found:
-        status = status_of(person, lines[0].status or kind, among_councillors=by_office and not all_members)
-        if status == "present" and by_office and _has_staff_label(person, lines):
-            status = "officer"
-        if by_office and status == "officer" and only_councillors:
-            after_members = True
-        elif after_members and status == "present" and not (person.office or person.position or person.role):
-            status = "also_present"  # named after the members and their clerk
-        only_councillors = only_councillors and person.office is not None
-        yield status_by_note(person, status)
 
 
 def _has_staff_label(person: PersonText, lines: Sequence[ListLine]) -> bool:

@@ -11,7 +11,7 @@ from agendaparse.grammar.attendance.labels import has_only_label_words, names_a_
 from agendaparse.grammar.names.attendees import is_confirmed
 from agendaparse.grammar.names.cells import is_name_cell, is_titled
 from agendaparse.grammar.names.parse import PersonText, find_people, starts_with_person
-from agendaparse.grammar.names.person import is_job_title, name_shaped, parse_role
+from agendaparse.grammar.names.person import is_job_title, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.models import AttendanceStatus
@@ -129,22 +129,21 @@ def unaccounted_names(lines: Iterable[ListLine], roster: Roster, non_names: Set[
     """Find the name-like words below the first label that are no attendee's name, post or note."""
     known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
     known_words = {word.strip("(),;.*") for word in known.split()}
+    attendees = {one.person.name for one in roster.entries}
     found: list[str] = []
     started = False
     for line in lines:
         started = started or (line.label is not None and not line.text[line.label[1] - 1].isdigit())  # a page number
         if started and (line.label is not None or line.is_names or not has_verb(line.text)):
             names = _name_like(line.text[line.label[1] if line.label else 0 :])
-            found.extend(name for name in names if not _is_known(name, known_words))
+            found.extend(name for name in names if not _is_known(name, known_words, attendees))
     return list(dict.fromkeys(found))
 
 
-def _is_known(name: str, known_words: Set[str]) -> bool:
-    """Whether all words of a name are accounted for. A role or initials after a full name need not be."""
+def _is_known(name: str, known_words: Set[str], attendees: Set[str]) -> bool:
+    """Whether all words of a name are accounted for. One word after a full name, such as a role, need not be."""
     words = [word.strip(",;.*") for word in name.split()]
-    if len(words) > 2 and (parse_role(words[-1]) or is_key(words[-1], " ".join(words[:-1]))):
-        words.pop()
-    return all(word in known_words for word in words)
+    return all(word in known_words for word in words) or (len(words) > 2 and name.rpartition(" ")[0] in attendees)
 
 
 def _texts_of(attendee: Attendee) -> Iterator[str]:

@@ -9,7 +9,8 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
 from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
-from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
+from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
@@ -32,7 +33,7 @@ _ATTENDED = regex.compile(
     r"\b(?:was|were|had)?\s*\b(?:attend\w*|present|join\w*|follow(?!ing)\w*|participat\w*|observed)\b", regex.IGNORECASE
 )
 _ABSENT = regex.compile(
-    r"""(?ix) \b (?:was|were) \s+ (?: absent\b
+    r"""(?ix) \b (?:was|were) \s+ (?: (?:also\s+)? absent\b
                                  | not \s+ (?:present|in\s+attendance) (?=\s*(?:[.,;]|$|at\s+the\s+meeting)) )
     | \b did \s+ not \s+ attend \b
     | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
@@ -45,7 +46,8 @@ _LEAVE = regex.compile(r"\bleave\s+of\s+absence\b", regex.IGNORECASE)
 _NOT_ABSENCE = regex.compile(
     r"""(?ix) apolog\w+ \s+ for \s+ (?: late | arriv | (?:(?:hav|need)ing\s+to\s+)? leav | (?:an\s+)? early
                                    | the \s+ (?:error|delay|mistake) )
-    | apologi[sz]ed (?! \s+ for \s+ (?:his\s+|her\s+|their\s+)? (?:absence|non-attendance) \s* [.,] )
+    | apologi[sz]ed (?! \s+ for \s+ (?:(?:his|her|their|the)\s+)? (?:absence|non-attendance)
+                      \s* (?: [.,] | $ | (?:as|due|because|owing) \b | of \s (?-i:\p{Lu}) ) )
     | \b (?:leav\w+|left) \s+ (?:the\s+meeting\s+)? early \b
     | \b (?:latter|first|second|last) \s+ (?:half|part) \b             # "for the first part of the meeting"
     | \b late \s+ arriv\w+ | \b arriv\w+ \s+ late \b | \b (?:be|running|for|of) \s+ late(?:ness)? \b
@@ -61,9 +63,11 @@ _CLAUSE_BREAK = regex.compile(
 _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
     r"(?:;|,\s+and)\s+(?<=(?i:apolog).*)"
     rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
+    r"|(?:,|,?\sand)\s(?<=apologi[sz]ed.*)(?=(?:\p{Lu}\S+\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)"
 )
 _FROM = regex.compile(
-    r"""(?ix) (?: (?:apolog(?:y|ies)|regrets|ymddiheuriad(?:au)?) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
+    r"""(?ix) (?: (?:apolog(?:y|ies)|regrets|ymddiheuriad(?:au)?) \b [^.:]{0,80}?
+               | apologi[sz]ed \s+ (?=for\s+the\s+absence\s+of) | ^ for \s+ absence \b [^.:]{0,30}? )
     (?: \bfrom\b (?!\s+the\s+meeting) | \bby\b | \bon\s+behalf\s+of\b | \bin\s+respect\s+of\b
       | \bfor\b (?!\s+(?:absence|non|inability|the\s+meeting|this\s+meeting)) | : | \bgan\b | \boddi\s+wrth\b
     ) \s* (?:the\s+absence\s+of\s+)?
@@ -80,6 +84,13 @@ _OWN_VERB = regex.compile(  # of a person who is the subject of a new clause
 _SENT_APOLOGIES = regex.compile(
     r"\s(?:had\s+)?(?:also\s+)?(?:sent|gave|given|tendered|submitted)\s+(?:his|her|their)\s+(?:apologies|regrets)\b"
 )
+_REASON_GIVEN = regex.compile(  # the first verb of a sentence
+    r"\s(?<!\s(?!and\s)\p{Ll}{3,}\s.*)(?:who|was|were|is|are|had|has|could|apologi[sz]ed)\s"
+)
+_CAME = regex.compile(
+    r"\b(?:late|delay|early|arriv|join|welcom|elect|co-?opt|appoint|chair|next|error|mistake)", regex.I
+)
+_WHO = regex.compile(r",?\s(?:who|would|will)\s")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|apologi[sz]ed|was|were)\b")
 _ALSO_PRESENT = regex.compile(
@@ -103,13 +114,16 @@ _FOR_PART_OF_MEETING = regex.compile(r"\s+(?:for|until)\b(?!\s+(?:the|this)\s+me
 _BEFORE_VERB = regex.compile(r"\s*(?:,[^,.;]{3,40},)?\s*(?:then\s+)?")  # "Cllr Ash, Vice Chair, chaired the meeting"
 
 
-def read_sentences(block: Block, roster: Roster, *, substitutes_expected: bool = False) -> bool:
+def read_sentences(
+    block: Block, roster: Roster, *, substitutes_expected: bool = False, apologies_expected: bool = False
+) -> bool:
     """Add what the sentences of a block say about attendance to a roster.
 
     Args:
         block: A paragraph.
         roster: Receives the people.
         substitutes_expected: Whether the block is under a heading on substitutes.
+        apologies_expected: Whether it is under one on apologies, where a reason for absence is enough.
 
     Returns:
         Whether any sentence named somebody.
@@ -124,7 +138,11 @@ def read_sentences(block: Block, roster: Roster, *, substitutes_expected: bool =
             found = True
         else:
             for clause in _NEW_SUBJECT.split(sentence):
-                found = _read_attendance(clause, sources, absent, roster) or found
+                is_read = _read_attendance(clause, sources, absent, roster)
+                if not is_read and apologies_expected and (excused := _excused(clause, roster)):
+                    _add_people(excused, "apologies", sources, absent, roster)
+                    is_read = True
+                found = is_read or found
         start = end + 1
     return found
 
@@ -171,6 +189,16 @@ def _read_attendance(sentence: str, sources: list[Block], absent: list[PersonTex
     return bool(found[1])
 
 
+def _excused(sentence: str, roster: Roster) -> list[PersonText]:
+    """The subject of a sentence such as "Cllr Ash was on holiday", unless the list of those present has them."""
+    verb = _REASON_GIVEN.search(sentence) if starts_with_name(sentence) else None
+    if verb is None or _CAME.search(sentence) or not any(one.status == "present" for one in roster.entries):
+        return []
+    listed = {surname(one.person.name) for one in roster.entries}
+    people = people_listed(sentence[: verb.start()])
+    return [one for one in people if surname(one.name) not in listed and is_confirmed(one)]
+
+
 def _add_people(
     people: list[PersonText], kind: AttendanceKind, sources: list[Block], absent: list[PersonText], roster: Roster
 ) -> None:
@@ -207,7 +235,8 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
 def _apologies_from(sentence: str) -> Iterator[PersonText]:
     """The people who sent apologies for the whole meeting."""
     for clause in dropwhile(lambda one: not _APOLOGY.search(one), _CLAUSE_BREAK.split(sentence)):
-        if _NOT_ABSENCE.search(_BRACKETS.sub("", clause)):
+        if (partly := _NOT_ABSENCE.search(_BRACKETS.sub("", clause))) is not None:
+            yield from _apart_from_one(partly)
             continue
         if (sent := _SENT_APOLOGIES.search(clause)) is not None:
             yield from parse_people(clause[: sent.start()].rpartition(" that ")[2], listed=True)
@@ -224,6 +253,17 @@ def _apologies_from(sentence: str) -> Iterator[PersonText]:
             subject = _VERB.split(clause)[0]
             named = (one for one in find_people(clause) if not is_job_title(one.name))
             yield from parse_people(subject, listed=len(subject) < len(clause)) or named
+
+
+def _apart_from_one(remark: regex.Match[str]) -> list[PersonText]:
+    """The absentees of a list in which one person only came late: "from Cllrs Ash, who would be late, and Elm"."""
+    clause = remark.string
+    start = _FROM.search(clause, 0, remark.start())
+    names = clause[start.end() :] if start is not None else ""
+    people = people_listed(names)
+    before = [one for one in people if one.start < remark.start() - len(clause) + len(names)]
+    is_personal = before and (len(before) < len(people) or _WHO.match(names, before[-1].end))
+    return [one for one in people if one is not before[-1]] if is_personal else []
 
 
 def _read_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:

@@ -30,6 +30,7 @@ JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line m
 DASH_WIDTH = 10.0  # points taken by a dash and the space after it
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
 _INITIAL = regex.compile(r"\p{Lu}\.")
+_SURNAME_IN_LIST = regex.compile(r"\p{Lu}[\p{L}'’-]+(?:,|\s[-–(]|\sand\s)")
 _ROW_NUMBER = regex.compile(r"^\d{1,2}[.)]\s*(?=\p{Lu})")  # "1.Ann Ash"
 _FILLER = regex.compile(
     r"""(?x) [-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+     # rules, bullets and braces
@@ -151,7 +152,8 @@ def _is_numbered(block: Block) -> bool:
 def with_initial(block: Block) -> str:
     """The text of a block, after any initial that layout took for the letter of a list: "L. Wyn Onnen"."""
     is_initial = _INITIAL.fullmatch(block.label or "") is not None and not starts_with_person(block.text)
-    return f"{block.label} {block.text}" if is_initial and name_shaped(block.text.partition(",")[0]) else block.text
+    is_name = is_initial and (name_shaped(block.text.partition(",")[0]) or _SURNAME_IN_LIST.match(block.text))
+    return f"{block.label} {block.text}" if is_initial and is_name else block.text
 
 
 def _paragraph_span(cell: TextCell, *, plain: bool) -> ListSpan:

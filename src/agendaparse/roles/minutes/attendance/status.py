@@ -1,39 +1,29 @@
-"""A person's status: what the label says, corrected by their post and by notes beside their name."""
+"""A person's status: what the label says, corrected by their post and by notes beside their name.
+
+This is the only place where a post decides a status. `grammar.names.words` lists the posts and their kinds.
+"""
 
 from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.grammar.names.person import COUNCIL_LETTERS
+from agendaparse.grammar.names.person import COUNCIL_LETTERS, HONORARY_POST, POSTS, is_clerk, post_kind
 from agendaparse.grammar.names.words import POLICE
 from agendaparse.models import AttendanceStatus
 
+MEMBERS_PER_OFFICE = 3  # if at least one in so many has an office, the office shows who the members are
 _STATUS: dict[AttendanceKind, AttendanceStatus] = {
     "present": "present", "apologies": "apologies", "also_present": "also_present", "officer": "officer",
     "absent": "absent", "virtual": "virtual", "attending": "also_present", "substitutes": "present",
     "parties": "also_present", "public": "also_present",
 }  # fmt: skip
-_UNPAID_POST = regex.compile(
-    r"""(?ix) \b (?: cabinet(?!\s+(?:officer|support|manager|office))
-      | portfolio | ward | member(?!s?['’]?\s+(?:services|support)) | councillor | leader\s+of\s+the
-      | mayor | chair(?:man|person)? | sheriff | observer | resident(?!\s+services) | representative | guest
-      | governor | police | trustee | co-?opt\w* | independent\s+person ) \b"""
-)
-_PAID_POST = regex.compile(
-    r"""(?ix) \b (?: clerk | officer | director | manager | head\s+of | solicitor | secretary | administrator
-      | assistant | executive | advis[eo]r | engineer | accountant | treasurer | planner | analyst | co-?ordinator
-      | attorney | ceo | cao | cfo
-      | counsel | commissioner | surveyor | lawyer | auditor | consultant | minute\s+taker | rfo
-      | clerc | swyddog | weithredwr | cyfarwyddwr | pennaeth | rheolwr | cyfreithiwr
-      | warden | caretaker | lead | team\s+leader | specialist | business\s+partner | service\s+head
-      | (?:democratic|legal|committee|governance|member)\s+(?:services|support|team) ) \b"""
-)
+_COUNCIL = regex.compile(r"\p{Lu}{1,2}[BCD]C")  # a borough, city, county or district council
 _DEPARTMENT = regex.compile(r"(?:\p{L}+\s(?:(?:and|&)\s)?){1,2}(?:Services|Support)")
-_CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)  # never a member
-_HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasurer)\b.{0,12}", regex.IGNORECASE)
-_ELECTED_POST = regex.compile(r"\b(?:councillor|cabinet\s+member|portfolio\s+holder)\b", regex.IGNORECASE)
 _LATE = regex.compile(r"\blate(?:ness)?\b|\bleav\w+\s+early\b|\bearly\s+departure\b", regex.IGNORECASE)
 _ABSENCE_NOTE = regex.compile(
     r"""(?ix) (?P<apologies> apolog\w+ (?:\s+(?:received|given|sent|for\s+absence))*
@@ -42,14 +32,48 @@ _ABSENCE_NOTE = regex.compile(
 )
 
 
+class Listed(NamedTuple):
+    """A person in a list, what its label or their mark announces, and whether a paid post is their own label."""
+
+    person: PersonText
+    kind: AttendanceKind
+    has_staff_label: bool = False
+
+
+def statuses_of(entries: Sequence[Listed], *, all_members: bool) -> Iterator[AttendanceStatus | None]:
+    """The status of each person of a list; None for one who only apologised for lateness.
+
+    Where the members have an office, a paid post without one makes an officer and an external post a visitor. Otherwise
+    the label holds, because the members of a board have posts of every kind.
+    """
+    people = [one.person for one in entries]
+    by_office = MEMBERS_PER_OFFICE * sum(one.office is not None for one in people) >= len(people) > 0
+    delegates = [one for one in people if _is_from_other_council(one)]
+    has_visitors = 2 * len(delegates) < len(people) and any(one.office for one in people if one not in delegates)
+    only_councillors, after_members = True, False
+    for person, kind, has_staff_label in entries:
+        status = status_of(person, kind, among_councillors=by_office and not all_members)
+        if status == "present" and by_office and has_staff_label:
+            status = "officer"
+        elif status == "present" and has_visitors and person in delegates and not (all_members or person.role):
+            status = "also_present"
+        if by_office and status == "officer" and only_councillors:
+            after_members = True
+        elif after_members and status == "present" and not (person.office or person.position or person.role):
+            status = "also_present"  # named after the members and their clerk
+        only_councillors = only_councillors and person.office is not None
+        yield status_by_note(person, status)
+
+
+def _is_from_other_council(person: PersonText) -> bool:
+    """Whether the initials of a principal council follow a name, and are not the person's own: "Cllr Ash (HDC)"."""
+    initials = {word[0] for word in person.name.split()}
+    return any(_COUNCIL.fullmatch(note) and not {note[0], note[-1]} <= initials for note in person.notes)
+
+
 def is_employee(person: PersonText) -> bool:
     """Whether a person's post is a paid one: "Head of Parks", but not "Cabinet Member for Parks"."""
-    return is_paid_post(person.position or next(filter(_DEPARTMENT.fullmatch, person.notes), ""))
-
-
-def is_paid_post(text: str) -> bool:
-    """Whether a text is an officer's post or department."""
-    return _PAID_POST.search(text) is not None and _UNPAID_POST.search(text) is None
+    return post_kind(person.position or next(filter(_DEPARTMENT.fullmatch, person.notes), "")) == "paid"
 
 
 def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bool) -> AttendanceStatus:
@@ -69,10 +93,11 @@ def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bo
     if kind in ("also_present", "attending") and employee and not _is_outsider(person):
         return "officer"
     if kind == "present":
-        if among_councillors and any(map(COUNCIL_LETTERS.fullmatch, person.notes)):
+        is_marked = among_councillors or POSTS.find_added(position)  # a profile's posts hold in any list
+        if is_marked and (post_kind(position) == "external" or any(map(COUNCIL_LETTERS.fullmatch, person.notes))):
             return "also_present"  # "Councillors Ash and Elm" / "A Fir, HDC"
-        is_member = person.role is not None or not among_councillors or _HONORARY_POST.fullmatch(position)
-        if employee and (_CLERK.search(position) or not is_member):
+        is_member = person.role is not None or not is_marked or HONORARY_POST.fullmatch(position)
+        if employee and (is_clerk(position) or not is_member):
             return "officer"
     return _STATUS[kind]
 
@@ -82,7 +107,7 @@ def _can_be_officer(person: PersonText) -> bool:
     if person.office or _is_outsider(person):
         return False
     position = person.position or ""
-    return is_employee(person) or not (_ELECTED_POST.search(position) or names_organisation(position))
+    return is_employee(person) or not (post_kind(position) == "elected" or names_organisation(position))
 
 
 def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceStatus | None:

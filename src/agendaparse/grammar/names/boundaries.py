@@ -1,0 +1,246 @@
+"""Where names are in a run of words, and where one entry ends and the next starts if no comma shows it.
+
+Each token is given a class of one character, so that a name and the gap between two names are short patterns:
+
+    T  an office or honorific        R  a word of the chair's role       w  any other word, or a number
+    I  initials                      P  a word of a post                 p  a particle: "van", "de"
+    N  a word of a name              Q  a post that is also a surname    B  a text in brackets
+    S  a surname or a common word    C  another capitalised word         -  a dash or a tab
+    K  two to four capitals                                              . : / |  punctuation that may separate names
+
+"Cllr A Ash Vice Chair Bo Elm BE Clerk" is "TINRRNNKQ".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.person import (
+    HONORIFIC,
+    INITIAL,
+    OFFICE,
+    OFFICE_ALONE,
+    PARTICLE,
+    is_plural_office,
+    is_post_nominal,
+    parse_role,
+    starts_post,
+)
+from agendaparse.grammar.names.words import (
+    CAPITALISED_PARTICLES,
+    JOB_WORDS,
+    NEVER_NAMES,
+    PARTIES,
+    PRINCIPAL_COUNCILS,
+    SHORTENED_NAMES,
+    SURNAMES_TOO,
+)
+from agendaparse.grammar.vocabulary import cached
+
+BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\[[^\[\]]{0,200}\]|\{[^{}]{0,200}\}")
+MAX_ABBREVIATION = 4  # letters
+MAX_NAME = 5  # words that are enough to recognise a name
+_TOKEN = regex.compile(
+    rf"""(?P<B>{BRACKETS.pattern})|(?P<T>(?=\p{{L}})(?:(?:[Yy]r?\s+)?{OFFICE}|{HONORIFIC}))"""
+    rf"""|(?P<I>(?:{INITIAL})++|\p{{Lu}}(?![\w'’&]))|(?P<p>{PARTICLE}(?=\p{{Lu}}|{PARTICLE}))"""
+    r"""|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)|[^ \n]"""
+)
+_PUNCTUATION = dict(zip("-–—\t.:/|+•·", "----.:/|///", strict=True))
+_NAME = regex.compile(
+    r"""(?x) T* (?: I | K(?=p*[NS](?![NS])) ) I* p* [NSQ] (?:p*[NS]){0,2}   # "Mr A B Ash", "AB Ash"
+    | (?: T+[NSC] | [NS] ) I* p* [NSQ] (?:I*p*[NS])*                        # "Ann Ash", "Cllr Ann B. de Ash"
+    | T+ (?: I+ | [NS](?=K) )? p* [NSQKC] | I+K                             # "Cllr Ash", "Cllr Ann ASH"
+    | (?<=[.:/|]) [NS] (?=B*(?:[.:/|]|$)) | ^ [NS] (?=B*[.:/|])             # "Ash / Elm"
+    | (?<=B) [NS] (?=B|$)                                                   # "Ash (Chair) Elm"
+    """
+)
+_PAIRS = regex.compile(r"T*(?P<words>(?:[NS][NS]){2,})")
+_PUNCTUATED = regex.compile(
+    r"[BK)]*(?P<mark>[.:/|])(?:[RPQCS]+w?[-:]?)?|(?:-.*)?[BKRPQCS](?P<mark>[./|])|-.*(?P<mark>:)"
+)
+_ENTRY_END = regex.compile(r"[BK]*(?:$|[-.:/|RPQT(])")
+_ONLY_POSTS = JOB_WORDS - SURNAMES_TOO
+_OFFICER = regex.compile(r"\b(?:clerk|officer)\b", regex.IGNORECASE)
+
+
+class ListStyle(NamedTuple):
+    """What the other entries of a list show about an entry.
+
+    Attributes:
+        posts_lead: Whether posts are printed before the names.
+        has_labels: Whether the list starts with a label and a colon.
+        has_office: Whether it starts with a title.
+        has_full_names: Whether its names are mostly a first name and a surname, without a middle name.
+        has_commas: Whether it has other separators.
+    """
+
+    posts_lead: bool = False
+    has_labels: bool = False
+    has_office: bool = False
+    has_full_names: bool = False
+    has_commas: bool = False
+
+
+class Boundary(NamedTuple):
+    """The end of one entry, the start of the next, and the separator that the gap stands for."""
+
+    end: int
+    start: int
+    separator: str
+
+
+class Tokens(NamedTuple):
+    """The class and the position of each token of a text, and the first and after-last token of each name."""
+
+    classes: str
+    spans: tuple[tuple[int, int], ...]
+    names: tuple[tuple[int, int], ...]
+
+
+@cached(maxsize=2048)  # the same entries recur in competing readings and in every recorded vote
+def tokenise(text: str) -> Tokens:
+    """Classify the tokens of a text, and find the names among them."""
+    tokens = list(_TOKEN.finditer(text))
+    words = [token.group() for token in tokens]
+    classes: list[str] = []
+    for at, token in enumerate(tokens):
+        kind, word = token.lastgroup, words[at]
+        if kind == "T" and word.lower() in SURNAMES_TOO and _lacks_surname(classes):  # "Cllr Dean Lord"
+            kind = "word"
+        elif kind == "T" and at > 1 and word == words[at - 2][0] + words[at - 1][0]:  # "Moira Sim MS"
+            kind = "K"
+        if kind == "word":
+            is_second = at > 0 and classes[-1] == "P" and starts_post(words[at - 1 : at + 1], after_full_name=False)
+            is_first = word[0].isupper() and starts_post(words[at : at + 2], after_full_name=False)
+            kind = "P" if is_first or is_second else _class_of(word, "".join(words[at + 1 : at + 2]))
+        elif word == "." and at and words[at - 1].lower() in SHORTENED_NAMES:
+            kind = "p"  # "St. John"
+        classes.append(kind or _PUNCTUATION.get(word, word if word in "()" else "w"))
+    shape = "".join(classes)
+    return Tokens(shape, tuple(one.span() for one in tokens), tuple(one.span() for one in _NAME.finditer(shape)))
+
+
+def starts_with_name(text: str) -> bool:
+    """Whether the first words of a text have the form of a name."""
+    return any(start == 0 for start, _ in tokenise(" ".join(text.split(maxsplit=MAX_NAME)[:MAX_NAME])).names)
+
+
+def _lacks_surname(classes: list[str]) -> bool:
+    return classes[-1:] in (["N"], ["I"]) and classes[-2:-1] != ["N"] and classes[-2:] != ["I", "N"]
+
+
+def _class_of(word: str, following: str) -> str:
+    lower = word.lower()
+    if not any(map(str.isupper, word)) or not word[0].isalpha() or lower.startswith("substitut"):
+        return "w"
+    if lower == "vice" or parse_role(word) in ("chair", "vice_chair"):
+        return "R"
+    if lower in JOB_WORDS or lower.partition("-")[0] in _ONLY_POSTS:
+        return "Q" if lower in SURNAMES_TOO else "P"
+    if lower in SURNAMES_TOO:
+        return "P" if following.lower() in JOB_WORDS and starts_post([word, following], after_full_name=True) else "S"
+    if lower in NEVER_NAMES or lower in PARTIES:
+        return "C"
+    is_abbreviation = len(word) <= MAX_ABBREVIATION and word[:2].isupper() and word[1].isalpha()
+    return "K" if is_abbreviation or is_post_nominal(word) else "N"
+
+
+def style_of(parts: list[str]) -> ListStyle:
+    """The style of a list, given the texts between its separators."""
+    classes, _, names = tokenise(parts[0])
+    lead = classes[: names[0][0]] if names else classes
+    is_one_office = classes == "T" and not is_plural_office(parts[0].strip())  # "District Councillor, Ann Ash"
+    shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, parts) for start, end in one.names]
+    lengths = [len(shape) for shape in shapes if "I" not in shape]
+    return ListStyle(
+        posts_lead=is_one_office or not set(lead).isdisjoint("RPQ"),
+        has_labels=":" in classes,
+        has_office=classes.startswith("T"),
+        has_full_names=lengths.count(2) > 2 * lengths.count(3),
+        has_commas=len(parts) > 1,
+    )
+
+
+def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
+    """Find the boundaries between the entries in a text that has no comma or "and"."""
+    tokens = tokenise(text)
+    names = [one for name in tokens.names for one in _in_pairs(text, tokens, name, style)]
+    for before, name in pairwise(names):
+        gap = tokens.classes[before[1] : name[0]]
+        punctuated = _PUNCTUATED.fullmatch(gap)
+        if punctuated is not None and _separates(punctuated["mark"], tokens, before, name, style):
+            at = before[1] + punctuated.start("mark")
+            yield Boundary(tokens.spans[at - 1][1], tokens.spans[at + 1][0], ",")
+        elif (start := _entry_start(text, tokens, before, name)) is not None:
+            if gap and _leads_name(text, tokens, before, name, style):
+                start = before[1] + len(gap) - len(gap.lstrip("BK"))
+            is_plain = gap in ("", "B") and tokens.classes[start] != "T" and start == name[0]
+            yield Boundary(tokens.spans[start - 1][1], tokens.spans[start][0], "," if is_plain else "\n")
+
+
+def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle) -> list[tuple[int, int]]:
+    """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
+    pairs = _PAIRS.fullmatch(tokens.classes, *name)
+    is_in_post = tokens.classes[name[0] - 1 : name[0]] in ("-", "w") and tokens.classes[name[0]] != "T"
+    if pairs is None or is_in_post or not (style.has_full_names or len(pairs["words"]) > 4):
+        return [name]
+    starts = range(pairs.start("words") + 2, name[1], 2)
+    if any(text[slice(*tokens.spans[at])] in CAPITALISED_PARTICLES for at in starts):  # "Ann Ash Uí Bhriain"
+        return [name]
+    return list(pairwise([name[0], *starts, name[1]]))
+
+
+def _separates(mark: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int], style: ListStyle) -> bool:
+    """Whether punctuation between two names separates them, and does not end a sentence or a label."""
+    classes = tokens.classes
+    is_formal, is_complete = classes[name[0]] in "TI", _ENTRY_END.match(classes, name[1]) is not None
+    if before[1] - before[0] == 1 < name[1] - name[0] and (mark == ":" or (mark == "." and classes[name[0]] != "T")):
+        return False  # a label, or an unknown title: "Cde. Ann Ash"
+    if mark == ":":  # "Hazel Moor: Mr Ash" is a label, and "Cllr Ash: Hazel Moor" a ward
+        is_repeated = classes.count(":") > 1 or not style.has_labels
+        return is_complete and (is_repeated or ((is_formal or style.has_commas) and classes[before[0]] in "TI"))
+    if mark == "|":  # "Ann Ash | Hazel Moor" are the cells of a row
+        return is_formal or len(tokens.names) > 2 or style.has_commas
+    return is_complete or (mark == "/" and is_formal)
+
+
+def _entry_start(text: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int]) -> int | None:
+    """The token at which a name starts a new entry; None if the name is part of a post or a remark."""
+    classes = tokens.classes
+    gap, after = classes[before[1] : name[0]], classes[name[1] : name[1] + 1]
+    first, previous = classes[name[0]], classes[before[0]]
+    is_parallel = after == gap[:1] and after in set("-BKPQ")  # "Ann Ash - Solicitor Bo Elm - Director"
+    if first != "T" and is_parallel and after == "-" and gap[-1] in "w-" and name[1] - name[0] > 2:
+        return name[1] - 2  # "Ann Ash - Head of Parks Bo Elm - Director"
+    if gap.rstrip(":").endswith("w") or gap.endswith((".", "(")):  # "for Cllr Elm", "of Hazel Moor"
+        return None
+    if first == "T":
+        title = text[slice(*tokens.spans[name[0]])]
+        if gap in ("-", ":"):  # "Hazel Moor - Mr Ash", "Mr Ash - County Councillor Hazel Moor"
+            return name[0] if title == text[slice(*tokens.spans[before[0]])] else None
+        if gap or not title.lower().startswith(PRINCIPAL_COUNCILS):
+            return name[0]
+        has_place = len(classes[slice(*before)].lstrip("T")) > 2 and classes[name[0] - 2] != "I"
+        return name[0] - has_place if previous in "TI" or has_place else None  # "A Ash Hazelmoor District Cllr Elm"
+    if name[1] - name[0] == 1:
+        return name[0] if gap == "B" and parse_role(text[slice(*tokens.spans[before[1]])]) else None
+    if not gap:
+        return name[0] if first in "NS" or "I" in classes[slice(*before)] or previous == "K" else None
+    if gap[-1] in "-:/|":
+        return None
+    ends_entry = gap[-1] in "BR)" and (_ENTRY_END.match(classes, name[1]) or after in ("N", "S", "I"))
+    return name[0] if first == "I" or is_parallel or ends_entry else None
+
+
+def _leads_name(text: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int], style: ListStyle) -> bool:
+    """Whether the words between two names are the post or label of the second."""
+    gap = tokens.classes[before[1] : name[0]]
+    if style.posts_lead or gap.endswith(":"):
+        return True
+    is_officer = _OFFICER.search(text, tokens.spans[before[1] - 1][1], tokens.spans[name[0]][0]) is not None
+    is_member = OFFICE_ALONE.fullmatch(text, *tokens.spans[name[0]]) is not None
+    has_own_post = tokens.classes[name[1] : name[1] + 1] in set("-BPQR")
+    return is_officer and style.has_office and set(gap) <= set("PQC") and not (is_member or has_own_post)

@@ -1,0 +1,67 @@
+"""Write out the words that a list prints once for two people, so that each entry can be read alone."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.job_titles import clean_title
+from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, name_shaped
+from agendaparse.grammar.names.titles import CLLRS
+
+_WORD = r"\p{Lu}[\p{L}'’\-]"  # takes a quantifier
+_CIVIL = r"M(?:rs?|s|iss)\b\.?"
+_COUPLE = regex.compile(
+    rf"""(?xm) (?:
+      \b (?P<first>Mr\.?) \s+(?:&|and)\s+
+      (?=Mrs\.?\s+(?P<shared>(?:(?!{_CIVIL}){_WORD}*+\.?\s+){{0,3}}(?!{_CIVIL}){_WORD}++))
+    | (?: (?<=^|,\s|{CLLRS}\.?:?\s) (?P<first>\p{{Lu}}\.?) \s(?:&|and)\s (?=\p{{Lu}}\.?\s(?P<shared>{_WORD}++))
+        | ^ (?P<first>\p{{Lu}}\p{{Ll}}+) \s+(?:&|and)\s+ (?=\p{{Lu}}\p{{Ll}}+\s(?P<shared>{_WORD}++)$)
+      ) )"""
+)
+"""The first of a couple: "Mr and Mrs A Ash", "Councillors A and B Ash", or the line "Ann & Bo Ash"."""
+_TITLED = rf"{HONORIFIC}\s[^(),;]{{3,40}}?"
+_TWO_HOLDERS = regex.compile(
+    rf"""(?xm) (?P<post>\p{{Lu}}[^()\n;,]{{3,60}}?) s \s*
+      \( (?P<first>{_TITLED}) \s+(?:and|&)\s+ (?P<second>{_TITLED}) \)
+    | ^ (?P<post>(?:Vice|Deputy|Joint|Co)[ -](?:Chair|Conven[eo]r)) (?:s|men) \s*[:–-]?\s+
+      (?P<first>[^,;()\n]{{3,50}}?) (?:,|\s(?:and|&))\s (?P<second>[^,;()\n]{{3,50}}) $"""
+)
+"""A post in the plural: "Planning Officers (Mr A Ash and Mrs B Elm)", "Vice Chairs Ann Ash and Bo Elm"."""
+_IN_LONG_POST = regex.compile(r"[,:&]|\s[-–]\s|\sand\s")  # at which a list would be split
+_POST_AND_HOLDER = regex.compile(  # "Director, Parks and Leisure (Ms A Ash) (Item 4),"
+    rf"""(?x) (?P<post> \p{{Lu}} (?:[^();]|\((?!{HONORIFIC}\s)[^()]{{2,40}}\)(?=\s\()){{2,160}}? ) ,? \s*
+    \( (?P<name>[^(),;]{{4,50}}) \) (?: \s \( (?i:(?:for\s)?items?|part|from|until|via) \b [^()]* \) )?
+    (?: \s*[,;]?\s+(?:and\s+)?(?:the\s+)? | \.?$ )"""
+)
+
+
+def _with_names_first(text: str) -> str:
+    """Turn a list of posts with their holders in brackets into a line for each person. The posts may have commas."""
+    joined = " ".join(text.split())
+    entries: list[regex.Match[str]] = []
+    while (entry := _POST_AND_HOLDER.match(joined, entries[-1].end() if entries else 0)) and _names_holder(entry):
+        entries.append(entry)
+    if not entries or entries[-1].end() < len(joined) or not any(_IN_LONG_POST.search(one["post"]) for one in entries):
+        return text
+    return "\n".join(f"{one['name']}\t{clean_title(one['post'])}" for one in entries)
+
+
+def _names_holder(entry: regex.Match[str]) -> bool:
+    """Whether a bracket holds a name, and the words before it are a post. Before "(Mr Ash)" any words are."""
+    titled, post = TITLED_NAME.fullmatch(entry["name"]), entry["post"]
+    first_part, colon, _ = post.partition(",")[0].partition(":")
+    if TITLED_NAME.search(post) is not None or (colon and not is_job_title(first_part)):  # a label is no post
+        return False
+    if titled is not None and not titled["office"]:
+        return not name_shaped(first_part)
+    return (titled is not None or name_shaped(entry["name"])) and is_job_title(first_part)
+
+
+def write_out(text: str) -> str:
+    """Give each person of a list their own copy of a shared surname or post."""
+    if "(" in text:
+        text = _with_names_first(text)
+    if "and" not in text and "&" not in text and "Chair" not in text:
+        return text
+    if "s (" in text or "s(" in text or "Chair" in text or "Conven" in text:
+        text = _TWO_HOLDERS.sub(r"\g<first> (\g<post>), \g<second> (\g<post>)", text)
+    return _COUPLE.sub(r"\g<first> \g<shared>, ", text)
