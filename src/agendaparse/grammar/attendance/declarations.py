@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
@@ -59,6 +60,9 @@ _NONE = regex.compile(
     | \b no \s+ (?:other\s+|further\s+)? (?:declarations|interests)
     | ^ \s* (?:dim|ni\s+) \b                                             # "Ni ddatganwyd buddiant"
     """
+)
+_HAS_NONE = regex.compile(  # "he did not have an interest", but not "... but was a member of the club"
+    r"(?:s?he|they)\s(?:did|does|do|would)(?:\snot|n['’]t)\s(?:have|hold)\b(?:(?!\b(?:but|although|however|other)\b).)*"
 )
 _COLLECTIVE = regex.compile(  # "All Members", "Several Labour councillors"
     rf"""(?ix) ^ (?: (?:all|several|some|those|both|various|other|the\s+following|the|each) \s+ )*
@@ -232,6 +236,8 @@ def _in_clauses(
         words = _trimmed_interest(
             sentence[start : following[1][0].start if following and following[1] else len(sentence)]
         )
+        if is_denied(sentence, verb.end() - len(verb.group().split()[-1])) or _HAS_NONE.fullmatch(words or ""):
+            continue
         if words is None or not _is_interest(verb.group(), words, strict=strict):
             continue
         found += [DeclarationText(person, person.raw, words) for person in own]

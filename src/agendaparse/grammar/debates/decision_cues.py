@@ -103,16 +103,18 @@ ANY_VERB_INSIDE: regex.Pattern[str] = regex.compile(
 """Any cue inside a paragraph, after a sentence or a subject. It is only used for the cues of a profile."""
 
 _TITLE_STOP = rf"(?<=\b(?:\p{{L}}|{SHORT_TITLE}))\."
+_CLAUSE_START = r"(?:^|[.;,:)]\s|\b(?:and|whereupon|vote|debate|discussion|consideration|against|abst\w+)\s)"
 INSIDE: regex.Pattern[str] = regex.compile(
     rf"""
     (?<!\p{{L}}) (?=[iunbordaUNBIORDAP])  # one lookahead is cheaper than all the lookbehinds
     (?: # "... and it was resolved that"
-        (?: (?<=[.;,:)]\s|\b(?:and|whereupon|council|vote|debate|discussion|consideration
-                              |against|abstentions?|abstaining)\s|^)it
-          | (?<=[.;:)]\s)It(?!\s+was\s+decided) )
-        \s+was\s+ {_QUALIFIERS} (?P<verb>[Rr]esolved|decided|RESOLVED|AGREED|APPROVED|RECOMMENDED)\b
-      | # "Parking is an issue. Resolved to write"
-        (?<=[.;]\s) (?P<verb>Resolved\b(?=:|\s+(?:to|that)\b|\s*[-–—]\s)|(?:Agreed|Decided)(?=:))
+        (?<!\b(?:that|which|where|when|why|how|as|until|once)\s) (?:it|It(?!\s+was\s+decided))
+        \s+was\s+ (?:\w{{3,12}}ed\s+and\s+)? {_QUALIFIERS}
+        (?P<verb>[Rr]esolved|RESOLVED|AGREED|APPROVED|RECOMMENDED|decided(?<={_CLAUSE_START}it\swas\s[^.]{{0,60}}))\b
+      | # a capital letter marks the cue, whatever is before it: "Parking is an issue. Resolved to write"
+        (?<!\b(?:be|been|is|are|was|were|ha[sd]|have|as|[Tt]he)\s)
+        (?P<verb> (?:Resolved|RESOLVED)\b(?=:|\s+(?i:(?:not\s+)?to|that)\b) | (?<=[.;]\s)Resolved(?=\s*[-–—]\s)
+                | (?<=[.;]\s)(?:Agreed|Decided)(?=:) )
       | # capitals after punctuation or a subject: "... and the Council RESOLVED"
         (?<=[.;,)–—]\s|\band\s|\b[Ii]t\swas:?\s|\b{_MEETING}\s{_ADVERB})
         (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
@@ -121,7 +123,7 @@ INSIDE: regex.Pattern[str] = regex.compile(
         (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|decided|AGREED)\b(?=,?\s+(?:that|to)\b)
       | # "... and the Council resolved to", "... was lost. The Committee therefore resolved:"
         (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|(?:[.;]|\sThe)\s{_MEETING}\s{_ADVERB})
-        {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:[Tt]hat|[Tt]o|unanimously|by)\b|\s*[:(])
+        {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:[Tt]hat|[Tt]o|not\s+to|unanimously|by)\b|\s*[:(])
       | # after the result of a vote: "... became the finding of the meeting and the Committee agreed that"
         (?<=\b(?:finding\sof\sthe\s\w+|carried),?\sand\s(?:the\s)?{_MEETING}\s{_ADVERB}) (?P<verb>agreed)\b
       | # at the end of a paragraph, before a list: "... officers replied. The Committee agreed:-"

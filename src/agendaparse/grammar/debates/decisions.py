@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates import decision_cues as patterns
 from agendaparse.grammar.debates.decision_cues import VERBS, Verb
+from agendaparse.grammar.debates.motions import find_moves, has_move
+from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any, fold
@@ -43,6 +45,9 @@ _DECISION_START = regex.compile(
     | \(?(?:1|a|i)[.)]\s                            # RESOLVED 1. That
     """,
     regex.VERBOSE,
+)
+_CLAUSE = regex.compile(  # without its "that": "it was resolved the Clerk would write"
+    r"(?:the(?!\s(?:following|next|same)\s\p{Ll}+\W*$)|an?(?!\s(?:few|week|month|year|day))|all|this|\p{Lu}\p{Ll}+)\s"
 )
 _NO_DECISION = regex.compile(
     r"""
@@ -161,7 +166,11 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
 def trailer_start(text: str, start: int = 0) -> int:
     """Return where the movers, vote, action or reasons after a decision begin; the length of the text if nowhere."""
     trailer = patterns.TRAILER.search(text, start)
-    return len(text) if trailer is None else len(text[: trailer.start()].rstrip(" ("))
+    end = len(text) if trailer is None else trailer.start()
+    for move in find_moves(text) if has_move(text) else ():
+        if start < move.start < end and move.seconder and text.endswith(("(", ". "), 0, move.start):
+            end = move.start
+    return end if end == len(text) else len(text[:end].rstrip(" ("))
 
 
 def _printed_verb(match: regex.Match[str]) -> str:
@@ -205,7 +214,7 @@ def _is_impersonal_cue(match: regex.Match[str], *, emphasised: bool) -> bool:
     if VERBS.is_added(match["verb"]):
         return introduces or not rest or match["verb"].isupper()
     if match["was"]:
-        return verb != "noted" and (introduces or not rest)
+        return verb != "noted" and (introduces or not rest or (printed == "resolved" and bool(_CLAUSE.match(rest))))
     if printed in _PRESENT_TENSE:  # "RECOMMEND that", but not "Recommend approval"
         return match["verb"] == "RECOMMEND" and (
             rest.lower().startswith("that") or bool(patterns.ADDRESSEE.match(rest))
@@ -240,6 +249,8 @@ def _notes_a_paper(match: regex.Match[str]) -> bool:
 
 def _is_cue_with_subject(match: regex.Match[str]) -> bool:
     """Check "The Committee agreed to ...". What one member agreed to is narrative, unless printed in capitals."""
+    if is_denied(match.string, match.start("verb")):  # "No Committee resolved to"
+        return False
     if match["that"] or (_printed_verb(match) in _NOUNS and ":" not in match["after"]):
         return False
     if match["verb"].isupper() or VERBS.is_added(match["verb"]):
@@ -264,6 +275,10 @@ def _is_inner_cue(match: regex.Match[str]) -> bool:
     capitals, rest = match["verb"].isupper(), _rest(match)
     if not capitals and _PAST_MEETING.search(match.string, 0, match.start()):
         return False
+    if is_denied(match.string, match.start("verb")):
+        return False
+    if match["verb"].lower() == "resolved" and match.group().lower().startswith("it ") and _CLAUSE.match(rest):
+        return True
     ends_paragraph = not rest and match["verb"] == "RESOLVED" and "." not in match["after"]
     return ends_paragraph or _is_punctuated(match) or _DECISION_START.match(rest) is not None
 

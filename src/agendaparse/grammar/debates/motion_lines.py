@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import MotionKind
+from agendaparse.grammar.debates.motions import MotionKind, has_move
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.voters import OFFICE, holder_of
 from agendaparse.grammar.names.parse import PersonText, parse_people
@@ -104,6 +104,7 @@ _MOVER_ONLY = regex.compile(
     regex.IGNORECASE,
 )
 _SECONDER_FIRST = regex.compile(r"(?:and\s+)?(?:(?:seconde[dr]|sec)\b|2nd:)", regex.IGNORECASE)
+_BREAKS_OFF_AT_NAME = regex.compile(rf"(?r).\s\(?(?i:proposed|moved|seconded)\sby(?:\s{ANY_TITLE}\.?)?$")
 _LOOSE_CAPTION = regex.compile(  # "Proposal 2", "Green Group Amendment"
     r"(?:the\s+)?(?:proposal|(?:\w+\s+){1,2}amendment)(?:\s+(?:no\.?\s*)?(?:\d\d?|[A-H]))?\s*:?", regex.IGNORECASE
 )
@@ -138,6 +139,13 @@ def parts_of(text: str) -> frozenset[Part]:
 def is_split_before_seconder(above: str, below: str) -> bool:
     """Return whether two lines are one statement: "Proposed by Cllr Ash" above "Seconded by Cllr Elm and agreed"."""
     return _SECONDER_FIRST.match(below) is not None and _MOVER_ONLY.fullmatch(above) is not None
+
+
+def splits_movers(above: str, below: str) -> bool:
+    """Return whether two lines are one statement about the movers, broken before the seconder or before a name."""
+    if _SECONDER_FIRST.match(below) is not None:
+        return is_split_before_seconder(above, below) or (below[:1].islower() and has_move(above))
+    return _BREAKS_OFF_AT_NAME.match(above) is not None and below[:1].isupper() and not parts_of(below) - {Part.NAME}
 
 
 def is_outcome_line(text: str) -> bool:

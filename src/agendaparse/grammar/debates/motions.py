@@ -8,24 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_patterns import (
-    KEYWORDS,
-    MAX_CHARS_BEFORE_NAME,
-    MOVES,
-    OFFERS_MOVE,
-    MoveSyntax,
-    count_placeholders,
-    placeholder,
-)
-from agendaparse.grammar.debates.movers import people_in
+from agendaparse.grammar.debates.move_cues import mentions_move
+from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.grammar.sentences import sentence_end
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.sentences import last_sentence, sentence_end
 from agendaparse.grammar.vocabulary import cached
 
 MotionKind = Literal["original", "amendment", "substantive", "procedural"]
@@ -61,28 +51,27 @@ _CONDUCT = regex.compile(
     """,
     _FLAGS,
 )
-_MOVE_STEMS = ("second", "mov", "propos", "prop:", "prop ", "prop. ", "motion of", "eiliwyd", "cynigi")
-_SECONDING = regex.compile(
-    rf"""\b(?: second(?:ed|er|s|ing|\s+by) | proposer | mover | prop | sec | eiliwyd | cynigi(?:wyd|odd)
-             | (?:motion|proposition|proposal)\s+(?:of|by|from) | in\ (?:moving|proposing)\ (?:the|h\w\w)
-             | {OFFERS_MOVE} )\b""",
-    regex.VERBOSE,
-)
-_CAPTION_WITH_MOVERS = regex.compile(r"(?:motion|(?:\w+ )?amendment)(?: \w)? ?\(")
-_UNNAMED_MOVE = regex.compile(  # "A motion to grant it was moved, seconded and ...", "It was moved and seconded that"
-    r"""
-    (?:\b(?:an?|the)\s+(?P<question>motion|amendment|proposal)\s+(?P<wording>(?:to|that)\s.{3,400}?)?,?\s*|\bit\s+)
-    was\s+(?:duly\s+|then\s+)?(?:moved|proposed)(?:,|\s+and)\s+(?:duly\s+)?seconded\b(?!\s+by)""",
+_QUESTION = r"""
+    (?: (?: an? | the | this | following | further | second | third | substantive | original | above | procedural
+          | alternative | friendly | closure | counter | budget | report
+          | officers?['’]?s? | her | his | their | its )\s+ ){0,4}
+    (?: amendment | motion | recommendations? | proposal | proposition | resolution | closure | adoption
+      | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+and\b|$) )\b"""
+_QUESTION_NEXT = regex.compile(rf",?\s+(?:as\s+)?{_QUESTION}", _FLAGS)
+_QUESTION_BEFORE = regex.compile(  # "A motion to let the hall was", "The amendment was"
+    rf"""(?P<question>\b{_QUESTION}|\b(?:report|item)\b) (?: \s(?P<wording>(?:to|that)\s.{{3,400}}?) | (?!,\s(?:the|it)\s)[^.]{{0,60}}? )
+    ,? \s(?:was|were|had\sbeen) \s(?:\w+\s){{0,2}}$""",
     _FLAGS,
 )
-_NOTICE = regex.compile(r"to\s+be\s+(?:moved|proposed|seconded)\b", regex.IGNORECASE)
-_MOVED = regex.compile(r"\b(?:proposed|moved)\b")
-_SUBJECT_BEFORE = regex.compile(  # distinguishes the verb from the adjective in "the proposed decision"
-    r"""
-    (?: ^ | (?<![\p{L}'’.-])\p{Lu}[\p{L}'’.-]*,?\s | [.,;:)(–-]\s?
-      | \b(?:then|also|had|has|was|were|and|formally|duly|further|it|accordingly|therefore|subsequently)\s )$""",
-    regex.VERBOSE,
+_NO_SUBJECT_BEFORE = regex.compile(  # "It was moved by", "Amendment: moved by"
+    r"(?:^\W*(?:(?:\w+\s)?amendment\W*|motion\W*)?|\b(?:it|this)\s(?:was|is)\s(?:\w+\s){0,2})$", _FLAGS
 )
+_THAT_OR_COLON = regex.compile(r"(?:,?\s(?:that\b|[“\"])|(?:\sthe\sfollowing)?\s?:)", _FLAGS)
+_OBJECT_NEXT = regex.compile(  # of "proposed" as a verb: "to sell", "selling", "a sale", "Cllr Ash"
+    r",?\s(?:\p{Ll}+ing\b|(?:to|an?|the|they|it|we|this|these)\s|\p{Lu})"
+)
+_APPROVING = ("approved", "accepted", "adopted")
+_DECIDED_NEXT = regex.compile(r",[^.]{0,30}\b(?:resolved|agreed)\b", regex.IGNORECASE)
 _ANNOUNCES = regex.compile(
     r"(?:\b(?:as\s+follows?|following|that|to|namely)\s*[:;–-]*|:\s*[-–—]*)\s*$", regex.IGNORECASE
 )
@@ -94,13 +83,12 @@ _WORDING = regex.compile(
     (?P<wording>.+)""",
     _FLAGS | regex.DOTALL,
 )
-_WORDING_BETWEEN_MOVERS = regex.compile(  # "A moved the motion that the fee be £5, and this was seconded by B"
-    r"""
-    \s* (?:(?:an?|the)\s+(?:motion|amendment|proposal)\s+)?
-    (?P<wording> that\s.+? | to\s(?!the\b|members\b|councillors\b).+? | the\s.+?\bbe\s.+? )
-    \s*[,;]? (?:\s+and)? (?:\s+(?:this|it|which)(?:\s+was)?)? \s*""",
+_LINK_TO_SECONDER = regex.compile(  # "that the fee be £5|, and this was| seconded by"
+    r"""(?r) (?: [\s,.;:&/(–—-] | \b(?:and|ac|it|this|which|who|was|were|being|duly|formally|then|with\sa)\b
+              | \b(?:the|this)\s(?:motion|amendment|proposal|proposition|nomination)(?=\swas\b) )* $""",
     _FLAGS,
 )
+_NO_WORDING = regex.compile(r"\W*(?:(?:it|this|them|that|these|as\s\w+|at\s.{0,30}|the\sfollowing|\(.*)\W*)?", _FLAGS)
 _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that the fee be £5"
     r"""
     \s*(?:[,;]\s*)?
@@ -135,7 +123,6 @@ _RECALLED = regex.compile(  # "the motion, as proposed by", "having been moved b
     r"(?:\b(?:motion|amendment|proposal|recommendations?),?\s+(?:as\s+)?|\b(?:having|had)\s+been\s+(?:\w+ly\s+)?)$",
     regex.IGNORECASE,
 )
-_SECONDED_BY_SOMEBODY = regex.compile(r"\bwas\s+(?:duly\s+)?seconded\b(?!\s+by)")
 _WORDING_START = regex.compile(r"[“\":]|\bthat\b")
 _THAT_NEXT = regex.compile(r"[\s,]*that\s", regex.IGNORECASE)
 _THAT_BEFORE_QUOTE = regex.compile(r"^that\s+(?=[“\"])")
@@ -147,13 +134,14 @@ class Move:
 
     Attributes:
         start, end: The offsets of the words that name the movers.
-        proposer: The mover; None if the statement only names a seconder.
-        seconder: The seconder, or None.
+        proposer, seconder: Who moved and who seconded it, or None. It may name neither: "It was moved and seconded".
+        is_seconding: Whether it only reports the seconding of a motion, which may have been moved before.
         kind: What is moved, as far as the statement says.
         text: The wording of the motion, if it is in the same sentence.
         follows: Whether the wording is announced to follow: "as follows:", "the motion that".
         formal: Whether the statement makes a motion without a seconder or a vote.
         recalled: Whether it may refer to a motion moved earlier: "the motion, as proposed by Cllr Ash".
+        approved: Whether the mover is said to have approved it, which is its outcome too.
         aim: What the motion would do, if the statement says so without its wording: "moved refusal".
         group: The political group whose amendment it is, if the statement says so.
     """
@@ -169,6 +157,8 @@ class Move:
     recalled: bool = False
     aim: Aim | None = None
     group: str | None = None
+    is_seconding: bool = False
+    approved: bool = False
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -178,60 +168,16 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
         text: A paragraph.
         names: The people known to attend, so that names without a title are recognised.
     """
-    people = _possible_movers(text, names)
-    if not people:
+    if not mentions_move(text):
         return []
-    masked = _MaskedText(text, people)
-    moves = (_move(text, syntax, match, masked) for syntax, match in _matches(masked.text, people))
-    return sorted(moves, key=lambda move: move.start)
+    moves = (_move(text, pair) for pair in find_movers(text, names))
+    return sorted((move for move in moves if move is not None), key=lambda move: move.start)
 
 
 @cached(maxsize=1024)  # quotations, decisions and the wording of motions all end at a move
 def has_move(text: str) -> bool:
     """Return whether a paragraph names a mover or a seconder."""
-    people = _possible_movers(text, ())
-    return bool(people and _matches(_MaskedText(text, people).text, people))
-
-
-def _possible_movers(text: str, names: Sequence[PersonText]) -> list[PersonText]:
-    return people_in(text, names) if mentions_move(text) and not _NOTICE.match(text) else []
-
-
-def _matches(masked: str, people: Sequence[PersonText]) -> list[tuple[MoveSyntax, regex.Match[str]]]:
-    """Match the patterns in order of precedence, without overlaps, until every name is part of a match."""
-    lower, start = masked.lower(), max(0, people[0].start - MAX_CHARS_BEFORE_NAME)
-    found: list[tuple[MoveSyntax, regex.Match[str]]] = []
-    for syntax, pattern in MOVES.items():
-        for match in pattern.finditer(masked, start) if contains_any(lower, KEYWORDS[syntax]) else ():
-            if not any(match.start() < other.end() and other.start() < match.end() for _, other in found):
-                found.append((syntax, match))
-        if sum(count_placeholders(match.group()) for _, match in found) == len(people):
-            break
-    return found
-
-
-def find_unnamed_move(text: str) -> Move | None:
-    """Find a statement that something was moved and seconded which names nobody. Only a vote makes it a motion."""
-    match = _UNNAMED_MOVE.search(text) if "seconded" in text else None
-    if match is None:
-        return None
-    wording = match["wording"] or _wording_after_movers("by", text[match.end() : sentence_end(text, match.end())])
-    kind = _kind(question_named(match["question"] or ""), "", wording or "")
-    return Move(match.start(), match.end(), None, None, kind, wording)
-
-
-@lru_cache(maxsize=2048)
-def mentions_move(text: str) -> bool:
-    """Return whether a paragraph has words for moving or seconding: a cheap test before `find_moves`."""
-    lower = text.lower()
-    if _CAPTION_WITH_MOVERS.match(lower):
-        return True
-    if not contains_any(lower, _MOVE_STEMS):
-        return False
-    if _SECONDING.search(lower):
-        return True
-    verbs = (verb.start() for verb in _MOVED.finditer(lower))
-    return any(_SUBJECT_BEFORE.search(text, max(0, verb - OBJECT_WINDOW), verb) for verb in verbs)
+    return any(move.proposer or move.seconder for move in find_moves(text))
 
 
 def strip_quotes(text: str) -> str:
@@ -261,48 +207,72 @@ def is_deferral(text: str) -> bool:
     return _DEFERRAL.search(text, 0, MAX_ANNOUNCEMENT_CHARS) is not None
 
 
-class _MaskedText:
-    """A text with a placeholder for each person, and the way back to the original."""
-
-    def __init__(self, text: str, people: Sequence[PersonText]) -> None:
-        self.text = ""
-        self._people = people
-        self._anchors = [(0, 0)]  # the same position in the masked and the original text, after each placeholder
-        for index, person in enumerate(people):
-            if person.start >= self._anchors[-1][1]:
-                self.text += text[self._anchors[-1][1] : person.start] + placeholder(index)
-                self._anchors.append((len(self.text), person.end))
-        self.text += text[self._anchors[-1][1] :]
-
-    def original(self, position: int) -> int:
-        masked, original = max(anchor for anchor in self._anchors if anchor[0] <= position)
-        return original + position - masked
-
-    def person(self, index: str | None) -> PersonText | None:
-        return self._people[int(index)] if index else None
-
-
-def _move(text: str, syntax: MoveSyntax, match: regex.Match[str], masked: _MaskedText) -> Move:
-    groups = match.groupdict()
-    start, end = masked.original(match.start()), masked.original(match.end())
-    proposer, seconder = masked.person(groups.get("mover")), masked.person(groups.get("seconder"))
-    between = groups.get("object") or ""
-    called = f"{groups.get('subject') or ''} {between}"
-    if proposer is None:
+def _move(text: str, pair: Movers) -> Move | None:
+    """Describe what a pair of movers moved; None if the words around a lone mover are not about a motion."""
+    mover, seconder = pair
+    acts = [act for act in pair if act is not None]
+    start, end = min(act.start for act in acts), max(act.end for act in acts)
+    proposer, seconded_by = (act.person if act is not None else None for act in pair)
+    before = last_sentence(text[:start])
+    subject = _QUESTION_BEFORE.search(before)
+    if mover is None:
+        called = f"{subject['question'] if subject else ''} {text[end : end + OBJECT_WINDOW].partition('. ')[0]}"
         kind: MotionKind = "amendment" if question_named(called) == "amendment" else "original"
-        return Move(start, end, None, seconder, kind, follows=_ANNOUNCES.search(text, end) is not None, formal=True)
-    before, rest = text[:start].rpartition(". ")[2], text[end : sentence_end(text, end)]
-    wording, follows = _wording(syntax, between, rest, text[end:].strip())
+        follows = _ANNOUNCES.search(text, end) is not None
+        return Move(start, end, None, seconded_by, kind, follows=follows, formal=True, is_seconding=True)
+    formal = _is_formal(text, mover, before, subject) if seconder is None else any((proposer, seconded_by))
+    if formal is None:
+        return None
+    between, rest = _between(text, mover, seconder), text[end : sentence_end(text, end)]
+    word = mover.cue.word if mover.cue is not None and mover.cue.form in ("noun", "pair") else ""
+    called = f"{word or (subject['question'] if subject else '')} {between}"
+    wording, follows = _wording(mover, between, rest, text[end:].strip(), is_alone=seconder is None)
+    wording = wording or (subject["wording"] if subject and not follows else None)
     named = question_named(_WORDING_START.split(f"{called} {rest}", maxsplit=1)[0][:OBJECT_WINDOW])
-    has_seconder = seconder is not None or _SECONDED_BY_SOMEBODY.search(text, end) is not None
-    has_formal_words = syntax == "motion_of" or (groups.get("verb") or "").lower() == "moved"
-    formal = has_seconder or has_formal_words or bool(question_named(called))
-    recalled = syntax in ("motion_of", "noun", "in_moving") or _RECALLED.search(before) is not None
+    is_noun = mover.cue is not None and mover.cue.form in ("noun", "participle")
+    recalled = is_noun or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
-    aim = aim_of(called) if wording is None else None
+    aim = aim_of(f"{called} {rest[:OBJECT_WINDOW] if seconder is None else ''}") if wording is None else None
     group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
     kind = "amendment" if group and not wording else kind
-    return Move(start, end, proposer, seconder, kind, wording, follows, formal, recalled, aim, group)
+    approved = mover.cue is not None and mover.cue.word in _APPROVING
+    return Move(start, end, proposer, seconded_by, kind, wording, follows, formal, recalled, aim, group, approved=approved)
+
+
+def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | None) -> bool | None:
+    """Return whether a mover without a seconder makes a motion, only a suggestion, or (None) neither."""
+    cue = mover.cue
+    assert cue is not None
+    if cue.form == "offer":
+        return False
+    if cue.form == "participle":  # not before a quoted speech, which is not the wording
+        return None if ":" in text[mover.end : sentence_end(text, mover.end)] else True
+    if cue.form == "noun":
+        return True if _DECIDED_NEXT.match(text, mover.end) else None
+    names_question = _QUESTION_NEXT.match(text, mover.end) is not None or subject is not None
+    if cue.form == "synonym":  # a motion that is only submitted is still to be moved
+        is_motion = "proposal" not in f"{subject['question'] if subject else text[cue.end : cue.end + OBJECT_WINDOW]}"
+        return cue.word in ("made", "presented", "introduced", "offered") and is_motion
+    if names_question or cue.form == "label" or cue.word == "motioned":
+        return True
+    if mover.end > cue.end:  # "moved by Cllr Ash"
+        return cue.word == "moved" if _NO_SUBJECT_BEFORE.search(before) else False if cue.passive else None
+    if _THAT_OR_COLON.match(text, cue.end):
+        return cue.word == "moved"
+    return False if _OBJECT_NEXT.match(text, cue.end) else None
+
+
+def _between(text: str, mover: Act, seconder: Act | None) -> str:
+    """Return the words from the mover to the seconder, or from the cue to a mover who is named later."""
+    if mover.cue is not None and mover.person is not None and mover.cue.form != "participle":
+        inside, by, _ = text[mover.cue.end : mover.person.start].rpartition(" by ")
+        if by and inside.startswith((" to ", " that ")):
+            return inside.rstrip(", ")
+    if seconder is None or seconder.start <= mover.end:
+        return ""
+    words = text[mover.end : min(seconder.start, sentence_end(text, mover.end))]
+    link = _LINK_TO_SECONDER.match(words)
+    return words[: link.start() if link else None]
 
 
 def _kind(named: QuestionKind | None, before: str, wording: str) -> MotionKind:
@@ -315,36 +285,38 @@ def _kind(named: QuestionKind | None, before: str, wording: str) -> MotionKind:
     return "substantive" if named == "substantive" else "original"
 
 
-def _wording(syntax: MoveSyntax, between: str, rest: str, tail: str) -> tuple[str | None, bool]:
+def _wording(mover: Act, between: str, rest: str, tail: str, *, is_alone: bool) -> tuple[str | None, bool]:
     """Return the wording of a motion in the sentence of its movers, and whether it is announced to follow instead.
 
     Args:
-        syntax: How the movers are named.
-        between: The words between the verb and the seconder.
+        mover: The cue and the name of the mover.
+        between: The words between the mover and the seconder.
         rest: The rest of the sentence after the movers.
         tail: The rest of the paragraph after the movers.
+        is_alone: Whether there is no seconder.
     """
-    if syntax in ("informal", "offer"):
-        return _OUTCOME_AS_CLAUSE.sub("", rest).strip() or None, False
-    if syntax == "around":
-        return between.strip(), False
-    if syntax == "mover" and between.lower() == "that":
-        rest = f"that{rest}"
+    form = mover.cue.form if mover.cue is not None else "noun"
+    if form == "participle":
+        return None, False
+    between = "" if mover.cue is not None and mover.cue.word in _APPROVING else between
     announced = _ANNOUNCES.search(tail or between) is not None
     announces_another = len(tail) > len(rest.strip()) and _THAT_NEXT.match(rest) is not None
-    wording = None
+    after = None
     if not announced or announces_another or len(tail) > MAX_ANNOUNCEMENT_CHARS or "“" in tail:
-        wording = _wording_after_movers(syntax, rest)
-    if wording is None and (match := _WORDING_BETWEEN_MOVERS.fullmatch(between)) is not None:
-        wording = strip_quotes(match["wording"])
+        after = _wording_after_movers(rest, is_subject=form == "noun")
+    is_active = form in ("verb", "offer") and mover.cue is not None and mover.start < mover.cue.start
+    wording = _wording_after_movers(between) or after
+    if wording is None and is_active and not announced:  # any object of the verb: "proposed selling the pier"
+        words = _OUTCOME_AS_CLAUSE.sub("", rest) if is_alone else between
+        wording = None if _QUESTION_NEXT.match(words) or _NO_WORDING.fullmatch(words) else words.strip(" ,")
     return wording, announced and wording is None
 
 
-def _wording_after_movers(syntax: MoveSyntax, rest: str) -> str | None:
+def _wording_after_movers(rest: str, *, is_subject: bool = False) -> str | None:
     if (decided := _WORDING_AFTER_OUTCOME.match(rest)) is not None:
         return decided["wording"]
     match = _WORDING.match(rest)
     if match is None or _TO_THE_MOTION.fullmatch(match["wording"]):
         return None
-    wording = (_OUTCOME_AS_PREDICATE if syntax == "noun" else _OUTCOME_AS_CLAUSE).sub("", match["wording"].strip())
+    wording = (_OUTCOME_AS_PREDICATE if is_subject else _OUTCOME_AS_CLAUSE).sub("", match["wording"].strip())
     return strip_quotes(_THAT_BEFORE_QUOTE.sub("", wording)) or None

@@ -1,28 +1,35 @@
-"""Find the people in a sentence about a motion, even if named by office, by initials or without a title."""
+"""Attach to each cue for moving or seconding the person who did it, and pair the movers with their seconders.
+
+A cue takes the name after "by", else its subject, else the name after it. Any other word is skipped. The attendance list
+is the dictionary for names without a title: surnames, first names, initials and offices. A name that it does not have
+counts only in a pair of mover and seconder.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.voters import OFFICE, OFFICE_STEMS, holder_of, is_known
+from agendaparse.grammar.debates.move_cues import MoveCue, find_move_cues, stand_ins
+from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.text import contains_any, folded_words
+from agendaparse.grammar.names.words import NON_NAME_WORDS
+from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import fold, folded_words
 
+OFFICE_WINDOW = 120  # characters before a name in which its office is looked for
+NAME_WINDOW = 80  # characters before a cue in which a name without a title is looked for
+MAX_CHARS_FROM_SUBJECT = 240  # to its cue: "Cllr Ash introduced the report and moved"
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_PRONOUNS = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
-    r"Resolved|Agreed|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED)\b"
-)
-_BY_OFFICE = regex.compile(
-    rf"""
-      (?<=\b(?i:moved|proposed|seconded)\s+(?:by|from)\s+) {OFFICE} (?!\s+of\b|\s*[,(]\s*{ANY_TITLE}\b)
-    | (?<![\p{{L}}-]|(?<!\band)(?<=\p{{L}})\s) {OFFICE}
-      (?i:(?=\s*,?\s*(?:(?:then|also|duly|formally)\s+)?(?:moved|proposed|seconded)\b))
-    """,
-    regex.VERBOSE,
+    r"Resolved|Agreed|Approved|Unanimous(?:ly)?|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED|AGREED|ACTION|THAT)\b"
 )
 _OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the Council, "
     r"""
@@ -32,53 +39,77 @@ _OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the C
     (?:\s*\(|,\s*)$""",
     regex.VERBOSE,
 )
-_FULL_NAME = r"(?P<name>(?<![\p{L}'’-])\p{Lu}[\p{L}'’-]{1,30}(?:\s\p{Lu}[\p{L}'’-]{1,30}){1,2})"
-_UNTITLED_MOVER = regex.compile(
-    rf"(?<![\p{{L}}.]\s){_FULL_NAME}(?=,?\s(?:then\s)?(?:proposed|moved|seconded)\b)"
-    rf"|(?<=\b(?:proposed|moved|seconded)\sby\s){_FULL_NAME}"
-)
-_ANY_NAME = r"""
-    (?!(?:The|Chair|Vice|Deputy|Mayor|Conven|Clerk|All)\w*\b)
-    (?: \p{Lu}{2,3}(?=[,;]|\.\s|\.?$)                                   # initials: "Seconded ND. ACTION: Clerk"
-      | (?:\p{Lu}\.?\s?){0,3}(?<![\p{L}'’-])\p{Lu}[\p{L}'’-]{1,30}(?:\s\p{Lu}[\p{L}'’-]{1,30}){0,2} )"""
-_UNTITLED_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the position shows that these are people
-    rf"""
-    \b(?i:proposed|proposer|moved|mover|prop|approved|motion(?:\swas)?(?:\smade)?(?=\sby))\b\.?(?:\sby)?\s*[:–-]?\s*(?P<mover>{_ANY_NAME})
-    \s*[,;/.&–-]?\s*(?:and\s)?
-    (?i:second(?:ed|er)?|sec)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<seconder>{_ANY_NAME})""",
-    regex.VERBOSE,
-)
-_TITLED_OR_NOT = rf"(?:(?:{ANY_TITLE})\.?\s)?"
-_TWO_NAMES = rf"{_TITLED_OR_NOT}(?P<mover>{_ANY_NAME}) (?:\sand\s|\s?[/&]\s?) {_TITLED_OR_NOT}(?P<seconder>{_ANY_NAME})"
-_NAMED_TOGETHER = regex.compile(  # the second name shares the title of the first, or neither has one
-    rf"""
-      \b(?i:(?:moved|proposed)\sand\sseconded) (?:\sby\s|\s?\() {_TWO_NAMES}    # moved and seconded (Cllrs Ash and Elm)
-    | \b(?=(?:{ANY_TITLE})\b) {_TWO_NAMES} \s(?i:(?:moved|proposed)\sand\sseconded)\b  # Cllrs Ash and Elm moved and ...
-    """,
-    regex.VERBOSE,
-)
-_SECONDER_IN_CAPTION = regex.compile(  # "Motion (Councillors Ash and Elm)"
-    rf"(?:Motion|Amendment)[^()]{{0,4}}\([^()]{{3,60}}?(?:\sand\s|/)(?P<name>{_ANY_NAME})\)", regex.VERBOSE
-)
-_SECOND_OF_TWO_NAMES = regex.compile(  # "in the names of Councillors Ash and Elm"
-    rf"\bnames\sof\s[^,;]{{3,60}}?\sand\s(?P<name>{_ANY_NAME})", regex.VERBOSE
-)
+_OFFICE = regex.compile(rf"{OFFICE}(?!\s+(?:of|for)\b(?!\sthe\s(?:[Cc]ouncil|[Mm]eeting)\b))")
+_OFFICE_AT_END = regex.compile(rf"(?<![\p{{L}}-]|\p{{Lu}}\p{{Ll}}+\s(?<!The\s)){OFFICE}$")
+_WORD = r"(?:\p{Lu}\.\s?){0,3}\p{Lu}[\p{L}'’-]{0,30}+"
+_CAPITALISED = rf"{_WORD}(?:\s(?:(?:v[ao]n|de[lnr]?|d[aiu]|l[ae]|ap)\s)?{_WORD}){{0,4}}"
+_NAME_AT_START = regex.compile(rf"(?:(?:{ANY_TITLE}|M/s)\b\.?\s?)*+(?P<name>{_CAPITALISED})")
+_NAME_AT_END = regex.compile(rf"(?<![\p{{L}}'’/-])(?:(?:{ANY_TITLE})\b\.?\s?)*+(?P<name>{_CAPITALISED})$")
+_INITIAL_BEFORE = regex.compile(r"(?r)\b\p{Lu}\.\s$")
+_WORD_NEXT = regex.compile(r"\s(?!and\b|that\b|to\b|who\b|with\b)\p{Ll}")
+_NAME_WORD = regex.compile(r"\S+")
+_INITIALS = regex.compile(r"(?P<first>\p{Lu})\p{Ll}?\p{Lu}?(?P<last>\p{Lu}\p{Ll}{0,2})")  # "AA", "AJA", "AAs"
 _INITIAL_AND_SURNAME = regex.compile(r"(?:\p{Lu}\.\s?)+\p{Lu}\p{Ll}[\p{L}'’-]+")
 _BETWEEN_MOVERS = regex.compile(r"[,/&]|\band\b|\s[-–—]\s")
-OFFICE_WINDOW = 120  # characters before a name in which its office is looked for
+
+# The words between a cue and its person.
+_ADVERB = r"(?:\w{2,20}ly(?<!\b(?-i:\p{Lu})\w*)|then|also|further|had|has|therefore|thereafter|thereupon|first|now)"
+_BY = regex.compile(
+    rf"""[\s:,]*+ (?:{_ADVERB}\s|(?:was\s)?made\s|standing\s)?
+    (?:by|from|gan|(?<=(?:motion|amendment|proposal|proposition|nomination)\s)of|in\sthe\snames?\sof)
+    (?:\b|(?=(?-i:\p{{Lu}}))) [\s:,.–(-]*+ (?:y\s)?""",
+    _FLAGS,
+)
+_LATER_BY = regex.compile(r"(?<!\b(?:be|been|being)\s\w{2,20})\sby\s", _FLAGS)
+_AFTER_LABEL = regex.compile(r"[\s:.–—(-]*+(?:(?:was|y)\s)?", _FLAGS)
+_ENDS_ENTRY = regex.compile(r"\s?(?:$|[^\p{L}\s'’]|(?-i:\p{Lu})|(?:and|ac|that|with|all|sec\w*|carried|agreed)\b)", _FLAGS)
+_BEFORE_CUE = regex.compile(rf"(?r)(?:\s(?:{_ADVERB}|in|was\sthe|as))*\s?$", _FLAGS)
+_LINK_TO_SUBJECT = regex.compile(r"(?r)(?:[,)&]|\b(?:and|but|s?he|who|was))$", _FLAGS)
+_OTHER_SUBJECT = regex.compile(  # "... and the Clerk replied and"
+    r"(?:;|\b(?:and|but))\s(?:the\s\p{Lu}\w{1,20}|it|they|[Mm]embers)\s(?:\w{2,20}ed|was|were|had|said)\b"
+)
+_APPOSITION = regex.compile(r"\)|\s?\([^()]{2,80}\),?|,[^,.;]{2,90}(?:,|\swho)|,(?:\swho)?")
+_BEFORE_OBJECT = regex.compile(r"(?r)\b(?:by|of|to|from|with|for|as|\p{Ll}{2,20}ed)\s$")
+_POSSESSIVE = regex.compile(r"(?r)['’]s?\s(?:\w{1,12}\s)?$")
+_AFTER_QUESTION = regex.compile(r"(?:\s[\w'’]{1,20}){1,4},?\s(?=(?-i:\p{Lu})|the\s(?-i:\p{Lu}))", _FLAGS)
+_AND = regex.compile(r"\s?[,&/]\s?(?:and\s)?|\sand\s")
+_AND_AT_END = regex.compile(r"(?r)(?:\s?[&/]\s?|\sand\s)$")
+_AND_NEXT = regex.compile(rf"(?:,?\sand|\s?[,&/])\s?(?:{_ADVERB}\s)?", _FLAGS)
+_BOTH_BEFORE = regex.compile(rf"(?r)(?:\s(?:was|were|{_ADVERB}))*\s$", _FLAGS)
+_NO_WORDS = regex.compile(
+    rf"(?:[\W\d]|\b(?:and|ac|it|this|which|who|was|were|with|an?|{_ADVERB})\b|\([^()]{{0,80}}\))*+", _FLAGS
+)
+_ONLY_MEMBERS = regex.compile(r"motioned|moved\sthat\b|made\s(?:a|the)\smotion\b")  # do these, so any name is one's
+_INSIDE_WORDING = regex.compile(r"(?r)\b(?!and\b|then\b|but\b)\p{Ll}{2,30},?\s$")  # "that the plan proposed by"
 
 
-def people_in(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
-    """Return everybody in a paragraph who can be a mover or a seconder, in printed order."""
-    plain = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
-    titled = [_without_full_stop(person) for person in find_people(plain)]
-    people = [_with_office(text, person) for person in find_known(text, attending, titled)]
-    offices = _BY_OFFICE.finditer(text) if contains_any(text.lower(), OFFICE_STEMS) else ()
-    by_office = [holder_of(match, attending) for match in offices]
-    for person in [*by_office, *_untitled_movers(plain, attending)]:
-        if not any(other.start < person.end and person.start < other.end for other in people):
-            people.append(person)
-    return sorted(people, key=lambda person: person.start)
+class Act(NamedTuple):
+    """A cue and the person who did what it says.
+
+    Attributes:
+        cue: The cue; None if only the seconder after a name shows that it is the mover's.
+        person: The person; None if nobody is named.
+        start, end: The offsets of the two together.
+        certain: Whether it stands without a partner. A doubtful name or position needs the other one of the pair.
+    """
+
+    cue: MoveCue | None
+    person: PersonText | None
+    start: int
+    end: int
+    certain: bool = False
+
+
+class Movers(NamedTuple):
+    """The moving and the seconding of one motion. One of them may be missing."""
+
+    mover: Act | None
+    seconder: Act | None
+
+
+def find_movers(text: str, attending: Sequence[PersonText]) -> list[Movers]:
+    """Return who moved and who seconded each motion of a paragraph, in printed order."""
+    return _Paragraph(text, attending).movers()
 
 
 def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
@@ -98,6 +129,301 @@ def _is_only_name(text: str, attending: Sequence[PersonText]) -> bool:
     return is_known(text, attending) and any(words.issubset(folded_words(person.name)) for person in attending)
 
 
+@dataclass(frozen=True, slots=True)
+class _Name:
+    """A person who is `certain` if they have a title or attend, and `whole` unless other capitalised words follow."""
+
+    person: PersonText
+    certain: bool
+    whole: bool = True
+
+
+class _Paragraph:
+    """The people and the cues of one paragraph. Each name is given to at most one cue, from left to right."""
+
+    def __init__(self, text: str, attending: Sequence[PersonText]) -> None:
+        self._printed, self._attending = text, attending
+        self._text = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
+        titled = [_without_full_stop(person) for person in find_people(self._text)]
+        self._people = [_with_office(text, person) for person in find_known(text, attending, titled)]
+        self._sentence_starts = [start for start, _ in sentences(text)]
+        self._acts: list[Act] = []
+
+    def movers(self) -> list[Movers]:
+        cues = list(find_move_cues(self._printed))
+        while cues:
+            cue, following = cues.pop(0), cues[0] if cues else None
+            if (both := self._both(cue, following)) is not None:
+                self._acts += both
+                cues = cues[cue.form != "pair" :]
+            else:
+                self._acts.append(self._act(cue, following))
+        return [pair for pair in self._pairs() if _is_enough(pair)]
+
+    # Who did it
+
+    def _act(self, cue: MoveCue, following: MoveCue | None) -> Act:
+        name, certain = self._agent(cue, following)
+        if name is None:
+            return Act(cue, None, cue.start, cue.end)
+        person = name.person
+        is_unambiguous = (cue.seconds and cue.form == "verb") or _ONLY_MEMBERS.match(self._text, cue.start) is not None
+        is_person = name.certain or (name.whole and is_unambiguous)
+        certain = certain and is_person and not (cue.seconds and cue.form == "synonym")
+        return Act(cue, person, min(cue.start, person.start), max(cue.end, person.end), certain)
+
+    def _agent(self, cue: MoveCue, following: MoveCue | None) -> tuple[_Name | None, bool]:
+        """Return the person of a cue, and whether the position is beyond doubt."""
+        text = self._text
+        if (by := _BY.match(text, cue.end)) is not None:
+            return self._name_from(by.end()), True
+        if cue.form == "noun":
+            owner = _POSSESSIVE.match(text, 0, cue.start)
+            return owner and self._name_until(owner.start()), True
+        if cue.form == "participle" and (question := _AFTER_QUESTION.match(text, cue.end)) is not None:
+            return self._subject(cue, adjacent=False) or self._name_from(question.end()), True
+        after = self._labelled(cue)
+        if cue.passive and cue.form != "offer":
+            return (after, True) if after else (self._later_agent(cue, following), False)
+        if after is not None and self._is_label(cue, following):
+            return after, True
+        if (name := self._subject(cue, adjacent=True) or self._subject(cue, adjacent=False) or after) is not None:
+            return name, True
+        return self._later_agent(cue, following), False
+
+    def _labelled(self, cue: MoveCue) -> _Name | None:
+        """Return the name after a cue, unless it is the subject of the next verb: "proposed Cllr Ash be chair"."""
+        gap = _AFTER_LABEL.match(self._text, cue.end)
+        if gap is None or ("." in gap.group() and cue.form == "verb" and self._printed[cue.start].islower()):
+            return None
+        name = self._name_from(gap.end())
+        if name is None or self._text.startswith(("'", "’"), name.person.end):
+            return None
+        is_verb_first = cue.word.startswith("cyn")  # as in Welsh
+        return name if cue.seconds or is_verb_first or _ENDS_ENTRY.match(self._text, name.person.end) else None
+
+    def _is_label(self, cue: MoveCue, following: MoveCue | None) -> bool:
+        """Return whether the name after a cue is its own although another is before it: "Cllr Ash Seconded: Cllr Elm"."""
+        if self._printed[cue.start : cue.end].istitle() or self._text.startswith((":", " :"), cue.end):
+            return True
+        before = self._subject(cue, adjacent=True)
+        if before is None:  # the other cue has the same style: "proposed Cllr Ash, seconded Cllr Elm"
+            return cue.seconds or (following is not None and following.seconds and bool(self._labelled(following)))
+        return cue.seconds and _BEFORE_OBJECT.match(self._text, 0, before.person.start) is not None
+
+    def _later_agent(self, cue: MoveCue, following: MoveCue | None) -> _Name | None:
+        """Return the name after a later "by" that ends the clause: "proposed as a true record by Cllr Ash"."""
+        limit = min(self._sentence_end(cue.start), following.start if following else len(self._text))
+        names = [self._name_from(by.end()) for by in _LATER_BY.finditer(self._text, cue.end, limit)]
+        ending = [name for name in names if name is not None and _ENDS_ENTRY.match(self._text, name.person.end)]
+        return max(ending, key=lambda name: (name.certain, name.person.start), default=None)
+
+    def _subject(self, cue: MoveCue, *, adjacent: bool) -> _Name | None:
+        """Return the name directly before a cue, or else the subject of its clause."""
+        first = self._sentence_start(cue.start)
+        lead = _BEFORE_CUE.match(self._text, first, cue.start)
+        end = lead.start() if lead else cue.start
+        if adjacent:
+            return self._name_until(end)
+        last = self._acts[-1] if self._acts and self._acts[-1].end > first else None
+        if last and last.cue and last.cue.seconds and not cue.seconds and _NO_WORDS.fullmatch(self._text, last.end, end):
+            end = len(self._text[: last.start].rstrip())  # "Cllr Ash, seconded by Cllr Elm, moved"
+            if (name := self._name_until(len(self._text[:end].rstrip(" ,(")))) is not None and self._is_subject(name):
+                return name
+        elif cue.form != "offer" and not _LINK_TO_SUBJECT.match(self._text, first, end):
+            return None
+        names = [_Name(one, True) for one in self._people if first <= one.start < end and self._is_free(one)]
+        name = next((one for one in reversed(names) if self._is_subject(one)), None)
+        name = name or self._sentence_subject(first, end)
+        gap = self._text[name.person.end : end] if name is not None else ""
+        if len(gap) > MAX_CHARS_FROM_SUBJECT or _OTHER_SUBJECT.search(gap):
+            return None
+        return None if cue.seconds and last is not None and not _APPOSITION.fullmatch(gap) else name
+
+    def _sentence_subject(self, first: int, end: int) -> _Name | None:
+        """Return the attendee or the office that a sentence starts with, or whom its "He" or "She" stands for."""
+        if self._text.startswith(("He ", "She "), first) and first:
+            start = self._sentence_start(first - 1)
+            named = [one for one in self._people if start <= one.start < first]
+            return _Name(named[0], True) if len(named) == 1 and named[0].start == start else None
+        name = self._name_from(first)
+        return name if name is not None and name.certain and name.person.end < end else None
+
+    def _is_subject(self, name: _Name) -> bool:
+        return _BEFORE_OBJECT.match(self._text, 0, name.person.start) is None
+
+    def _both(self, cue: MoveCue, following: MoveCue | None) -> tuple[Act, Act] | None:
+        """Read two cues that share two names: "moved and seconded by Cllrs Ash and Elm", "Motion (Ash/Elm)"."""
+        text, last = self._text, cue if cue.form == "pair" else following
+        if last is None or (last is not cue and (cue.seconds or not last.seconds)):
+            return None
+        if last is not cue and not _AND_NEXT.fullmatch(text, cue.end, last.start):
+            return None
+        gap = _BY.match(text, last.end) or _AFTER_LABEL.match(text, last.end)
+        one = self._name_from(gap.end()) if gap is not None and "." not in gap.group() else None
+        link = _AND.match(text, one.person.end) if one is not None else None
+        other = self._name_from(link.end()) if link is not None else None
+        if other is not None and not (_ENDS_ENTRY.match(text, other.person.end) or "respectively" in text):
+            other = None
+        if one is None and (lead := _BOTH_BEFORE.match(text, 0, cue.start)) is not None:
+            other = self._name_until(lead.start())
+            link = _AND_AT_END.match(text, 0, other.person.start) if other is not None else None
+            one = self._name_until(link.start()) if link is not None else None
+            if cue.passive and one is not None and not text.endswith(" of ", 0, one.person.start):
+                return None  # they are the nominees
+        if one is None or other is None or (last is cue and not (one.certain or other.certain)):
+            return None
+        start, end = min(cue.start, one.person.start), max(last.end, other.person.end)
+        return Act(cue, one.person, start, end, True), Act(last._replace(seconds=True), other.person, start, end, True)
+
+    # Names
+
+    def _name_from(self, start: int) -> _Name | None:
+        """Return the free name that starts at an offset."""
+        person = next((one for one in self._people if one.start == start), None)
+        if person is None and (office := _OFFICE.match(self._text, start)) is not None:
+            titled = (one for one in self._people if office.end() < one.start <= office.end() + len(", "))
+            person = next(titled, None) or holder_of(office, self._attending)
+        if person is not None:
+            return _Name(person, True) if self._is_free(person) else None
+        match = _NAME_AT_START.match(self._text, start)
+        return self._untitled(match, from_start=True) if match is not None else None
+
+    def _name_until(self, end: int) -> _Name | None:
+        """Return the free name that ends at an offset."""
+        person = next((one for one in self._people if one.start < end <= one.end), None)
+        start = max(0, end - NAME_WINDOW)
+        if person is None and (office := _OFFICE_AT_END.search(self._text, start, end)) is not None:
+            person = holder_of(office, self._attending)
+        if person is not None:
+            return _Name(person, True) if self._is_free(person) else None
+        match = _NAME_AT_END.search(self._text, start, end)
+        return self._untitled(match, from_start=False) if match is not None else None
+
+    def _untitled(self, match: regex.Match[str], *, from_start: bool) -> _Name | None:
+        """Return the name among capitalised words, without the posts and common words around it."""
+        if titled := [one for one in self._people if match.start() <= one.start < match.end() and from_start]:
+            if not any(map(self._is_name_word, self._text[match.start("name") : titled[0].start].split())):
+                return _Name(titled[0], True) if self._is_free(titled[0]) else None  # "Deputy Mayor Cllr Ash"
+        words = list(_NAME_WORD.finditer(self._text, *match.span("name")))
+        has_title = match.start("name") > match.start()
+        kept: list[regex.Match[str]] = []
+        for word in words if from_start else reversed(words):
+            is_surname = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) or (has_title and len(words) == 1)
+            if is_surname or self._is_name_word(word.group()):  # "Councillor Mayor", "A. Close"
+                kept.append(word)
+            elif kept or not from_start:
+                break
+        if not kept:
+            return None
+        start, end = min(word.start() for word in kept), max(word.end() for word in kept)
+        name = self._text[start:end].removesuffix("'s").removesuffix("’s")
+        person = PersonText(name=name, raw=name, start=start, end=start + len(name))
+        if len(name.rstrip(".")) < 2 or not self._is_free(person):
+            return None
+        if (has_title and start == match.start("name")) or any(same_person(name, one) for one in self._attending):
+            return _Name(person, True)
+        if (known := _called(name, self._attending)) is not None:
+            return _Name(replace(known, role=None, position=None, notes=(), raw=name, start=start, end=person.end), True)
+        return _Name(person, False, whole=end == match.end() and not (from_start and _WORD_NEXT.match(self._text, end)))
+
+    def _is_name_word(self, word: str) -> bool:
+        folded = fold(word).removeprefix("vice-")
+        if len(folded) == 1 or not (folded in NON_NAME_WORDS or folded in _PRONOUNS) or (word.isupper() and len(word) == 2 and folded != "pc"):
+            return True
+        return any(folded == fold(one.name.split()[-1]) for one in self._attending if " " in one.name)
+
+    def _is_free(self, person: PersonText) -> bool:
+        taken = (act.person for act in self._acts if act.person is not None)
+        return not any(one.start < person.end and person.start < one.end for one in taken)
+
+    def _sentence_start(self, offset: int) -> int:
+        return max(start for start in self._sentence_starts if start <= offset)
+
+    def _sentence_end(self, offset: int) -> int:
+        return next((start for start in self._sentence_starts if start > offset), len(self._text))
+
+    # Pairs
+
+    def _pairs(self) -> list[Movers]:
+        """Give each seconder to the mover before it or, in the same sentence, after it."""
+        pairs: list[Movers] = []
+        for act in list(self._acts):
+            assert act.cue is not None
+            mover, seconder = last = pairs[-1] if pairs else Movers(None, None)
+            same_sentence = any(one and self._sentence_start(act.cue.start) < one.end for one in last)
+            is_open = mover is not None and seconder is None
+            if act.cue.seconds and is_open and mover is not None and self._seconds(act, mover):
+                pairs[-1] = Movers(mover, act)
+            elif act.cue.seconds:
+                pairs.append(Movers(None, act))
+            elif mover is None and seconder is not None and seconder.person and same_sentence and act.person:
+                pairs[-1] = Movers(act, seconder)
+            elif not (mover and mover.person and same_sentence and (act.person is None or self._is_attribute(act))):
+                pairs.append(Movers(act, None))
+        return [self._with_mover(pair) for pair in pairs]
+
+    def _seconds(self, act: Act, mover: Act) -> bool:
+        """Return whether a seconder is near enough to a mover. A short form or a synonym must be next to it."""
+        assert act.cue is not None
+        if act.cue.form == "synonym":
+            is_entry = act.cue.word != "supported" and self._text[: act.start].rstrip().endswith((",", ";", "."))
+            return act.person is not None and (is_entry or bool(_NO_WORDS.fullmatch(self._text, mover.end, act.start)))
+        if act.start < self._sentence_end(mover.end - 1) or _NO_WORDS.fullmatch(self._text, mover.end, act.start):
+            return True
+        is_next = act.start < self._sentence_end(self._sentence_end(mover.end - 1))
+        return (mover.certain and not self._is_attribute(mover)) or (is_next and (mover.person is None or not self._is_attribute(mover)))
+
+    def _is_attribute(self, act: Act) -> bool:
+        """Return whether a cue only describes the noun before it: "the plan proposed by Cllr Ash"."""
+        if act.cue is None or act.cue.passive or act.start < act.cue.start or not self._printed[act.start].islower():
+            return False
+        return _INSIDE_WORDING.match(self._text, 0, act.start) is not None
+
+    def _with_mover(self, pair: Movers) -> Movers:
+        """Look again for the mover of a seconder who has none: "Approved by Cllr Ash", "Cllr Ash, seconded by"."""
+        mover, seconder = pair
+        if seconder is None or seconder.cue is None or (mover is not None and mover.person is not None):
+            return pair
+        if seconder.person is None or seconder.cue.form == "participle":
+            return pair
+        before = self._text[: seconder.start].rstrip()
+        first = max(0, self._sentence_start(max(0, len(before) - 1)), *(a.end for a in self._acts if a.end < seconder.start and a.person))
+        for cue in reversed(stand_ins(self._printed, first, seconder.start)):
+            if (act := self._act(cue, seconder.cue)).person is not None and act.end <= seconder.start:
+                if cue.form == "noun" or seconder.cue.form != "synonym":
+                    return Movers(act._replace(certain=False), seconder)
+        name = self._name_until(len(before.rstrip(" ,("))) if mover is None and before.endswith((",", "(")) else None
+        if name is not None and name.certain and self._is_subject(name) and seconder.cue.form == "verb":
+            return Movers(Act(None, name.person, name.person.start, name.person.end), seconder)
+        return pair
+
+
+def _is_enough(pair: Movers) -> bool:
+    """Return whether the acts of a pair make a motion: both are there, or one is beyond doubt."""
+    mover, seconder = pair
+    if mover is None or seconder is None:
+        return any(act is not None and act.certain for act in pair)
+    if mover.person is not None and seconder.person is not None:
+        return True
+    return mover.certain or seconder.certain or (mover.person is None and seconder.person is None)
+
+
+def _called(name: str, attending: Sequence[PersonText]) -> PersonText | None:
+    """Return the one attendee who has a first name, or initials with more or other letters than usual."""
+    initials, found = _INITIALS.fullmatch(name), []
+    for person in attending:
+        words = folded_words(person.name.removeprefix(person.honorific or ""))
+        if len(words) < 2:
+            continue
+        if initials is None:
+            fits = words[0] == fold(name)
+        else:
+            fits = words[0][0] == fold(initials["first"]) and words[-1].startswith(fold(initials["last"]))
+        found += [person] if fits else []
+    return found[0] if len({one.name for one in found}) == 1 else None
+
+
 def _with_office(text: str, person: PersonText) -> PersonText:
     """Widen the span of a person over the office before the name: "the Mayor (Councillor Ash)"."""
     if not text[: person.start].rstrip().endswith(("(", ",")):
@@ -109,24 +435,6 @@ def _with_office(text: str, person: PersonText) -> PersonText:
         closed = text[person.end : person.end + 1] == ")"
         return replace(person, start=office.start(), end=person.end + 1) if closed else person
     return replace(person, start=office.start()) if text[: office.start()].endswith("by ") else person
-
-
-def _untitled_movers(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
-    """Find movers without a title: "Ann Ash proposed" where "Ms A Ash" attends, and any pair of movers."""
-    known = [
-        match.span("name")
-        for match in (_UNTITLED_MOVER.finditer(text) if attending else ())
-        if any(same_person(match["name"], person) is not None for person in attending)
-    ]
-    together = _NAMED_TOGETHER.finditer(text) if "ed and seconded" in text.lower() else ()
-    pairs = (*_UNTITLED_PAIR.finditer(text), *together)
-    paired = [match.span(group) for match in pairs for group in ("mover", "seconder")]
-    in_two_names = _SECOND_OF_TWO_NAMES.search(text) if "names of" in text else None
-    if (second := _SECONDER_IN_CAPTION.match(text) or in_two_names) is not None:
-        paired.append(second.span("name"))
-    return [
-        PersonText(name=text[start:end], raw=text[start:end], start=start, end=end) for start, end in [*known, *paired]
-    ]
 
 
 def _without_full_stop(person: PersonText) -> PersonText:

@@ -22,8 +22,9 @@ from agendaparse.grammar.debates.questions import (
 )
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
 from agendaparse.grammar.debates.votes import NUMBER, Outcome, VoteText, misses_majority, outcome_of, parse_vote
+from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
 MAX_SHORT_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
@@ -32,7 +33,7 @@ _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
-    "rejected", "abst", "by all", "majority",
+    "rejected", "abst", "by all", "in agreement", "full agreement", "in favor", "majority",
     "successful", " won", "seconder", "not seconded", "resolved (",
     "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
@@ -63,10 +64,15 @@ _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
 )
 _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but not "Two Members voted against it"
     r"""
-    (?:the\s+|an?\s+majority\s+of\s+)? (?:council|committee|cabinet|board|panel|members) \s+ (?:\w+ly\s+|then\s+)?
-    voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?
-    (?: (?P<lost>against|to\s+reject) | for | in\s+favou?r\s+of | to\s+(?:accept|approve|support) )
-    \s+the\s+(?:\w+\s+)?(?:motion|amendment)\b(?!\s*(?::|as\s+follows|and\b))""",
+    (?:the\s+(?:(?:remainder|rest|majority)\s+of\s+the\s+)?|an?\s+majority\s+of\s+)?
+    (?: (?:(?-i:\p{Lu})\w{1,20}\s(?:and\s)?){0,5} (?:council|committee|cabinet|board|panel|meeting) | members | councillors )
+    \s+ (?:\w+ly\s+|then\s+)?
+    (?: voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?
+        (?: (?P<lost>against|to\s+reject) | for | in\s+favou?r\s+of | to\s+(?:accept|approve|support) )
+        \s+the\s+(?:\w+\s+)?(?:motion|amendment)\b(?!\s*(?::|as\s+follows|and\b))
+      | (?: (?:was|were|voted)\s+ (?: (?P<lost>against|not\s+in\s+favou?r) | in\s+(?:full\s+)?(?:favou?r|agreement) )
+          | (?:unanimously\s+)?agreed )
+        (?:\s+(?:(?:of|with|to)\s+)?this(?:\s+\w+)?)? \W*$ )""",
     _FLAGS,
 )
 _NO_SECONDER = regex.compile(
@@ -164,6 +170,11 @@ _OUTCOME_NEXT = regex.compile(
     (?!\s+(?:that|to|by)\b)""",
     _FLAGS,
 )
+_ELECTED = regex.compile(  # "Cllr Ash was duly elected", "... and thus appointed"
+    r"""(?: \b(?P<surname>\p{Lu}[\p{L}'’-]{1,30}+)\swas | (?<!\bbe\s\w+\s)\band(?:\swas)? )
+    (?:\s(?:\w{2,20}ly|then|thus|therefore|declared))* \s(?P<verb>(?:re-?)?(?:elected|appointed)|co-?opted)\b""",
+    regex.VERBOSE,
+)
 _QUESTION_DECIDED = r"the\s+(?P<question>(?:\w+\s+){0,2}?(?:motion|amendment))\b"
 _DECIDES_QUESTION = regex.compile(
     rf"""
@@ -181,7 +192,7 @@ _APPROVAL_BEFORE = regex.compile(
               (?:approved|agreed|accepted|adopted|confirmed)\b          # The minutes were approved
             | [^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?
               (?:(?:re-?)?elected|(?:re-?)?appointed|co-?opted)\b       # Cllr Ash was elected
-          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;]\s*|\s[-–—]\s*)
+          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;:]\s*|\s[-–—]\s*)
         | (?:the\s+)?(?:council|committee|PC|members|councillors|all|it\s+was)\s+(?:\w+ly\s+)?
           (?:agreed|approved|resolved)\s+                               # Members agreed
       )$
@@ -247,6 +258,15 @@ def outcome_after(text: str, end: int) -> Outcome | None:
     return outcome_of(match["outcome"]) if match is not None else None
 
 
+def elected_after(text: str, start: int, end: int) -> bool:
+    """Return whether the person whom the movers between two offsets nominate is then said to be elected."""
+    first = len(text[:start]) - len(last_sentence(text[:start]))
+    elected = _ELECTED.search(text, end, sentence_end(text, sentence_end(text, end)))
+    if elected is None or is_denied(text, elected.start("verb")):
+        return False
+    return elected["surname"] is None or elected["surname"] in text[first : elected.start()]
+
+
 def outcome_in_decision(decision: str) -> tuple[QuestionKind | None, Outcome] | None:
     """Read a decision that is about a question itself: "that the amendment be lost", "not to adopt the motion".
 
@@ -297,7 +317,7 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
         return VoteResult(start, end, reference_in(clause), unseconded=True)
     vote, put = _vote_in(clause), contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
     voted = put or (contains_any(lower, ("vot", "division", "hands")) and _VOTE_TAKEN.search(clause) is not None)
-    if vote is None and "voted" in lower and (body := _BODY_VOTED.match(clause)):
+    if vote is None and (body := _BODY_VOTED.match(clause)):
         return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")
     if misses_majority(clause) and not _CONDITIONAL.search(clause):
         return VoteResult(start, end, reference_in(clause), "lost", vote, put)

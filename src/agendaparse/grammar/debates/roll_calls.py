@@ -34,7 +34,7 @@ _QUESTION = r"""
         (?:\s+(?:by|of|in\s+the\s+name\s+of)\s+(?:the\s+)?(?-i:(?:\p{Lu}[\p{L}'’.-]*\s?){1,4}))? )"""
 _HEADING = regex.compile(
     rf"""
-    (?: ^\(?(?:and\s)? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s|\bvote\swas\s)
+    (?: ^\(?(?:and\s)? | (?<=[.;:,)–-]\s|\band\s|\bwith\s(?=\S+\s(?:votes?\s)?(?:for|in\sfavou?r)\s\()|\bvoted\s|\bvote\swas\s)
       | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
     (?: (?P<count>{NUMBER})\s+(?![-–])                                  # 4 Councillors voted in favour
       | ^(?P<count>{NUMBER})\s[-–]\s(?=(?:in\s)?\w+$) )?                # 4 - In favour
@@ -53,10 +53,12 @@ _HEADING = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the motion (2)."
+_AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the motion (2).", "Ash| - aye,"
     rf"""
-    \s(?:(?:all\s+)?vot(?:ed|ing)\s+|recorded\s+(?:his|her|their)\s+votes?\s+|(?=abstain|opposed\W*$))
-    {_SIDE}
+    (?<=[\p{{L}})])
+    (?: \s(?P<verb>(?:all\s+)?vot(?:ed|ing)\s+|recorded\s+(?:his|her|their)\s+votes?\s+|(?=abstain(?:ed|ing)|opposed\W*$))
+      | (?:,|:|\s?[-–—])?\s(?=(?:in\s)?\w{{2,10}}(?:[.;,)]|\sand\b|$)) )
+    (?:{_SIDE}|(?P<noes>no)(?=[.;,)]|\sand\b))
     (?:\s+from\s+(?:voting|the\s+vote))? (?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?
     (?:\s*\((?P<count>{NUMBER})\))? [.;,)]*""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -69,6 +71,8 @@ _OUTCOME_AFTER_NAMES = regex.compile(
     regex.VERBOSE,
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
+_UNTITLED_NAMES = regex.compile(r"(?r)\b\p{Lu}[\p{L}'’.-]{0,30}(?:(?:,|,?\sand|\s&)?\s\p{Lu}[\p{L}'’.-]{0,30}){0,40}$")
+_WITH_BEFORE = regex.compile(r"(?r)\b(?:carried|lost|agreed|approved|passed|defeated),?\swith\s$", regex.IGNORECASE)
 _IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")
 _DIVISION_COLUMN = regex.compile(
     rf"(?:the\s+)?(?P<question>(?:motion|amendment)(?:\s+[1-9A-H](?=\s*(?:$|[:(–-])))?)"
@@ -100,9 +104,9 @@ _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the
             | favou?r | support | blaid | against | oppos | dissent | erbyn | abs | ymatal | vot | conflict )""",
     regex.VERBOSE,
 )
-_SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against")
+_SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against", "aye", "yes", "yea")
 _MARKED_SIDE = regex.compile(  # a cheap test, on lower case, for a heading that does not start its paragraph
-    r"\b(?:vot|abst|opposed\W*$|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
+    r"\b(?:vot|abst|opposed\W*$|(?:aye|yes|yea)s?[:;,]|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
 )
 HEADING_WINDOW = 40  # characters at the start of a paragraph in which the word for the side is expected
 
@@ -251,7 +255,7 @@ def _side_text(match: regex.Match[str], names: str) -> SideText:
 
 def _names_first(text: str) -> RollText | None:
     """Find sides whose names come first: "Councillors Ash and Elm voted in favour and Councillor Fir abstained"."""
-    if not contains_any(text, (" vot", "abstained", "opposed")):
+    if not contains_any(text, (" vot", " abstain", "opposed", " aye", " Aye", " yes", " Yes", " yea")):
         return None
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:
@@ -262,14 +266,24 @@ def _names_first(text: str) -> RollText | None:
 
 
 def _names_first_in_sentence(sentence: str) -> RollText | None:
-    """A single side counts only if it is the whole sentence; otherwise it may be a remark about one member."""
+    """A single side needs a title and a verb, and must be the whole sentence or follow the outcome.
+
+    Otherwise it may be a remark about one member.
+    """
     sides: list[SideText] = []
     start = end = 0
-    for verb in _AFTER_NAMES.finditer(sentence):
-        title = _FIRST_TITLE.search(sentence, end, verb.start())
-        if title is None or not is_name_list(names := sentence[title.end() : verb.start()]):
+    is_marked = False
+    for word in _AFTER_NAMES.finditer(sentence):
+        title = _FIRST_TITLE.search(sentence, end, word.start())
+        untitled = _UNTITLED_NAMES.match(sentence, end, word.start()) if title is None else None
+        first = title or untitled
+        names = sentence[title.end() if title else untitled.start() if untitled else 0 : word.start()]
+        if first is None or not is_name_list(names):
+            if word["verb"] is None:
+                continue
             return None
-        start, end = start if sides else title.start(), verb.end()
-        sides.append(_side_text(verb, names))
-    fills_sentence = start == 0 and end == len(sentence)
-    return RollText(tuple(sides), start, end) if len(sides) > 1 or (sides and fills_sentence) else None
+        start, end = start if sides else first.start(), word.end()
+        is_marked = title is not None and word["verb"] is not None
+        sides.append(_side_text(word, names))
+    stands_alone = end == len(sentence) and (start == 0 or _WITH_BEFORE.match(sentence, 0, start) is not None)
+    return RollText(tuple(sides), start, end) if len(sides) > 1 or (is_marked and stands_alone) else None

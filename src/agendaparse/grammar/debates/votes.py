@@ -8,6 +8,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
@@ -52,7 +53,7 @@ _NUMBER_WORD = "|".join(
         *sorted((word for word in NUMBER_WORDS if "-" not in word and word not in _TENS), key=len, reverse=True),
     ]
 )
-NUMBER: str = rf"(?:(?<![\d£/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_WORD}))\b"
+NUMBER: str = rf"(?:(?<![\d£$\#/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_WORD}))\b"
 """A number of votes in digits or words, as a pattern."""
 
 _MONTH = regex.any_of(MONTHS)
@@ -64,9 +65,10 @@ _NO_NOUN_NEXT = rf"""  # a number that another word follows counts something els
     (?!\s+(?!(?:votes?|members?|councillors?|cllrs?|and|with|to|but|so|the|there|it|as|not|being|whil\w+|none|nil|no
               |{"|".join(SIDES.values())})\b)(?:(?-i:\p{{Ll}})|(?:{_MONTH})\b))"""
 _NO_PURPOSE_NEXT = r"(?!(?<=for)\s+(?:consideration|information|decision|discussion|noting|further|an?)\b)"
+_AGREEING = dict.fromkeys(SIDES, "") | {"ayes": r"|(?:agreed|in\s+agreement)(?=\W{1,3}(?:and\s)?\w+\s(?:abst|against))"}
 _COUNT_FIRST: dict[Side, regex.Pattern[str]] = {  # "7 members voting for"
     side: regex.compile(
-        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*{words}(?!\w){_NO_PURPOSE_NEXT}",
+        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*(?:{words}{_AGREEING[side]})(?!\w){_NO_PURPOSE_NEXT}",
         regex.IGNORECASE | regex.VERBOSE,
     )
     for side, words in SIDES.items()
@@ -80,7 +82,7 @@ _SIDE_FIRST: dict[Side, regex.Pattern[str]] = {  # "For the motion: 7"
     for side, words in SIDES.items()
 }
 _SIDE_STEMS: dict[Side, tuple[str, ...]] = {
-    "ayes": ("for", "favour", "favor", "aye", "yes", "yea", "blaid", "support"),
+    "ayes": ("for", "favour", "favor", "aye", "yes", "yea", "blaid", "support", "agree"),
     "noes": ("against", "noe", "nay", "oppos", "erbyn", "dissent", "not in fav", "yes"),
     "abstentions": ("abst", "ymatal", "not voting"),
 }
@@ -88,7 +90,7 @@ _SCORE = regex.compile(
     rf"""
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
-    | \b(?:carried|lost|agreed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
+    | \b(?:carried|lost|agreed|approved|adopted|failed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?),?\s*(?:(?:by|with|on|of)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
     | \b(?:carried|lost|resolved|passed|failed|defeated)(?:\s+unanimously)?\s*
@@ -112,7 +114,8 @@ _UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "unfrydol", "awb")
 _UNANIMOUS = regex.compile(
     r"""
     \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
-        | all\s+(?:members\s+|councillors\s+)?(?:(?:were|voted|voting|present)\s+)*(?:in\s+favou?r|agreed|for)
+        | all\s+(?:(?:of|the|those|members|councillors|cllrs|were|being|voted|voting|present|(?<=voted\s)and)\s+){0,5}
+          (?:in\s+(?:favou?r|(?:full\s+)?agreement)|agreed|for|(?<=vot\w+\s)(?:yes|aye))
         | unfrydol | ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -183,18 +186,19 @@ def parse_vote(text: str) -> VoteText | None:
     counts = _counts_by_side(text)
     if ("ayes" not in counts or "noes" not in counts) and (score := _score(text)) is not None:
         counts |= score
-    unanimous = contains_any(text.lower(), _UNANIMOUS_STEMS) and _UNANIMOUS.search(text) is not None
+    calls = _UNANIMOUS.finditer(text) if contains_any(text.lower(), _UNANIMOUS_STEMS) else ()
+    unanimous = any(not is_denied(text, match.start()) for match in calls)
     if not counts and not unanimous:
         return None
     return VoteText({side: counts[side] for side in SIDES if side in counts}, unanimous)
 
 
 def outcome_of(text: str) -> Outcome | None:
-    """Return the outcome that a clause states, if any."""
+    """Return the outcome that a clause states, if any. "Not carried" is lost, but "not withdrawn" is none."""
     if misses_majority(text):
         return "lost"
     for pattern in _OUTCOME_WORDS:
-        if (match := pattern.search(text)) is not None:
+        if (match := next((one for one in pattern.finditer(text) if not is_denied(text, one.start())), None)) is not None:
             return next(outcome for outcome in _OUTCOMES if match.groupdict().get(outcome))
     return None
 

@@ -179,7 +179,7 @@ def test_an_amendment_lost_and_the_motion_carried_in_one_paragraph() -> None:
         "Councillor Ash moved and Councillor Elm seconded that the fence be repaired. An amendment that it be painted "
         "was moved by Councillor Fir and seconded by Councillor Oak. The amendment was put and lost. The original "
         "motion was then put and carried."
-    ) == [("original", "that the fence be repaired.", "carried"), ("amendment", None, "lost")]
+    ) == [("original", "that the fence be repaired.", "carried"), ("amendment", "that it be painted", "lost")]
 
 
 def test_an_outcome_above_the_movers_belongs_to_the_earlier_motion() -> None:

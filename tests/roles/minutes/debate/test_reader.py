@@ -293,7 +293,7 @@ def test_each_wording_gives_one_motion_with_both_movers(movers):
     ("title", "text"),
     [
         ("LIBRARY", "Councillor Ash was happy to move the recommendation. | RESOLVED that it be let."),
-        ("LIBRARY", "Councillor Ash was not prepared to move the recommendation. Councillor Elm seconded."),
+        ("LIBRARY", "Councillor Ash was not prepared to move the recommendation. | The Chair thanked him."),
         ("Tribute to Councillor Ash and Councillor Elm", "The Chair spoke."),
     ],
 )

@@ -10,7 +10,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.debates.motion_lines import (
     Part,
     Token,
-    is_split_before_seconder,
+    splits_movers,
     may_be_caption,
     parse_motion_line,
     parts_of,
@@ -54,7 +54,7 @@ def join_movers(body: Sequence[Block]) -> list[Block]:
 
     def continues(above: Block, below: Block) -> bool:
         is_text = above.table is None and below.table is None and below.label is None
-        return is_text and is_split_before_seconder(above.text, below.text)
+        return is_text and splits_movers(above.text, below.text)
 
     def join(above: Block, below: Block) -> Block:
         return replace(above, text=f"{above.text} {below.text}", lead="", sources=above.sources + below.sources)

@@ -67,11 +67,9 @@ class Moved:
 
 @dataclass(slots=True)
 class Seconded:
-    """A question was seconded in a sentence of its own, which the wording may follow."""
+    """A question was seconded in a sentence of its own, which the wording may follow. It may have been moved before."""
 
-    seconder: PersonText | None
-    sources: list[Block]
-    text: str | None = None
+    question: Question
 
 
 @dataclass(slots=True)

@@ -100,14 +100,20 @@ class Debate:
         self._last_put = self._last_resolved = None
 
     def _on_seconded(self, event: Seconded) -> None:
-        question = next((one for one in reversed(self._pending) if one.proposer and one.seconder is None), None)
-        if question is not None and not _is_same_person(question.proposer, event.seconder):
-            question.seconder, question.formal, question.text = event.seconder, True, question.text or event.text
-            question.sources += event.sources
+        """Give the seconder to the last motion that has none. If there is none, the minutes left out the moving."""
+        new = event.question
+        unseconded = [one for one in reversed(self._pending) if one.proposer and one.seconder is None]
+        if not unseconded and self._last_moved is not None and self._last_moved.seconder is None:
+            unseconded = [self._last_moved]  # its outcome was printed first
+        if unseconded and not _is_same_person((question := unseconded[0]).proposer, new.seconder):
+            question.seconder, question.formal, question.text = new.seconder, True, question.text or new.text
+            question.sources += new.sources
+        elif not unseconded and not any(_is_same_person(one.seconder, new.seconder) for one in self._pending):
+            self._on_moved(Moved(new))
 
     def _on_unseconded(self, event: Unseconded) -> None:
         if self._pending and (question := self._pending[-1]).seconder is None:
-            question.unseconded = True
+            question.unseconded = question.formal = True
             question.sources += event.sources
 
     def _on_accepted(self, event: Accepted) -> None:
@@ -136,6 +142,8 @@ class Debate:
 
     def _majority(self, tally: Tally) -> Outcome | None:
         """Return the outcome that follows from a tally alone."""
+        if tally.is_unopposed and self._simple_majority:
+            return "carried"
         is_unsure = tally.majority == "carried" and not self._simple_majority and tally.sides["noes"].size > 0
         return None if is_unsure else tally.majority
 

@@ -9,10 +9,10 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
-from agendaparse.grammar.debates.motions import Move, find_moves, find_unnamed_move, is_procedural, strip_quotes
+from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference
-from agendaparse.grammar.debates.results import VoteResult, approved_before, find_results, outcome_after
+from agendaparse.grammar.debates.results import VoteResult, approved_before, elected_after, find_results, outcome_after
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
@@ -168,8 +168,6 @@ class EventReader:
         results = (
             [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
         )
-        if not moves and (unnamed := find_unnamed_move(text)) is not None:
-            return self._add_unnamed_move(unnamed, results, text, index)
         before_moves = text[: moves[0].start] if moves else text
         self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, block)
         for move, following in zip_longest(moves, moves[1:]):
@@ -179,14 +177,6 @@ class EventReader:
             if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index)):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
         return end
-
-    def _add_unnamed_move(self, move: Move, results: Sequence[VoteResult], text: str, index: int) -> int:
-        """Add a motion whose movers are not named, between the results before and after it."""
-        block = self._body[index]
-        self._add_results([one for one in results if one.end <= move.start], text[: move.start], block)
-        self._events.append(Moved(self._question(move, block)))
-        self._add_results([one for one in results if one.end > move.start], text, block, move)
-        return index + 1
 
     def _add_move(self, move: Move, index: int, *, is_last: bool, voted: bool) -> int:
         """Add the event for a move, and return the index after its wording."""
@@ -198,8 +188,8 @@ class EventReader:
         elif is_last and not voted:
             wording = wording_below(self._until_set_out(index), index, self._starts, announced=move.follows)
         _add_wording(question, wording)
-        if move.proposer is None:
-            self._events.append(Seconded(move.seconder, question.sources, question.text))
+        if move.is_seconding:
+            self._events.append(Seconded(question))
         else:
             after_decision = self._decision_above(index) is not None
             self._add_wording_above(question, index)
@@ -247,7 +237,7 @@ class EventReader:
         """Return an outcome that is a single word after the movers, or an approval reported before them."""
         if (outcome := outcome_after(text, move.end)) is not None:
             return outcome
-        if approved_before(text, move.start) or text[move.start :].lower().startswith("approved"):
+        if move.approved or approved_before(text, move.start) or elected_after(text, move.start, move.end):
             return "carried"
         if self._decision_above(index) is not None:
             return "carried"

@@ -66,6 +66,12 @@ class Tally:
         """The outcome by simple majority; None for a tie or an incomplete tally."""
         return outcome_by_majority({name: side.size for name, side in self.sides.items()})
 
+    @property
+    def is_unopposed(self) -> bool:
+        """Whether it counts only the votes in favour and fewer abstentions. A list of names may have lost a side."""
+        counts = {name: 0 if side.voters else side.count or 0 for name, side in self.sides.items()}
+        return counts.keys() == {"ayes", "abstentions"} and counts["ayes"] > counts["abstentions"] > 0
+
     def contradicts(self, outcome: Outcome | None) -> bool:
         """Return whether a declared outcome is the opposite of the majority."""
         return outcome in ("carried", "lost") and self.majority not in (None, outcome)

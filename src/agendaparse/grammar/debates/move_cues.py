@@ -1,0 +1,135 @@
+"""The words that anchor a motion: "moved", "proposed", "seconded", and their short forms and synonyms."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Literal, NamedTuple, cast
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.text import contains_any
+
+MAX_CHARS_BEFORE_CUE = 40  # searched for an article or an auxiliary verb
+
+CueForm = Literal["verb", "label", "participle", "offer", "synonym", "noun", "pair"]
+"""The part of speech of a cue, which says where its person is printed. A `pair` is followed by both people."""
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_STEMS = ("second", "2nd", "mov", "prop", "pro-p", "nominat", "motion", "amendment", "eili", "eily", "cynig")
+_NOUN = r"(?:motion|amendment|proposal|proposition|nomination)"
+_SUBMITTED = r"(?:made|put\sforward|submitted|tabled|presented|introduced|offered)"
+_CUE = regex.compile(
+    rf"""
+    (?:^|\b(?=[2cehimnopstuw]))
+    (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd | seconds(?=\s(?:the|this|it)\b) )
+      | (?P<seconder_label> seconder | eilydd | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )
+      | (?P<seconder_participle> seconding )
+      | (?P<seconder_synonym> (?:second|sec|2nd)(?=[.:\s(–-]{{1,4}}(?-i:\p{{Lu}})) | supported(?=\sby\b) )
+      | (?P<mover_verb> moved | motioned | pro-?posed | nominated | cynigiwyd | cynigiodd
+                      | (?:moves|proposes)(?=\s(?:that|to|the)\b) )
+      | (?P<mover_label> proposer | mover | prop | cynigydd )
+      | (?P<mover_participle> (?<=\bin\s)(?:moving|proposing)(?=\s(?:the|h\w\w|their)\s) )
+      | (?P<mover_offer> (?:happy|pleased|prepared|wished|would\slike)\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
+      | (?P<mover_synonym> {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)
+                         | {_SUBMITTED}(?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
+      | (?P<mover_noun> {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})(?=\s(?:of|by|from)\b) )
+      | (?P<mover_pair> ^(?:motion|(?:\w{{1,12}}\s)?amendment)(?:\s\w)?(?=\s?\() )
+    )\b""",
+    _FLAGS,
+)
+_STAND_IN = regex.compile(
+    rf"\b(?:(?P<mover_noun>{_NOUN})|(?P<mover_synonym>approved|accepted|adopted|recommended|suggested))\b", _FLAGS
+)
+_ADVERBS = r"(?:(?:\w{2,20}ly|then|also|further|therefore|thereafter|thereupon|first)\s){0,2}"
+_PASSIVE = regex.compile(rf"(?r)\b(?:was|were|is|are|been|being),?\s{_ADVERBS}$", _FLAGS)
+_TO_COME = regex.compile(rf"(?r)\bbe\s{_ADVERBS}$", _FLAGS)  # "to be moved by" is the notice of a motion
+_ARTICLE = regex.compile(  # makes an adjective of the verb: "the proposed decision"
+    r"(?r)(?:\b(?:[Tt]he|[Aa]n?|[Aa]ny|[Nn]o|its|their|[Tt]hese|those|of|for|to|on|in|with|new|newly)|\w['’]s)\s$"
+)
+_AGENT_NEXT = regex.compile(r"\s?:|\sby\b", _FLAGS)
+_OTHER_SENSE = regex.compile(
+    r"""
+      moved \s (?: on | onto | into | away | out | forward | back | up | down | off | closer | house | here | there
+                 | from(?!\sthe\schair) | to\s(?:the|an?|item|agenda|(?-i:\p{Lu}\p{Ll})|\d) )\b
+    | moved \s [^.]{0,40}? \b(?:up|down)\sthe\sagenda
+    | seconded \s (?:to\s(?:the|an?|(?-i:\p{Lu}))|from\s(?!the\schair))
+    """,
+    _FLAGS,
+)
+_VERB_CONTEXT = regex.compile(  # what a finite verb, or the label of a mover, comes after
+    r"""(?r)
+    (?: ^ | \p{Lu}[\p{L}'’.-]{0,30},?\s | [.,;:)(&–-]\s? | \d\s
+      | \b(?:then|also|had|has|was|were|been|and|\w{2,20}ly|further|it|therefore|s?he|who)\s )$""",
+    regex.VERBOSE,
+)
+
+
+class MoveCue(NamedTuple):
+    """A word for moving or seconding.
+
+    Attributes:
+        start, end: Its offsets.
+        word: The word, in lower case.
+        seconds: Whether it is about the seconder, and not the mover.
+        form: Its part of speech.
+        passive: Whether it follows "was" or "been".
+    """
+
+    start: int
+    end: int
+    word: str
+    seconds: bool
+    form: CueForm
+    passive: bool
+
+
+@lru_cache(maxsize=2048)  # the outline, the decisions, the debate and the checks all ask for the same text
+def find_move_cues(text: str) -> tuple[MoveCue, ...]:
+    """Return the cues of a paragraph, without those that it denies, announces for later or uses in another sense."""
+    if not contains_any(text.lower(), _STEMS):
+        return ()
+    cues: list[MoveCue] = []
+    skipped = -1  # the end of a cue that is denied or to come: "was not moved and seconded"
+    for match in _CUE.finditer(text):
+        if text[max(skipped, 0) : match.start()] in (" and ", " or ") or _did_not_happen(text, match.start()):
+            skipped = match.end()
+        elif not _has_other_sense(match):
+            cues.append(_cue(match))
+    return tuple(cues)
+
+
+def stand_ins(text: str, start: int, end: int) -> list[MoveCue]:
+    """Return the words between two offsets that name a mover only if a seconder follows: "approved by", "motion of"."""
+    return [_cue(match) for match in _STAND_IN.finditer(text, start, end) if not is_denied(text, match.start())]
+
+
+@lru_cache(maxsize=2048)
+def mentions_move(text: str) -> bool:
+    """Return whether a paragraph has a cue that is likely to be about a motion, whoever it names."""
+    return any(_is_likely(cue, text) for cue in find_move_cues(text))
+
+
+def _is_likely(cue: MoveCue, text: str) -> bool:
+    if cue.seconds:
+        return cue.form != "synonym"
+    if cue.form != "verb" or text.startswith(" by ", cue.end):
+        return True
+    return _VERB_CONTEXT.match(text, max(0, cue.start - MAX_CHARS_BEFORE_CUE), cue.start) is not None
+
+
+def _cue(match: regex.Match[str]) -> MoveCue:
+    role, _, form = (match.lastgroup or "").partition("_")
+    passive = _PASSIVE.match(match.string, max(0, match.start() - MAX_CHARS_BEFORE_CUE), match.start()) is not None
+    return MoveCue(*match.span(), match.group().lower(), role == "seconder", cast("CueForm", form), passive)
+
+
+def _did_not_happen(text: str, start: int) -> bool:
+    return _TO_COME.match(text, max(0, start - MAX_CHARS_BEFORE_CUE), start) is not None or is_denied(text, start)
+
+
+def _has_other_sense(match: regex.Match[str]) -> bool:
+    text, (start, end) = match.string, match.span()
+    if match.lastgroup not in ("mover_verb", "seconder_verb", "seconder_synonym") or _AGENT_NEXT.match(text, end):
+        return False
+    is_adjective = _ARTICLE.match(text, max(0, start - MAX_CHARS_BEFORE_CUE), start) is not None
+    return is_adjective or _OTHER_SENSE.match(text, start) is not None
