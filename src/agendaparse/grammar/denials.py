@@ -8,7 +8,7 @@ from agendaparse.grammar.text import contains_any
 MAX_CLAUSE_CHARS = 120  # searched before the word
 
 _STEMS = ("no", "n't", "n’t", "never", "neither", "declin", "refus", "unable", "unwilling", "fail", "deni", "without",
-          "would", "if", "whether", "unless")  # fmt: skip
+          "incorrect", "untrue", "would", "if", "whether", "unless")  # fmt: skip
 _AUXILIARY = r"(?:was|were|is|are|be|been|being|has|have|had|having|did|could|would)"
 _ADVERB = r"(?:\p{L}{2,20}ly|yet|then|ever|even|therefore|also|however|in\sfact)"
 _SUBJECT_WORD = r"(?!(?:and|but|so|that|it|there)\b)[\p{L}\d£'’-]{1,30}+(?:(?<=\b(?-i:\p{Lu})\p{L}{0,3})\.)?"
@@ -17,7 +17,7 @@ _DENIAL = regex.compile(
     (?: (?: \b(?:not|never|cannot|without) | n['’]t )                                # was not, did not wish to
         (?:\s(?:\p{{L}}{{2,12}}\sto|to))?
       | \b(?:declined|refused|failed|unable|unwilling)\sto
-      | \bdenied\s(?:having|that(?:\s{_SUBJECT_WORD}){{1,4}})
+      | \b(?:denied|incorrect|untrue|not\strue)\s(?:having|that(?:\s{_SUBJECT_WORD}){{1,4}})
       | \b(?:nobody|no[\s-]one)(?:\s(?:else|present))? (?:\s(?:was\s)?\p{{L}}{{2,12}}\sto)?
       | \bno\s(?:other\s)?(?:members?|councillors?|cllrs?)(?:\s(?:present))?
       | \b(?:none|neither)(?:\sof(?:\s{_SUBJECT_WORD}){{1,4}})?(?=\s{_AUXILIARY}\s|\s(?-i:\p{{Ll}}))

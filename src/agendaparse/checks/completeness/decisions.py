@@ -9,6 +9,7 @@ from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
 from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
 MIN_NARRATED_DECISIONS = 2
@@ -31,8 +32,9 @@ _DECISION_CUE = regex.compile(
 _NARRATED_DECISION = regex.compile(
     r"""
       (?:That|To\ (?:note|approve|agree))\b                                    # That the fees be approved
-    | (?:Agreed|Approved|Noted|Decided)\b                                     # Agreed to the request
-    | (?:The\ )?(?:\p{Lu}\w+\ ){1,4}(?:resolved|decided|agreed|approved)\b     # The Committee agreed to
+    | (?:Agreed|Approved|Noted|Decided)\b(?!\ (?:and|&)\ signed)              # Agreed to the request
+    | (?: The\ (?!Clerk|Chair)(?:\p{Lu}\w+\ ){1,4} | (?:\p{Lu}\w+\ ){0,3}(?:Council|Committee|Cabinet|Board|Members)\  )
+      (?:resolved|decided|agreed|approved)\b                                  # The Committee agreed to
     """,
     regex.VERBOSE,
 )
@@ -69,7 +71,7 @@ _LEADING_CUE = regex.compile(
 def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report wording of a decision, declaration or application that gave no record, and implausible resolutions."""
     headings = {block.text for block in blocks if block.kind == "heading" and len(block.text) >= MIN_HEADING_CHARS}
-    labels = sorted(text for text in headings if text.isupper() or text.endswith(":"))
+    labels = sorted(text for text in headings if (text.isupper() and not has_digits(text)) or text.endswith(":"))
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
         for check in (_check_resolutions, _check_declarations, _check_applications):

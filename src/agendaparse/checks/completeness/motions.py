@@ -10,6 +10,7 @@ from agendaparse.checks.completeness.findings import implausible, unclaimed
 from agendaparse.checks.completeness.printed import Blocks, count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
+from agendaparse.grammar.debates.move_cues import MoveCue, find_move_cues
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
@@ -22,13 +23,8 @@ MIN_UNREAD = 3  # cues in a set of minutes
 MIN_READ_SHARE = 0.75  # of the cues
 
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "for the motion", "for the amendment")
-_NAMED_SECONDER = regex.compile(
-    r"""
-      (?i:seconded\ by|seconde[dr]\ ?[:–-])\s*\p{Lu}                                # seconded by Councillor Brook
-    | (?:Councillor|Cllr\.?|Mrs?|Ms)\ (?:\p{Lu}[\w’'.-]*\ ){1,3}(?:\w+ly\ )?seconded  # Cllr Brook formally seconded
-    """,
-    regex.VERBOSE,
-)
+_NAME_AFTER = regex.compile(r"(?:\ by)?[\s:.–(-]{1,4}(?<![.]\s)\p{Lu}")  # seconded by Councillor Brook
+_NAME_BEFORE = regex.compile(r"(?r)(?!It|This|The)\b\p{Lu}[\w’'-]{1,30}\ (?:\w{2,20}ly\ )?")  # Brook formally seconded
 _OUTCOME = regex.compile(
     r"""
       \b(?:CARRIED|LOST)\b
@@ -38,7 +34,7 @@ _OUTCOME = regex.compile(
 )
 _COUNTED_VOTE = regex.compile(
     r"""
-      \b\d{1,3}\ (?:votes?\ (?:for|to|in\ favour|against)|against|abstentions?)\b    # by 9 votes to 1
+      (?<![£\d][.,]|£)\b\d{1,3}\ (?:votes?\ (?:for|to|in\ favour|against)|against|abstentions?)\b    # by 9 votes to 1
     | \b(?:against|abstain(?:ed|ing)?|abstentions?|noes)[ :(–-]{1,4}\d{1,3}\b(?![.,/]\d) # Against: 4
     | \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ taken     # A recorded vote was taken
     | \b\d{1,3}\ (?:members|councillors)\ (?:voted|voting)\b                         # 12 members voted for
@@ -73,7 +69,6 @@ _SIDE_LABEL = regex.compile(
     r"\W{0,3}(?:those )?(?:voting )?(?:for|against|abst\w+|ayes|noes|in favour)\b", regex.IGNORECASE
 )
 # These assume no sentence around them, so they are only compared with the totals of a set of minutes.
-_ANY_SECONDER = regex.compile(r"\bseconde[dr]\b|\b2nd(?:\ by\b|\ ?:)", regex.IGNORECASE)
 _ANY_CARRIED = regex.compile(
     r"\bCARRIED\b|\bCarried\b(?!\ (?i:forward|out|over))|(?i:\bmotion\ (?:was\ )?(?:carried|passed|adopted|approved))"
 )
@@ -95,7 +90,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
     """Report minutes whose motions or votes are printed in a style that is mostly not understood."""
     motions = [motion for item in minutes.items for motion in item.motions]
     for code, what, cues, records in (
-        ("motion-unclaimed", "a seconder", count_cues(_ANY_SECONDER, lines, ("seconde", "2nd")), "seconder"),
+        ("motion-unclaimed", "a seconder", sum(len(_seconding(line)) for line in lines), "seconder"),
         ("motion-unclaimed", "an outcome", count_cues(_ANY_CARRIED, lines, ("carried", "motion")), "outcome"),
         ("vote-unclaimed", "a vote", count_cues(_ANY_AYES, lines, ("yea", "aye", "favo")), "vote"),
     ):
@@ -107,7 +102,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
 
 def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     seconded = sum(motion.seconder is not None for motion in item.motions)
-    if (cues := count_cues(_NAMED_SECONDER, texts, ("seconde",))) > seconded:
+    if (cues := sum(_is_named(cue, text) for text in texts for cue in _seconding(text))) > seconded:
         yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
     elif (cues := sum(map(_is_declared, texts))) and not (item.motions or item.resolutions):
         yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, 0)
@@ -121,6 +116,15 @@ def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterat
     for motion in item.motions:
         if motion.proposer and motion.seconder and motion.proposer.name == motion.seconder.name:
             yield implausible("seconder", motion.seconder.name, "is also the proposer", motion.where)
+
+
+def _seconding(text: str) -> list[MoveCue]:
+    """The reader's cues for a seconder, without those that may mean something else or only refer back."""
+    return [cue for cue in find_move_cues(text) if cue.seconds and cue.form in ("verb", "label")]
+
+
+def _is_named(cue: MoveCue, text: str) -> bool:
+    return bool(_NAME_AFTER.match(text, cue.end) or (cue.form == "verb" and _NAME_BEFORE.match(text, 0, cue.start)))
 
 
 def _sides(item: MinuteItem) -> list[VoteSide]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_cues import Verb
+from agendaparse.grammar.debates.decisions import Verb
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.text import contains_any
 

@@ -145,7 +145,7 @@ def splits_movers(above: str, below: str) -> bool:
     """Return whether two lines are one statement about the movers, broken before the seconder or before a name."""
     if _SECONDER_FIRST.match(below) is not None:
         return is_split_before_seconder(above, below) or (below[:1].islower() and has_move(above))
-    return _BREAKS_OFF_AT_NAME.match(above) is not None and below[:1].isupper() and not parts_of(below) - {Part.NAME}
+    return _BREAKS_OFF_AT_NAME.match(above) is not None and below[:1].isupper() and Part.MOVER not in parts_of(below)
 
 
 def is_outcome_line(text: str) -> bool:

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_cues import mentions_move
+from agendaparse.grammar.debates.move_cues import MAX_CHARS_BEFORE_CUE, MoveCue, find_move_cues
 from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.names.parse import PersonText
@@ -51,6 +52,12 @@ _CONDUCT = regex.compile(
     """,
     _FLAGS,
 )
+_VERB_CONTEXT = regex.compile(  # what a finite verb, or the label of a mover, comes after
+    r"""(?r)
+    (?: ^ | \p{Lu}[\p{L}'’.-]{0,30},?\s | [.,;:)(&–-]\s? | \d\s
+      | \b(?:then|also|had|has|was|were|been|and|\w{2,20}ly|further|it|therefore|s?he|who)\s )$""",
+    regex.VERBOSE,
+)
 _QUESTION = r"""
     (?: (?: an? | the | this | following | further | second | third | substantive | original | above | procedural
           | alternative | friendly | closure | counter | budget | report
@@ -59,7 +66,8 @@ _QUESTION = r"""
       | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+and\b|$) )\b"""
 _QUESTION_NEXT = regex.compile(rf",?\s+(?:as\s+)?{_QUESTION}", _FLAGS)
 _QUESTION_BEFORE = regex.compile(  # "A motion to let the hall was", "The amendment was"
-    rf"""(?P<question>\b{_QUESTION}|\b(?:report|item)\b) (?: \s(?P<wording>(?:to|that)\s.{{3,400}}?) | (?!,\s(?:the|it)\s)[^.]{{0,60}}? )
+    rf"""(?P<question>\b{_QUESTION}|\b(?:report|item)\b)
+    (?: \s(?P<wording>(?:to|that)\s.{{3,400}}?) | (?!,\s(?:the|it)\s)[^.]{{0,60}}? )
     ,? \s(?:was|were|had\sbeen) \s(?:\w+\s){{0,2}}$""",
     _FLAGS,
 )
@@ -103,7 +111,7 @@ _OUTCOME_AS_PREDICATE = regex.compile(rf"\s*,?\s+(?:was|were|is)\s+{_OUTCOME}.*"
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
-    r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:a|no)\s+seconder\b.*"  # "... but failed to find a seconder"
+    r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:(?:a|no)\s+seconder|(?:not|nobody|one)\s+seconded)\b.*"  # "... but failed to find a seconder"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(
@@ -180,6 +188,20 @@ def has_move(text: str) -> bool:
     return any(move.proposer or move.seconder for move in find_moves(text))
 
 
+@lru_cache(maxsize=2048)
+def mentions_move(text: str) -> bool:
+    """Return whether a paragraph has a cue that is likely to be about a motion, whoever it names."""
+    return any(_is_likely(cue, text) for cue in find_move_cues(text))
+
+
+def _is_likely(cue: MoveCue, text: str) -> bool:
+    if cue.seconds:
+        return cue.form != "synonym"
+    if cue.form != "verb" or text.startswith(" by ", cue.end):
+        return True
+    return _VERB_CONTEXT.match(text, max(0, cue.start - MAX_CHARS_BEFORE_CUE), cue.start) is not None
+
+
 def strip_quotes(text: str) -> str:
     """Remove the quotation marks around a whole motion; marks inside it stay."""
     text = text.strip()
@@ -229,14 +251,18 @@ def _move(text: str, pair: Movers) -> Move | None:
     wording, follows = _wording(mover, between, rest, text[end:].strip(), is_alone=seconder is None)
     wording = wording or (subject["wording"] if subject and not follows else None)
     named = question_named(_WORDING_START.split(f"{called} {rest}", maxsplit=1)[0][:OBJECT_WINDOW])
-    is_noun = mover.cue is not None and mover.cue.form in ("noun", "participle")
+    is_noun = mover.cue is not None and (
+        mover.cue.form in ("noun", "participle") or text.endswith(" as ", 0, mover.cue.start)
+    )
     recalled = is_noun or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
     aim = aim_of(f"{called} {rest[:OBJECT_WINDOW] if seconder is None else ''}") if wording is None else None
     group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
     kind = "amendment" if group and not wording else kind
     approved = mover.cue is not None and mover.cue.word in _APPROVING
-    return Move(start, end, proposer, seconded_by, kind, wording, follows, formal, recalled, aim, group, approved=approved)
+    return Move(
+        start, end, proposer, seconded_by, kind, wording, follows, formal, recalled, aim, group, approved=approved
+    )
 
 
 def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | None) -> bool | None:
@@ -306,9 +332,15 @@ def _wording(mover: Act, between: str, rest: str, tail: str, *, is_alone: bool) 
         after = _wording_after_movers(rest, is_subject=form == "noun")
     is_active = form in ("verb", "offer") and mover.cue is not None and mover.start < mover.cue.start
     wording = _wording_after_movers(between) or after
-    if wording is None and is_active and not announced:  # any object of the verb: "proposed selling the pier"
+    if (
+        wording is None and is_active and not (announced and is_alone)
+    ):  # any object of the verb: "proposed selling the pier"
         words = _OUTCOME_AS_CLAUSE.sub("", rest) if is_alone else between
-        wording = None if _QUESTION_NEXT.match(words) or _NO_WORDING.fullmatch(words) else words.strip(" ,")
+        wording = (
+            None
+            if _QUESTION_NEXT.match(words) or _ANNOUNCES.search(words) or _NO_WORDING.fullmatch(words)
+            else words.strip(" ,;")
+        )
     return wording, announced and wording is None
 
 

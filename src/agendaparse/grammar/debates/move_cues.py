@@ -15,21 +15,24 @@ CueForm = Literal["verb", "label", "participle", "offer", "synonym", "noun", "pa
 """The part of speech of a cue, which says where its person is printed. A `pair` is followed by both people."""
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
-_STEMS = ("second", "2nd", "mov", "prop", "pro-p", "nominat", "motion", "amendment", "eili", "eily", "cynig")
+_STEMS = ("second", "2nd", "mov", "prop", "pro-p", "p:", "nominat", "motion", "amendment", "eili", "eily", "cynig")
 _NOUN = r"(?:motion|amendment|proposal|proposition|nomination)"
 _SUBMITTED = r"(?:made|put\sforward|submitted|tabled|presented|introduced|offered)"
+_WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE = regex.compile(
     rf"""
     (?:^|\b(?=[2cehimnopstuw]))
     (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd | seconds(?=\s(?:the|this|it)\b) )
-      | (?P<seconder_label> seconder | eilydd | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )
+      | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )
+      | (?P<seconder_label> seconder | eilydd | (?-i:S)(?=:)(?<=\b(?-i:P):.{{3,40}})
+                          | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )
       | (?P<seconder_participle> seconding )
       | (?P<seconder_synonym> (?:second|sec|2nd)(?=[.:\s(–-]{{1,4}}(?-i:\p{{Lu}})) | supported(?=\sby\b) )
       | (?P<mover_verb> moved | motioned | pro-?posed | nominated | cynigiwyd | cynigiodd
                       | (?:moves|proposes)(?=\s(?:that|to|the)\b) )
-      | (?P<mover_label> proposer | mover | prop | cynigydd )
+      | (?P<mover_label> proposer | mover | prop | cynigydd | (?-i:P)(?=:.{{3,40}}\b(?-i:S):) )
       | (?P<mover_participle> (?<=\bin\s)(?:moving|proposing)(?=\s(?:the|h\w\w|their)\s) )
-      | (?P<mover_offer> (?:happy|pleased|prepared|wished|would\slike)\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
+      | (?P<mover_offer> {_WILLING}\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
       | (?P<mover_synonym> {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)
                          | {_SUBMITTED}(?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
       | (?P<mover_noun> {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})(?=\s(?:of|by|from)\b) )
@@ -38,7 +41,9 @@ _CUE = regex.compile(
     _FLAGS,
 )
 _STAND_IN = regex.compile(
-    rf"\b(?:(?P<mover_noun>{_NOUN})|(?P<mover_synonym>approved|accepted|adopted|recommended|suggested))\b", _FLAGS
+    rf"""\b(?: (?P<mover_noun>{_NOUN}) | (?P<mover_participle>proposing|moving)
+             | (?P<mover_synonym>approved|accepted|adopted|recommended|suggested) )\b""",
+    _FLAGS,
 )
 _ADVERBS = r"(?:(?:\w{2,20}ly|then|also|further|therefore|thereafter|thereupon|first)\s){0,2}"
 _PASSIVE = regex.compile(rf"(?r)\b(?:was|were|is|are|been|being),?\s{_ADVERBS}$", _FLAGS)
@@ -52,15 +57,10 @@ _OTHER_SENSE = regex.compile(
       moved \s (?: on | onto | into | away | out | forward | back | up | down | off | closer | house | here | there
                  | from(?!\sthe\schair) | to\s(?:the|an?|item|agenda|(?-i:\p{Lu}\p{Ll})|\d) )\b
     | moved \s [^.]{0,40}? \b(?:up|down)\sthe\sagenda
+    | moved \s(?:the|an?)\s (?!motion|amendment|recommend|propos|resol) \w{2,20}\s (?:to\sthe|from|into|back|off)\b
     | seconded \s (?:to\s(?:the|an?|(?-i:\p{Lu}))|from\s(?!the\schair))
     """,
     _FLAGS,
-)
-_VERB_CONTEXT = regex.compile(  # what a finite verb, or the label of a mover, comes after
-    r"""(?r)
-    (?: ^ | \p{Lu}[\p{L}'’.-]{0,30},?\s | [.,;:)(&–-]\s? | \d\s
-      | \b(?:then|also|had|has|was|were|been|and|\w{2,20}ly|further|it|therefore|s?he|who)\s )$""",
-    regex.VERBOSE,
 )
 
 
@@ -103,20 +103,6 @@ def stand_ins(text: str, start: int, end: int) -> list[MoveCue]:
     return [_cue(match) for match in _STAND_IN.finditer(text, start, end) if not is_denied(text, match.start())]
 
 
-@lru_cache(maxsize=2048)
-def mentions_move(text: str) -> bool:
-    """Return whether a paragraph has a cue that is likely to be about a motion, whoever it names."""
-    return any(_is_likely(cue, text) for cue in find_move_cues(text))
-
-
-def _is_likely(cue: MoveCue, text: str) -> bool:
-    if cue.seconds:
-        return cue.form != "synonym"
-    if cue.form != "verb" or text.startswith(" by ", cue.end):
-        return True
-    return _VERB_CONTEXT.match(text, max(0, cue.start - MAX_CHARS_BEFORE_CUE), cue.start) is not None
-
-
 def _cue(match: regex.Match[str]) -> MoveCue:
     role, _, form = (match.lastgroup or "").partition("_")
     passive = _PASSIVE.match(match.string, max(0, match.start() - MAX_CHARS_BEFORE_CUE), match.start()) is not None
@@ -129,6 +115,8 @@ def _did_not_happen(text: str, start: int) -> bool:
 
 def _has_other_sense(match: regex.Match[str]) -> bool:
     text, (start, end) = match.string, match.span()
+    if match.lastgroup == "seconder_label":
+        return text.endswith((" a ", " no ", "No "), 0, start) and not _AGENT_NEXT.match(text, end)
     if match.lastgroup not in ("mover_verb", "seconder_verb", "seconder_synonym") or _AGENT_NEXT.match(text, end):
         return False
     is_adjective = _ARTICLE.match(text, max(0, start - MAX_CHARS_BEFORE_CUE), start) is not None

@@ -1,8 +1,8 @@
 """Attach to each cue for moving or seconding the person who did it, and pair the movers with their seconders.
 
-A cue takes the name after "by", else its subject, else the name after it. Any other word is skipped. The attendance list
-is the dictionary for names without a title: surnames, first names, initials and offices. A name that it does not have
-counts only in a pair of mover and seconder.
+A cue takes the name after "by", else its subject, else the name after it. Any other word is skipped. The attendance
+list is the dictionary for names without a title: surnames, first names, initials and offices. A name that it does not
+have needs a partner, as mover or seconder, or a cue that can only be about a member.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _PRONOUNS = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
-    r"Resolved|Agreed|Approved|Unanimous(?:ly)?|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED|AGREED|ACTION|THAT)\b"
+    r"Resolved|Agreed|Approved|Unanimous(?:ly)?|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED|AGREED|ACTION|THAT|S(?=:))\b"
 )
 _OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the Council, "
     r"""
@@ -62,7 +62,9 @@ _BY = regex.compile(
 )
 _LATER_BY = regex.compile(r"(?<!\b(?:be|been|being)\s\w{2,20})\sby\s", _FLAGS)
 _AFTER_LABEL = regex.compile(r"[\s:.–—(-]*+(?:(?:was|y)\s)?", _FLAGS)
-_ENDS_ENTRY = regex.compile(r"\s?(?:$|[^\p{L}\s'’]|(?-i:\p{Lu})|(?:and|ac|that|with|all|sec\w*|carried|agreed)\b)", _FLAGS)
+_ENDS_ENTRY = regex.compile(
+    r"\s?(?:$|[^\p{L}\s'’]|(?-i:\p{Lu})|(?:and|ac|that|with|all|sec\w*|carried|agreed)\b)", _FLAGS
+)
 _BEFORE_CUE = regex.compile(rf"(?r)(?:\s(?:{_ADVERB}|in|was\sthe|as))*\s?$", _FLAGS)
 _LINK_TO_SUBJECT = regex.compile(r"(?r)(?:[,)&]|\b(?:and|but|s?he|who|was))$", _FLAGS)
 _OTHER_SUBJECT = regex.compile(  # "... and the Clerk replied and"
@@ -110,6 +112,11 @@ class Movers(NamedTuple):
 def find_movers(text: str, attending: Sequence[PersonText]) -> list[Movers]:
     """Return who moved and who seconded each motion of a paragraph, in printed order."""
     return _Paragraph(text, attending).movers()
+
+
+def subject_at(text: str, start: int, attending: Sequence[PersonText]) -> PersonText | None:
+    """Return the person who is the subject of the verb at an offset, if they have a title or attend."""
+    return _Paragraph(text, attending).subject_at(start)
 
 
 def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
@@ -160,6 +167,11 @@ class _Paragraph:
                 self._acts.append(self._act(cue, following))
         return [pair for pair in self._pairs() if _is_enough(pair)]
 
+    def subject_at(self, start: int) -> PersonText | None:
+        verb = MoveCue(start, start, "", seconds=False, form="verb", passive=False)
+        name = self._subject(verb, adjacent=True) or self._subject(verb, adjacent=False)
+        return name.person if name is not None and name.certain else None
+
     # Who did it
 
     def _act(self, cue: MoveCue, following: MoveCue | None) -> Act:
@@ -180,6 +192,8 @@ class _Paragraph:
         if cue.form == "noun":
             owner = _POSSESSIVE.match(text, 0, cue.start)
             return owner and self._name_until(owner.start()), True
+        if cue.form == "participle" and (name := self._subject(cue, adjacent=True)) is not None:
+            return name, True
         if cue.form == "participle" and (question := _AFTER_QUESTION.match(text, cue.end)) is not None:
             return self._subject(cue, adjacent=False) or self._name_from(question.end()), True
         after = self._labelled(cue)
@@ -203,7 +217,7 @@ class _Paragraph:
         return name if cue.seconds or is_verb_first or _ENDS_ENTRY.match(self._text, name.person.end) else None
 
     def _is_label(self, cue: MoveCue, following: MoveCue | None) -> bool:
-        """Return whether the name after a cue is its own although another is before it: "Cllr Ash Seconded: Cllr Elm"."""
+        """Return whether a cue labels the name after it, whatever is before it: "Cllr Ash Seconded: Cllr Elm"."""
         if self._printed[cue.start : cue.end].istitle() or self._text.startswith((":", " :"), cue.end):
             return True
         before = self._subject(cue, adjacent=True)
@@ -226,7 +240,13 @@ class _Paragraph:
         if adjacent:
             return self._name_until(end)
         last = self._acts[-1] if self._acts and self._acts[-1].end > first else None
-        if last and last.cue and last.cue.seconds and not cue.seconds and _NO_WORDS.fullmatch(self._text, last.end, end):
+        if (
+            last
+            and last.cue
+            and last.cue.seconds
+            and not cue.seconds
+            and _NO_WORDS.fullmatch(self._text, last.end, end)
+        ):
             end = len(self._text[: last.start].rstrip())  # "Cllr Ash, seconded by Cllr Elm, moved"
             if (name := self._name_until(len(self._text[:end].rstrip(" ,(")))) is not None and self._is_subject(name):
                 return name
@@ -302,14 +322,16 @@ class _Paragraph:
 
     def _untitled(self, match: regex.Match[str], *, from_start: bool) -> _Name | None:
         """Return the name among capitalised words, without the posts and common words around it."""
-        if titled := [one for one in self._people if match.start() <= one.start < match.end() and from_start]:
-            if not any(map(self._is_name_word, self._text[match.start("name") : titled[0].start].split())):
-                return _Name(titled[0], True) if self._is_free(titled[0]) else None  # "Deputy Mayor Cllr Ash"
+        titled = next((one for one in self._people if match.start() <= one.start < match.end()), None)
+        if from_start and titled and not any(map(self._is_name_word, self._text[match.start() : titled.start].split())):
+            return _Name(titled, True) if self._is_free(titled) else None  # "Deputy Mayor Cllr Ash"
         words = list(_NAME_WORD.finditer(self._text, *match.span("name")))
         has_title = match.start("name") > match.start()
         kept: list[regex.Match[str]] = []
         for word in words if from_start else reversed(words):
-            is_surname = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) or (has_title and len(words) == 1)
+            is_surname = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) or (
+                has_title and len(words) == 1
+            )
             if is_surname or self._is_name_word(word.group()):  # "Councillor Mayor", "A. Close"
                 kept.append(word)
             elif kept or not from_start:
@@ -324,12 +346,18 @@ class _Paragraph:
         if (has_title and start == match.start("name")) or any(same_person(name, one) for one in self._attending):
             return _Name(person, True)
         if (known := _called(name, self._attending)) is not None:
-            return _Name(replace(known, role=None, position=None, notes=(), raw=name, start=start, end=person.end), True)
+            return _Name(
+                replace(known, role=None, position=None, notes=(), raw=name, start=start, end=person.end), True
+            )
         return _Name(person, False, whole=end == match.end() and not (from_start and _WORD_NEXT.match(self._text, end)))
 
     def _is_name_word(self, word: str) -> bool:
         folded = fold(word).removeprefix("vice-")
-        if len(folded) == 1 or not (folded in NON_NAME_WORDS or folded in _PRONOUNS) or (word.isupper() and len(word) == 2 and folded != "pc"):
+        if (
+            len(folded) == 1
+            or not (folded in NON_NAME_WORDS or folded in _PRONOUNS)
+            or (word.isupper() and len(word) == 2 and folded != "pc")
+        ):
             return True
         return any(folded == fold(one.name.split()[-1]) for one in self._attending if " " in one.name)
 
@@ -372,7 +400,9 @@ class _Paragraph:
         if act.start < self._sentence_end(mover.end - 1) or _NO_WORDS.fullmatch(self._text, mover.end, act.start):
             return True
         is_next = act.start < self._sentence_end(self._sentence_end(mover.end - 1))
-        return (mover.certain and not self._is_attribute(mover)) or (is_next and (mover.person is None or not self._is_attribute(mover)))
+        return (mover.certain and not self._is_attribute(mover)) or (
+            is_next and (mover.person is None or not self._is_attribute(mover))
+        )
 
     def _is_attribute(self, act: Act) -> bool:
         """Return whether a cue only describes the noun before it: "the plan proposed by Cllr Ash"."""
@@ -383,18 +413,24 @@ class _Paragraph:
     def _with_mover(self, pair: Movers) -> Movers:
         """Look again for the mover of a seconder who has none: "Approved by Cllr Ash", "Cllr Ash, seconded by"."""
         mover, seconder = pair
-        if seconder is None or seconder.cue is None or (mover is not None and mover.person is not None):
-            return pair
-        if seconder.person is None or seconder.cue.form == "participle":
+        if (mover and mover.person) or not (seconder and seconder.person and seconder.cue):
             return pair
         before = self._text[: seconder.start].rstrip()
-        first = max(0, self._sentence_start(max(0, len(before) - 1)), *(a.end for a in self._acts if a.end < seconder.start and a.person))
-        for cue in reversed(stand_ins(self._printed, first, seconder.start)):
-            if (act := self._act(cue, seconder.cue)).person is not None and act.end <= seconder.start:
-                if cue.form == "noun" or seconder.cue.form != "synonym":
-                    return Movers(act._replace(certain=False), seconder)
+        earlier = (act.end for act in self._acts if act.person and act.end < seconder.start)
+        first = max([self._sentence_start(max(0, len(before) - 1)), *earlier])
+        cues = stand_ins(self._printed, first, self._sentence_end(seconder.start))
+        for cue in sorted(cues, key=lambda one: (one.start > seconder.start, abs(one.start - seconder.start))):
+            is_weak = cue.start > seconder.start or seconder.cue.form in ("synonym", "participle")
+            if (cue.form != "synonym" or not is_weak) and (act := self._act(cue, seconder.cue)).person:
+                return Movers(act._replace(certain=False), seconder)
         name = self._name_until(len(before.rstrip(" ,("))) if mover is None and before.endswith((",", "(")) else None
-        if name is not None and name.certain and self._is_subject(name) and seconder.cue.form == "verb":
+        if (
+            name
+            and name.certain
+            and self._is_subject(name)
+            and seconder.cue.form == "verb"
+            and not seconder.cue.passive
+        ):
             return Movers(Act(None, name.person, name.person.start, name.person.end), seconder)
         return pair
 

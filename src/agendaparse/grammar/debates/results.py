@@ -34,7 +34,7 @@ _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all", "in agreement", "full agreement", "in favor", "majority",
-    "successful", " won", "seconder", "not seconded", "resolved (",
+    "successful", " won", "seconder", "seconded", "died", "resolved (",
     "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
@@ -65,7 +65,8 @@ _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
 _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but not "Two Members voted against it"
     r"""
     (?:the\s+(?:(?:remainder|rest|majority)\s+of\s+the\s+)?|an?\s+majority\s+of\s+)?
-    (?: (?:(?-i:\p{Lu})\w{1,20}\s(?:and\s)?){0,5} (?:council|committee|cabinet|board|panel|meeting) | members | councillors )
+    (?: (?:(?-i:\p{Lu})\w{1,20}\s(?:and\s)?){0,5} (?:council|committee|cabinet|board|panel|meeting)
+      | members | councillors )
     \s+ (?:\w+ly\s+|then\s+)?
     (?: voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?
         (?: (?P<lost>against|to\s+reject) | for | in\s+favou?r\s+of | to\s+(?:accept|approve|support) )
@@ -76,7 +77,7 @@ _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but no
     _FLAGS,
 )
 _NO_SECONDER = regex.compile(
-    r"""\b(?: no\s+seconder | (?:was|were)\s+not\s+seconded
+    r"""\b(?: no\s+seconder | (?:was|were)\s+not\s+seconded | (?:nobody|no[\s-]one)\s+seconded
             | (?:fail\w+\s+to|did\s+not|unable\s+to)\s+\w+\s+a\s+seconder )\b""",
     _FLAGS,
 )
@@ -115,7 +116,7 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
       \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
     | ^motion\s+status:
     | \bnot\s+(?:supported|agreed)\b | \bdeclared\s+(?:to\s+be\s+)?won\b
-    | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+    | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
     | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
       (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful)
     | \b(?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+

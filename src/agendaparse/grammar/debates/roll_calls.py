@@ -34,7 +34,8 @@ _QUESTION = r"""
         (?:\s+(?:by|of|in\s+the\s+name\s+of)\s+(?:the\s+)?(?-i:(?:\p{Lu}[\p{L}'’.-]*\s?){1,4}))? )"""
 _HEADING = regex.compile(
     rf"""
-    (?: ^\(?(?:and\s)? | (?<=[.;:,)–-]\s|\band\s|\bwith\s(?=\S+\s(?:votes?\s)?(?:for|in\sfavou?r)\s\()|\bvoted\s|\bvote\swas\s)
+    (?: ^\(?(?:and\s)? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s|\bvote\swas\s)
+      | (?<=\bwith\s)(?=\S+\s(?:votes?\s)?(?:for|in\sfavou?r)\s\()
       | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
     (?: (?P<count>{NUMBER})\s+(?![-–])                                  # 4 Councillors voted in favour
       | ^(?P<count>{NUMBER})\s[-–]\s(?=(?:in\s)?\w+$) )?                # 4 - In favour
@@ -56,7 +57,9 @@ _HEADING = regex.compile(
 _AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the motion (2).", "Ash| - aye,"
     rf"""
     (?<=[\p{{L}})])
-    (?: \s(?P<verb>(?:all\s+)?vot(?:ed|ing)\s+|recorded\s+(?:his|her|their)\s+votes?\s+|(?=abstain(?:ed|ing)|opposed\W*$))
+    (?: \s(?P<verb>(?:all\s+)?vot(?:ed|ing)\s+|(?:was|were)\s+(?=in\sfavou?r(?!\sof)|against(?!\s(?!and\b)))
+                  |recorded\s+(?:his|her|their)\s+votes?\s+
+                  |(?=abstain(?:ed|ing)|opposed\W*$))
       | (?:,|:|\s?[-–—])?\s(?=(?:in\s)?\w{{2,10}}(?:[.;,)]|\sand\b|$)) )
     (?:{_SIDE}|(?P<noes>no)(?=[.;,)]|\sand\b))
     (?:\s+from\s+(?:voting|the\s+vote))? (?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?
@@ -106,7 +109,8 @@ _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the
 )
 _SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against", "aye", "yes", "yea")
 _MARKED_SIDE = regex.compile(  # a cheap test, on lower case, for a heading that does not start its paragraph
-    r"\b(?:vot|abst|opposed\W*$|(?:aye|yes|yea)s?[:;,]|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
+    r"\b(?:vot|abst|opposed\W*$|(?:aye|yes|yea)s?[:;,]|w(?:as|ere)\sin\sfavo"
+    r"|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
 )
 HEADING_WINDOW = 40  # characters at the start of a paragraph in which the word for the side is expected
 
@@ -255,7 +259,7 @@ def _side_text(match: regex.Match[str], names: str) -> SideText:
 
 def _names_first(text: str) -> RollText | None:
     """Find sides whose names come first: "Councillors Ash and Elm voted in favour and Councillor Fir abstained"."""
-    if not contains_any(text, (" vot", " abstain", "opposed", " aye", " Aye", " yes", " Yes", " yea")):
+    if not contains_any(text, (" vot", " abstain", "opposed", "in favo", " aye", " Aye", " yes", " Yes", " yea")):
         return None
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:

@@ -65,13 +65,14 @@ _NO_NOUN_NEXT = rf"""  # a number that another word follows counts something els
     (?!\s+(?!(?:votes?|members?|councillors?|cllrs?|and|with|to|but|so|the|there|it|as|not|being|whil\w+|none|nil|no
               |{"|".join(SIDES.values())})\b)(?:(?-i:\p{{Ll}})|(?:{_MONTH})\b))"""
 _NO_PURPOSE_NEXT = r"(?!(?<=for)\s+(?:consideration|information|decision|discussion|noting|further|an?)\b)"
-_AGREEING = dict.fromkeys(SIDES, "") | {"ayes": r"|(?:agreed|in\s+agreement)(?=\W{1,3}(?:and\s)?\w+\s(?:abst|against))"}
+_AGREED = r"(?:agreed|in\s+agreement)(?:(?=\W{1,3}(?:and\s)?\w+\s(?:abst|against))|(?<=against\b.{1,30}))"
+_SIDES_AFTER_COUNT: dict[Side, str] = SIDES | {"ayes": rf"(?:{SIDES['ayes']}|{_AGREED})"}  # "7 agreed, 1 abstained"
 _COUNT_FIRST: dict[Side, regex.Pattern[str]] = {  # "7 members voting for"
     side: regex.compile(
-        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*(?:{words}{_AGREEING[side]})(?!\w){_NO_PURPOSE_NEXT}",
+        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*{words}(?!\w){_NO_PURPOSE_NEXT}",
         regex.IGNORECASE | regex.VERBOSE,
     )
-    for side, words in SIDES.items()
+    for side, words in _SIDES_AFTER_COUNT.items()
 }
 _SIDE_FIRST: dict[Side, regex.Pattern[str]] = {  # "For the motion: 7"
     side: regex.compile(
@@ -90,7 +91,8 @@ _SCORE = regex.compile(
     rf"""
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
-    | \b(?:carried|lost|agreed|approved|adopted|failed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?),?\s*(?:(?:by|with|on|of)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
+    | \b(?:carried|lost|agreed|approved|adopted|failed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)
+      ,?\s*(?:(?:by|with|on|of)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
     | \b(?:carried|lost|resolved|passed|failed|defeated)(?:\s+unanimously)?\s*
@@ -110,12 +112,13 @@ _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining
     regex.IGNORECASE,
 )
 _INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"
-_UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "unfrydol", "awb")
+_UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "every", "unfrydol", "awb")
 _UNANIMOUS = regex.compile(
     r"""
     \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
         | all\s+(?:(?:of|the|those|members|councillors|cllrs|were|being|voted|voting|present|(?<=voted\s)and)\s+){0,5}
           (?:in\s+(?:favou?r|(?:full\s+)?agreement)|agreed|for|(?<=vot\w+\s)(?:yes|aye))
+        | every(?:one|body)\s+(?:present\s+)?(?:agreed|(?:was|voted)\s+in\s+(?:favou?r|agreement))
         | unfrydol | ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -136,7 +139,7 @@ _OUTCOMES: tuple[Outcome, ...] = ("lost", "carried", "withdrawn", "deferred")
 _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weaker evidence than "... was lost"
     regex.compile(
         r"""
-        \b(?: (?P<lost> lost | fell | falls | fallen | failed | defeated | negatived | unsuccessful | voted\s+down
+        \b(?: (?P<lost> lost | died | fell | falls | fallen | failed | defeated | negatived | unsuccessful | voted\s+down
                 | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
                   (?:carr(?:y|ied)|agreed|approved|pass(?:ed)?|supported|adopted|accepted|successful)
                 | gwrthodwyd | collwyd | syrthiodd )
@@ -198,7 +201,9 @@ def outcome_of(text: str) -> Outcome | None:
     if misses_majority(text):
         return "lost"
     for pattern in _OUTCOME_WORDS:
-        if (match := next((one for one in pattern.finditer(text) if not is_denied(text, one.start())), None)) is not None:
+        if (
+            match := next((one for one in pattern.finditer(text) if not is_denied(text, one.start())), None)
+        ) is not None:
             return next(outcome for outcome in _OUTCOMES if match.groupdict().get(outcome))
     return None
 

@@ -7,14 +7,13 @@ from collections.abc import Mapping, Sequence
 from agendaparse.document import Item, PageLayout
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
-from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import BodyPowers, annexed_schedules, label_applications, powers_of, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.body.decisions import find_decisions
-from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks
-from agendaparse.roles.minutes.body.motion_rows import join_movers
+from agendaparse.roles.minutes.body.motion_blocks import find_motion_blocks, join_movers
 from agendaparse.roles.minutes.body.paragraphs import footnotes_last, group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate, link_decisions
+from agendaparse.roles.minutes.debate.presiding import Presiding
 from agendaparse.roles.minutes.declarations import label_declarations
 from agendaparse.roles.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.roles.minutes.title_block import find_minutes_heading
@@ -36,12 +35,12 @@ def label_minutes(
     outline = find_outline(items)
     outline.meeting = find_minutes_heading(outline, pages, properties or {})
     outline.attendance = label_attendance(outline, items)
-    names = outline.attendance.people
+    presiding = Presiding(outline.attendance.people)
     council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
     powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:
-            _label_item(heading, names, powers)
+            _label_item(heading, presiding, powers)
         except Exception as error:  # a defect costs one item, which the extractor reports
             heading.failure = error
     _assign_annex(outline, powers)
@@ -49,14 +48,16 @@ def label_minutes(
     return outline
 
 
-def _label_item(heading: OutlineItem, names: list[PersonText], powers: BodyPowers) -> None:
+def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers) -> None:
     heading.body = join_movers(footnotes_last(heading.body))
+    attending = presiding.through(heading)
+    names = attending[0]
     heading.declarations = label_declarations(heading.title, heading.body, names)
     heading.paragraphs = group_paragraphs(heading.body, heading.number)
     title = heading.sources[0] if heading.sources else None
     set_out = find_motion_blocks(title, heading.body, names)
     heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
-    heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names, set_out)
+    heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, attending, set_out)
     link_decisions(heading.body, heading.decisions, heading.motions)
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(

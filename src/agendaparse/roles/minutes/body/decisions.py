@@ -8,8 +8,16 @@ from itertools import takewhile, zip_longest
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VERBS, VOTE_NOTE, Verb
-from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
+from agendaparse.grammar.debates.decisions import (
+    INTRODUCTION,
+    VERBS,
+    VOTE_NOTE,
+    Cue,
+    Verb,
+    decision_end,
+    opening_cue,
+    trailer_start,
+)
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.motions import has_move, mentions_move
 from agendaparse.grammar.debates.narrative import (

@@ -1,15 +1,16 @@
 """Motions that are set out as a block: a caption, the movers, the wording, the voters and the outcome, in any order.
 
-Each block of a minute is a line of labels and names (`motion_rows`), or text, or both. Consecutive
+Each block of a minute is a line of labels and names, or text, or both. Consecutive
 lines make the head of one motion. Its wording is the text below the head, up to the vote, or else the text above it.
 The movers may also be the heading of the minute, or be named in a sentence below the caption and the wording.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
 
+from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, RoleName, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import (
@@ -17,28 +18,25 @@ from agendaparse.grammar.debates.motion_lines import (
     Token,
     is_outcome_line,
     kind_of_caption,
+    may_be_caption,
+    parse_motion_line,
     parts_of,
     person_named,
+    splits_movers,
+    tail_start,
 )
 from agendaparse.grammar.debates.motions import MotionKind, find_moves, has_move
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.debates.narrative import is_afterword, is_narrative, is_operative, is_recital, is_vote_line
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import find_roll, parse_side
+from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.debates.votes import Outcome, outcome_of
-from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.numbers.labels import follows
 from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.body.motion_rows import (
-    CAPTIONS,
-    LABELS,
-    MotionHead,
-    MotionRow,
-    rows_of,
-    starts_with_that,
-)
 from agendaparse.roles.minutes.body.quotations import starts_quotation
 
 IN_HEADING = -1  # the index at which a motion starts if its movers are the heading of the minute
@@ -49,6 +47,134 @@ MAX_LEAD_IN_CHARS = 100  # of a line that names the body before a list: "The Har
 _VOTE_CAPTION = regex.compile(  # "Recorded vote:", "The vote was"
     r"(?:\W*\w+\W+){0,2}(?:vote|voting|division|result)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE
 )
+_CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
+_LABELS = frozenset({Part.MOVER, Part.SECONDER, Part.MOVERS})
+_OUTCOME_WORDS = ("Carried", "Carried unanimously", "Lost", "Defeated", "Withdrawn", "Deferred", "Tabled")
+_OUTCOME_ENDINGS = (*_OUTCOME_WORDS, *map(str.upper, _OUTCOME_WORDS), "Carried Unanimously")
+
+
+@dataclass(frozen=True, slots=True)
+class _MotionRow:
+    """A line of labels and names, or else text. One block may give several rows."""
+
+    index: int
+    block: Block
+    tokens: tuple[Token, ...] = ()
+
+    @property
+    def parts(self) -> set[Part]:
+        """The kinds of its tokens; none for a lone name or number, which is text unless a head takes it."""
+        parts = {token.part for token in self.tokens}
+        return set() if parts in ({Part.NAME}, {Part.SERIAL}) else parts
+
+    @property
+    def caption(self) -> tuple[Token, ...]:
+        """Its tokens as the caption above a motion's wording; none if it cannot be that."""
+        if parts := self.parts:
+            return self.tokens if parts & _CAPTIONS and parts <= _CAPTIONS | {Part.SERIAL} else ()
+        return (Token(Part.CAPTION, self.block.text),) if may_be_caption(self.block.text) else ()
+
+
+def join_movers(body: Sequence[Block]) -> list[Block]:
+    """Join the line of a mover to that of the seconder, which may run on into the wording or the outcome."""
+
+    def continues(above: Block, below: Block) -> bool:
+        is_text = above.table is None and below.table is None and below.label is None
+        return is_text and splits_movers(above.text, below.text)
+
+    def join(above: Block, below: Block) -> Block:
+        return replace(above, text=f"{above.text} {below.text}", lead="", sources=above.sources + below.sources)
+
+    return join_consecutive(body, continues, join)
+
+
+def _rows_of(body: Sequence[Block], index: int, attending: Sequence[PersonText]) -> Iterator[_MotionRow]:
+    """Yield the rows of one block: labels and names before its text, the text, and an outcome or movers after it."""
+    block = body[index]
+    line = parse_motion_line(block.text) if block.table is None else None
+    if line is not None and block.text[line.end : line.end + 1].islower() and has_move(block.text):
+        line = line if index and Part.CUE in parts_of(body[index - 1].text) else None  # a sentence, unless it is cued
+    if line is not None and _is_plausible(line.tokens, attending, alone=line.end == len(block.text)):
+        yield _MotionRow(index, block, line.tokens)
+        if line.end == len(block.text):
+            return
+        block = replace(block, text=block.text[line.end :], label=None, number=None)
+    is_wording = block.table is None and (block.number is not None or _starts_with_that(block))
+    may_have_tail = (is_wording and is_operative(block.text)) or block.text.rstrip(".!").endswith(_OUTCOME_ENDINGS)
+    cut = tail_start(block.text) if may_have_tail else len(block.text)
+    tail = parse_motion_line(block.text[cut:]) if cut < len(block.text) else None
+    if tail is None or not _is_plausible(tail.tokens, attending, alone=True):
+        yield _MotionRow(index, block)
+    else:
+        yield _MotionRow(index, replace(block, text=block.text[:cut].rstrip()))
+        yield _MotionRow(index, block, tail.tokens)
+
+
+def _is_plausible(tokens: Sequence[Token], attending: Sequence[PersonText], *, alone: bool) -> bool:
+    """Whether tokens are labels and people. Without a label, capitalised words may as well be a title."""
+    parts = [token.part for token in tokens]
+    names = [token.text for token in tokens if token.part is Part.NAME]
+    if not _LABELS.isdisjoint(parts):
+        return len(names) <= 2 and parts[0] is not Part.NAME  # not the sentence "Ash seconded the motion"
+    if not names:
+        return Part.SLASH not in parts and (alone or Part.SERIAL not in parts)
+    if parts == [Part.NAME]:
+        return alone
+    is_pair = len(names) == 2 and parts.count(Part.SLASH) == 1
+    known = [name for name in names if starts_with_person(name) or is_known(name, attending)]
+    return bool(known) and (is_pair or (len(names) == 1 and Part.CUE in parts))
+
+
+class _MotionHead:
+    """The consecutive lines that belong to one motion, and the names that its labels take."""
+
+    def __init__(self, rows: Sequence[_MotionRow], start: int) -> None:
+        """Take the lines from the row at `start` on."""
+        self.start = self.end = start
+        self.tokens: list[Token] = []
+        self.names: dict[Part, str] = {}  # by label; "" until the name is found
+        while self.end < len(rows) and self._belongs(rows[self.end]):
+            self._add(rows[self.end].tokens)
+            self.end += 1
+
+    @property
+    def is_moved(self) -> bool:
+        """Whether it names a mover, or says that the motion was moved and seconded."""
+        return bool(self.names.get(Part.MOVER)) or len(self.names) == 2
+
+    def first(self, *parts: Part) -> Token | None:
+        """Return its first token of one of these kinds."""
+        return next((token for token in self.tokens if token.part in parts), None)
+
+    def _belongs(self, row: _MotionRow) -> bool:
+        parts = row.parts
+        if row.tokens and not parts:  # a name below its label, or a number below its caption
+            return "" in self.names.values() if row.tokens[0].part is Part.NAME else bool(self.tokens)
+        if not self.tokens:
+            return bool(parts - {Part.OUTCOME, Part.SERIAL})
+        starts_another = Part.SECONDER not in parts and bool(parts & {Part.MOVER, Part.MOVERS, Part.SLASH})
+        if (starts_another or Part.MOVER in parts or Part.CAPTION in parts) and self.names.get(Part.MOVER):
+            return False
+        return bool(parts) and self.first(Part.OUTCOME) is None
+
+    def _add(self, tokens: Sequence[Token]) -> None:
+        latest: Part | None = None  # the last label of this line, which takes a name before those above it
+        for token in tokens:
+            self.tokens.append(token)
+            if token.part in (Part.MOVER, Part.MOVERS):
+                self.names.setdefault(latest := Part.MOVER, "")
+            if token.part in (Part.SECONDER, Part.MOVERS):
+                self.names.setdefault(Part.SECONDER, "")
+                latest = Part.SECONDER if token.part is Part.SECONDER else latest
+            if token.part is Part.NAME:
+                order = (latest or Part.MOVER, Part.MOVER, Part.SECONDER)
+                if (label := next((one for one in order if not self.names.get(one)), None)) is not None:
+                    self.names[label] = token.text
+
+
+def _starts_with_that(block: Block) -> bool:
+    """Return whether a block starts as the wording of most motions does."""
+    return block.text[:5].lower() in ("that ", "that,")
 
 
 @dataclass(slots=True)
@@ -84,12 +210,12 @@ def find_motion_blocks(
     heading: Block | None, body: Sequence[Block], attending: Sequence[PersonText]
 ) -> list[MotionBlock]:
     """Return the motions of a minute that are set out as blocks, in printed order."""
-    rows = [row for index in range(len(body)) for row in rows_of(body, index, attending)]
+    rows = [row for index in range(len(body)) for row in _rows_of(body, index, attending)]
     movers = parse_movers_heading(heading.text, attending) if heading is not None else None
     found = [_motion_under_heading(heading, movers, rows)] if heading is not None and movers is not None else []
     at = free = sum(row.index < one.end for one in found for row in rows)  # `free` is the first row not yet taken
     while at < len(rows):
-        head = MotionHead(rows, at) if rows[at].tokens else None
+        head = _MotionHead(rows, at) if rows[at].tokens else None
         motion = _motion(rows, head, free, attending) if head is not None and head.end > at else None
         if motion is None:
             at += 1
@@ -104,7 +230,7 @@ def find_motion_blocks(
 def motion_above(body: Sequence[Block], start: int, end: int, attending: Sequence[PersonText]) -> MotionBlock | None:
     """Return the caption and the wording between two indexes, for movers who are named in a sentence at `end`."""
     first = max(start, end - MAX_BLOCKS_ABOVE)
-    rows = [row for index in range(first, end) for row in rows_of(body, index, attending)]
+    rows = [row for index in range(first, end) for row in _rows_of(body, index, attending)]
     for at in reversed(range(len(rows))):
         if any(token.part is Part.CAPTION for token in rows[at].caption):
             return _describe(MotionBlock(rows[at].index, end, wording=_text_in(rows[at + 1 :])), rows[at].caption, ())
@@ -120,13 +246,13 @@ def frames_motion(table: Table) -> bool:
 
 
 def _motion(
-    rows: Sequence[MotionRow], head: MotionHead, free: int, attending: Sequence[PersonText]
+    rows: Sequence[_MotionRow], head: _MotionHead, free: int, attending: Sequence[PersonText]
 ) -> MotionBlock | None:
     """The motion of a head; None if it is only a caption, or is better read as a sentence."""
     motion = MotionBlock(rows[head.start].index, rows[head.end - 1].index + 1, is_moved=head.is_moved)
     motion.head = list({row.index: row.block for row in rows[head.start : head.end]}.values())
     end, closed = _wording_below(rows, head.end)
-    may_be_above = motion.is_moved and (end == head.end or not head.first(*CAPTIONS))
+    may_be_above = motion.is_moved and (end == head.end or not head.first(*_CAPTIONS))
     above = _wording_above(rows, free, head.start) if may_be_above else head.start
     tokens = list(head.tokens)
     if end > head.end and (above == head.start or (closed and not head.first(Part.OUTCOME))):
@@ -151,7 +277,7 @@ def _motion(
 
 
 def _motion_under_heading(
-    heading: Block, movers: tuple[PersonText, PersonText], rows: Sequence[MotionRow]
+    heading: Block, movers: tuple[PersonText, PersonText], rows: Sequence[_MotionRow]
 ) -> MotionBlock:
     """The motion of a minute headed only by its movers ("S. Ash, J. Elm:"): all the text down to the outcome."""
     motion = MotionBlock(IN_HEADING, 0, [heading], proposer=movers[0], seconder=movers[1], is_moved=True)
@@ -159,17 +285,17 @@ def _motion_under_heading(
     return _describe(motion, _take_wording(motion, rows, 0, end) if end else (), rows[end:])
 
 
-def _take_wording(motion: MotionBlock, rows: Sequence[MotionRow], start: int, end: int) -> tuple[Token, ...]:
+def _take_wording(motion: MotionBlock, rows: Sequence[_MotionRow], start: int, end: int) -> tuple[Token, ...]:
     """End a motion with some rows as its wording, and return the tokens after them in the same block."""
     motion.wording, motion.end = [row.block for row in rows[start:end]], rows[end - 1].index + 1
     return rows[end].tokens if end < len(rows) and rows[end].index < motion.end else ()
 
 
-def _text_in(rows: Sequence[MotionRow]) -> list[Block]:
+def _text_in(rows: Sequence[_MotionRow]) -> list[Block]:
     return [row.block for row in rows if not row.parts]
 
 
-def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[MotionRow]) -> MotionBlock:
+def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_MotionRow]) -> MotionBlock:
     """Give a motion the kind, cue and outcome that its lines state."""
     printed = {token.part: token for token in tokens}
     captions = [kind_of_caption(token.text) for token in tokens if token.part is Part.CAPTION]
@@ -180,19 +306,19 @@ def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[Moti
     return motion
 
 
-def _is_set_out(motion: MotionBlock, head: Sequence[MotionRow], attending: Sequence[PersonText]) -> bool:
+def _is_set_out(motion: MotionBlock, head: Sequence[_MotionRow], attending: Sequence[PersonText]) -> bool:
     """Whether the parts make a motion that the readers of sentences and of decisions would not read as well."""
     if motion.proposer is None:
         return motion.is_closed and motion.outcome is not None and (motion.is_moved or motion.cue is not None)
     if motion.is_closed or (motion.cue is not None and motion.wording):
         return True
-    with_movers = [row for row in head if row.parts - CAPTIONS - {Part.OUTCOME, Part.SERIAL}]
+    with_movers = [row for row in head if row.parts - _CAPTIONS - {Part.OUTCOME, Part.SERIAL}]
     if len(with_movers) == 1 and any(move.proposer for move in find_moves(with_movers[0].block.text, attending)):
         return False
-    return bool(motion.wording or motion.outcome or any(row.parts & LABELS for row in head))
+    return bool(motion.wording or motion.outcome or any(row.parts & _LABELS for row in head))
 
 
-def _wording_below(rows: Sequence[MotionRow], start: int) -> tuple[int, bool]:
+def _wording_below(rows: Sequence[_MotionRow], start: int) -> tuple[int, bool]:
     """Return the row after the wording that starts at a row, and whether its vote or outcome is there."""
     is_marked = start < len(rows) and _starts_wording(rows[start])
     end = start + is_marked
@@ -208,13 +334,13 @@ def _wording_below(rows: Sequence[MotionRow], start: int) -> tuple[int, bool]:
     return start + 1 + len(Continuation(first, first.full_text, frozenset(), lambda _: False).read(rest)), False
 
 
-def _is_between_clauses(rows: Sequence[MotionRow], at: int) -> bool:
+def _is_between_clauses(rows: Sequence[_MotionRow], at: int) -> bool:
     """Whether a row is the vote on one clause, and the next clause is below it."""
     above, below = rows[at - 1].block.number, rows[at + 1].block.number if at + 1 < len(rows) else None
     return above is not None and below is not None and follows(above, below) and is_vote_line(rows[at].block.text)
 
 
-def _wording_above(rows: Sequence[MotionRow], free: int, end: int) -> int:
+def _wording_above(rows: Sequence[_MotionRow], free: int, end: int) -> int:
     """Return the row at which the wording above a head starts, or its caption; `end` if there is none."""
     start = end
     for at in range(end - 1, max(free, end - MAX_BLOCKS_ABOVE) - 1, -1):
@@ -223,16 +349,16 @@ def _wording_above(rows: Sequence[MotionRow], free: int, end: int) -> int:
             return at
         if _ends_wording(row) or (row.block.label is None and _has_decision_cue(row.block)):
             break
-        if starts_with_that(row.block):
+        if _starts_with_that(row.block):
             start = at
     return start
 
 
-def _starts_wording(row: MotionRow) -> bool:
+def _starts_wording(row: _MotionRow) -> bool:
     block = row.block
     if row.parts or block.table is not None or not block.text:
         return False
-    if not starts_with_that(block) and has_move(block.text):
+    if not _starts_with_that(block) and has_move(block.text):
         return False
     if is_operative(block.text) or is_recital(block.text) or starts_quotation(block):
         return True
@@ -242,11 +368,11 @@ def _starts_wording(row: MotionRow) -> bool:
     return (is_lead_in or starts_list(block)) and not _ends_wording(row)
 
 
-def _ends_wording(row: MotionRow) -> bool:
+def _ends_wording(row: _MotionRow) -> bool:
     block = row.block
     if row.parts or _is_vote(row):
         return True
-    if block.table is not None or starts_with_that(block) or is_recital(block.text):
+    if block.table is not None or _starts_with_that(block) or is_recital(block.text):
         return False
     if has_move(block.text) or block.has_role(RoleName.CLOSING) or is_footnote(block):
         return True
@@ -262,7 +388,7 @@ def _has_decision_cue(block: Block) -> bool:
     return cue is not None and cue.formal and not cue.present_tense and not is_recital(block.text)
 
 
-def _is_vote(row: MotionRow) -> bool:
+def _is_vote(row: _MotionRow) -> bool:
     """Whether a row is an outcome, or the start of a vote."""
     block = row.block
     if row.parts:
@@ -276,13 +402,13 @@ def _is_vote(row: MotionRow) -> bool:
     return block.label is None and bool(find_results(block.text)) and not has_move(block.text)
 
 
-def _outcome_below(rows: Sequence[MotionRow]) -> Outcome | None:
+def _outcome_below(rows: Sequence[_MotionRow]) -> Outcome | None:
     """The first outcome that is declared before the next motion."""
     for row in rows[:MAX_BLOCKS_ABOVE]:
         text = row.block.text
         if is_outcome_line(text):
             return outcome_of(text)
-        if row.parts & {*LABELS, *CAPTIONS, Part.SLASH} or has_move(text):
+        if row.parts & {*_LABELS, *_CAPTIONS, Part.SLASH} or has_move(text):
             break
         if row.block.table is None and (outcome := next((one.outcome for one in find_results(text)), None)):
             return outcome

@@ -8,7 +8,7 @@ with the parts that take several blocks.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, pair_resolutions
@@ -31,7 +31,7 @@ def label_debate(
     body: Sequence[Block],
     paragraphs: Sequence[ItemParagraph],
     decisions: Sequence[Decision],
-    attending: Sequence[PersonText],
+    attending: Mapping[int, Sequence[PersonText]],
     set_out: Sequence[MotionBlock] = (),
 ) -> list[Question]:
     """Return the motions of one minute, in the order in which they were moved.
@@ -41,7 +41,8 @@ def label_debate(
         body: The blocks under the heading.
         paragraphs: The same blocks grouped into paragraphs, to which a vote may refer by number.
         decisions: The decisions found in the blocks.
-        attending: The people known to attend, who may be named without a title or by their office.
+        attending: The people known to attend, who may be named without a title or by their office. The keys are the
+            indexes of the blocks from which their roles hold, starting with 0.
         set_out: The motions that are set out as blocks.
     """
     debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))

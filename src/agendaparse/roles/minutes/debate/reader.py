@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import zip_longest
 
 from agendaparse.document import Block
@@ -55,12 +55,12 @@ class EventReader:
         body: Sequence[Block],
         paragraphs: Sequence[ItemParagraph],
         decisions: Sequence[Decision],
-        attending: Sequence[PersonText],
+        attending: Mapping[int, Sequence[PersonText]],
         set_out: Sequence[MotionBlock] = (),
     ) -> None:
         """Index the paragraphs and decisions by block."""
         self._body = body
-        self._attending = attending
+        self._attending_from, self._attending = attending, attending[0]
         self._starts = paragraph_starts(paragraphs)
         self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.blocks}
         self._decision_at = {decision.start: decision for decision in decisions}
@@ -76,6 +76,7 @@ class EventReader:
         """Return the events in printed order."""
         index = self._read_heading(heading) if heading is not None else 0
         while index < len(self._body):
+            self._attending = self._attending_from[max(at for at in self._attending_from if at <= index)]
             index = self._read_set_out(index) or self._read_recorded_vote(index) or self._read_block(index)
         return self._events
 
@@ -110,7 +111,8 @@ class EventReader:
         """Read a motion whose movers are in the heading, and return the index after its wording."""
         if (end := self._read_set_out(IN_HEADING)) is not None:
             return end
-        moves = find_moves(heading.text, self._attending)
+        run_in = heading.text.find(self._body[0].text) if self._body and self._body[0].text else -1
+        moves = find_moves(heading.text[:run_in] if run_in >= 0 else heading.text, self._attending)
         if len(moves) != 1 or moves[0].proposer is None or moves[0].seconder is None:
             return 0
         question = self._question(moves[0], heading)

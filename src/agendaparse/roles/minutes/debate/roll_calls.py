@@ -19,6 +19,7 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide, VoteSource
 
+MIN_VOTERS_CALLED = 3  # one by one, for the roll to be complete without any vote against
 ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
 
@@ -33,6 +34,7 @@ class RollSide:
     heading: SideText
     votes: TallySide = field(default_factory=TallySide)
     box: Box | None = None
+    mentions: int = 0  # of the side: one for each voter in "Ash aye, Elm aye"
 
 
 @dataclass(slots=True)
@@ -68,7 +70,14 @@ class Roll:
         kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
         tally = Tally(sides, sources=list(sources))
         may_be_survey = any(one.heading.may_be_survey for one in known) and "abstentions" not in sides
-        return Ballot(QuestionReference(kind), tally=tally, sources=sources, may_be_survey=may_be_survey)
+        all_said_aye = sides.keys() == {"ayes"} and known[0].mentions >= MIN_VOTERS_CALLED
+        return Ballot(
+            QuestionReference(kind),
+            tally=tally,
+            outcome="carried" if all_said_aye else None,
+            sources=sources,
+            may_be_survey=may_be_survey,
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,7 +173,7 @@ def _are_new(roll: Roll, headings: Sequence[SideText]) -> bool:
 
 def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[PersonText]) -> RollSide:
     side = roll.side(heading)
-    side.box = block.first_line_box
+    side.box, side.mentions = block.first_line_box, side.mentions + 1
     side.votes.add(block.sources, heading.count)
     add_voters(side.votes, heading.names, block.sources, attending)
     return side

@@ -1,0 +1,319 @@
+# ruff: noqa: E501  (one example per line)
+"""Motions are read from their cues in any wording, and an event that the text denies gives no record."""
+
+import pytest
+
+from tests.extractors.minutes.build import minutes_of
+
+PRESENT = "**PRESENT: Councillors Ann Ash (Chair), Ben Elm, Cy Fir, Di Oak and Eve Yew**"
+BY_THE_CHAIR = "It was proposed by the Chairman, seconded by Councillor Oak, that the pier be let."
+
+
+def item_of(text, title="PIER"):
+    return minutes_of(PRESENT, f"**1. {title}**", *text.split(" | "), "**2. ROADS**\nNothing.").items[0]
+
+
+def surname(person):
+    return person.name.split()[-1] if person else "-"
+
+
+def summary(motion):
+    """For example "Elm/Oak carried 4-1", with the voters of each side after its count."""
+    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions) if motion.vote else ()
+    votes = "-".join(
+        ("" if one.count is None else str(one.count)) + "+".join(map(surname, one.people)) for one in sides
+    )
+    kind = None if motion.kind == "original" else motion.kind
+    parts = (f"{surname(motion.proposer)}/{surname(motion.seconder)}", kind, motion.outcome, votes.rstrip("-"))
+    return " ".join(filter(None, parts))
+
+
+def motions_in(text):
+    return "; ".join(map(summary, item_of(text).motions))
+
+
+@pytest.mark.parametrize(
+    ("text", "motions"),
+    [
+        ("Motion (Councillors Ivy and Box) | To waive it. | Carried.", "Ivy/Box carried"),
+        (
+            "Motion (Councillors Ash and Elm) | To waive it. | Amendment (Councillors Box and Ivy) | To halve it. | 4 members voted for the motion and 3 for the amendment.",
+            "Ash/Elm carried 4-3; Box/Ivy amendment lost 3-4",
+        ),
+        ("A motion to raise the rent was made by Elm, seconded by Oak. Motion carried.", "Elm/Oak carried"),
+        ("Cllr Elm made a motion to raise the rent, seconded by Cllr Oak. All in favor.", "Elm/Oak carried"),
+        ("Motion by Elm, second by Oak, to raise the rent. Motion failed 2-3.", "Elm/Oak lost 2-3"),
+        (
+            "Cllr Elm put forward a motion to repaint the shelter, which Cllr Oak seconded. The motion was passed.",
+            "Elm/Oak carried",
+        ),
+        (
+            "Proposal to repaint the shelter: proposer Cllr Elm, seconder Cllr Oak. Carried unanimously.",
+            "Elm/Oak carried",
+        ),
+        ("Ben proposed that we repaint the shelter. Di seconded. Everyone agreed.", "Elm/Oak carried"),
+        ("The shelter is to be repainted (proposed BE, seconded DO, all in favour).", "Elm/Oak carried"),
+        (
+            "Upon a motion by Mr Elm and a second by Ms Oak, the Board voted 4-1 to repaint the shelter.",
+            "Elm/Oak carried 4-1",
+        ),
+        ("Elm moved to repaint the shelter; Oak seconded; motion failed.", "Elm/Oak lost"),
+        ("Moved by Elm, supported by Oak, to repaint the shelter. Motion carried.", "Elm/Oak carried"),
+        (
+            "Repainting the shelter was proposed by the Chairman and seconded by Councillor Oak. On a show of hands there were 3 for and 2 against.",
+            "Ash/Oak carried 3-2",
+        ),
+        (
+            "Following a proposal from Cllr Elm, seconded by Cllr Oak, members agreed to repaint the shelter.",
+            "Elm/Oak carried",
+        ),
+        ("Cllr Oak seconded Cllr Elm's proposal to repaint the shelter, and it was carried.", "Elm/Oak carried"),
+        (
+            "Councillor Elm, having heard the Clerk's advice, proposed repainting the shelter. Councillor Oak was happy to second this. Agreed.",
+            "Elm/Oak carried",
+        ),
+        ("P: Cllr Elm S: Cllr Oak. All in favour.", "Elm/Oak carried"),
+        ("Cllr Elm PROPOSED and Cllr Oak SECONDED that the shelter be repainted. CARRIED.", "Elm/Oak carried"),
+        (
+            "A motion to repaint the shelter, moved by Councillor Elm and seconded by Councillor Oak, was defeated by 3 votes to 2.",
+            "Elm/Oak lost 2-3",
+        ),
+        ("Proposed: B Elm; Seconded: D Oak; For: 4; Against: 1.", "Elm/Oak carried 4-1"),
+        ("Seconded by Cllr Oak, Cllr Elm proposed that the shelter be repainted. This was agreed.", "Elm/Oak carried"),
+        ("Cllr Elm proposed the shelter be repainted, 2nd by Cllr Oak, vote taken, all in favour.", "Elm/Oak carried"),
+        (
+            "Mr Elm moved approval of the quote. Ms Oak provided the second. The motion passed unanimously.",
+            "Elm/Oak carried",
+        ),
+        (
+            "It was proposed (Cllr Elm) and seconded (Cllr Oak) that the shelter be repainted. The proposal fell.",
+            "Elm/Oak lost",
+        ),
+        (
+            "Cllr Elm moved that the shelter be repainted, seconded by Cllr Oak, but later withdrew the motion.",
+            "Elm/Oak withdrawn",
+        ),
+        ("MOTION: To repaint the shelter. Moved: Elm. Second: Oak. Passed 5-0.", "Elm/Oak carried 5-0"),
+        (
+            "Cllr Fir thanked Cllr Yew for her work and proposed a grant of £50, which was seconded by Cllr Elm and agreed by all.",
+            "Fir/Elm carried",
+        ),
+        ("Cllr Yew was nominated by Cllr Elm and seconded by Cllr Oak, and was duly elected.", "Elm/Oak carried"),
+        ("With Cllr Elm proposing and Cllr Oak seconding, the vote was 4-1.", "Elm/Oak carried 4-1"),
+        (
+            "The quote was proposed for approval by BE; this was seconded by DOa, 4 agreed, 1 abstained.",
+            "Elm/Oak carried 4--1",
+        ),
+        ("Cllr Elm proposed that the plan proposed by Cllr Fir be adopted, seconded by Cllr Oak.", "Elm/Oak"),
+        ("It was proposed that the work be done by Cllr Fir, seconded by Cllr Oak.", "-/Oak"),
+        ("Proposed. Cllr Elm, Seconded Cllr Oak. The Parish Council was in full agreement.", "Elm/Oak carried"),
+        (
+            "The accounts were taken as read (proposed by Cllr Elm, seconded by | Cllr Oak and agreed).",
+            "Elm/Oak carried",
+        ),
+        ("BE approved the minutes; DO seconded.", "Elm/Oak carried"),
+        ("Board Member Elm motioned to let it. Vice President Oak seconded. Approved 3-0.", "Elm/Oak carried 3-0"),
+    ],
+)
+def test_people_count_and_outcome_are_attached_to_the_cues(text, motions):
+    assert motions_in(text) == motions
+
+
+@pytest.mark.parametrize(
+    ("text", "motions"),
+    [
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Roll call: Ash aye, Elm aye, Oak aye, Fir no, Yew abstain. Motion carried.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir-Yew",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Roll call vote: Ash - Yes; Elm - Yes; Fir - No.",
+            "Elm/Oak carried Ash+Elm-Fir",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Ayes: Ash, Elm, Oak. Nays: Fir. Motion carried.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Cllrs Ash, Elm and Oak voted in favour, Cllr Fir voted against and Cllr Yew abstained.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir-Yew",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. The motion was carried, with Cllrs Ash, Elm and Oak voting for and Cllr Fir against.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Ash, Elm and Oak voted yes; Fir and Yew voted no.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir+Yew",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Voting in favour were Cllrs Ash, Elm and Oak; voting against was Cllr Fir.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. Carried, with Cllr Fir voting against.",
+            "Elm/Oak carried -Fir",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. It was carried with 3 in favour (Cllrs Ash, Elm and Oak) and 1 against (Cllr Fir).",
+            "Elm/Oak carried 3Ash+Elm+Oak-1Fir",
+        ),
+        (
+            "Cllr Elm proposed a rise, seconded by Cllr Oak. On a roll call Ash, Elm and Oak voted aye and Fir voted nay, and the motion carried.",
+            "Elm/Oak carried Ash+Elm+Oak-Fir",
+        ),
+        (
+            "Cllr Elm proposed and Cllr Oak seconded the repainting. Cllrs Elm, Oak and Ash were in favour and Cllrs Fir and Yew were against.",
+            "Elm/Oak carried Elm+Oak+Ash-Fir+Yew",
+        ),
+    ],
+)
+def test_a_roll_call_in_prose(text, motions):
+    assert motions_in(text) == motions
+
+
+@pytest.mark.parametrize(
+    ("text", "motions"),
+    [
+        ("The rent will rise to £30. Prop.BE, 2nd DO All agreed.", "Elm/Oak carried"),
+        ("No motion was proposed by Cllr Elm.", ""),
+        ("Cllr Elm did not move the motion standing in his name.", ""),
+        ("The motion was not moved by Cllr Elm, who was absent.", ""),
+        ("Cllr Elm moved that the rent rise. This was not seconded.", "Elm/-"),
+        ("Cllr Elm proposed that the rent rise. This was not seconded.", "Elm/-"),
+        ("Cllr Elm proposed that the rent rise but there was no seconder.", "Elm/-"),
+        ("Cllr Elm moved that the rent rise. Cllr Oak declined to second it.", "Elm/-"),
+        ("Cllr Elm moved that the rent rise. It was not seconded by Cllr Oak.", "Elm/-"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. The motion was not carried.", "Elm/Oak lost"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. The motion was not withdrawn.", "Elm/Oak"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. No vote was taken.", "Elm/Oak"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. The motion was not put to the vote.", "Elm/Oak"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. Not all were in favour.", "Elm/Oak"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. The vote was not unanimous.", "Elm/Oak"),
+        ("Cllr Elm moved that the rent rise, seconded by Cllr Oak. No motion was carried.", "Elm/Oak"),
+        ("The minutes were not approved. Proposed by Cllr Elm, seconded by Cllr Oak.", "Elm/Oak"),
+        (
+            "There being no objections, Cllr Elm moved that the rent rise, seconded by Cllr Oak. Carried.",
+            "Elm/Oak carried",
+        ),
+        ("Cllr Elm will propose a rise in May, to be seconded by Cllr Oak.", ""),
+        ("The officer had been seconded by Kent Police.", ""),
+        ("Cllr Elm proposed a new shelter, but nobody seconded it.", "Elm/-"),
+        (
+            "Cllr Elm moved that the shelter be repainted, seconded by Cllr Oak. The motion did not carry.",
+            "Elm/Oak lost",
+        ),
+        ("Nobody moved the recommendation.", ""),
+        ("Cllr Elm said that he had never proposed that the shelter be removed.", ""),
+        ("Cllr Elm decided against moving his amendment.", ""),
+        ("The amendment was neither moved by Cllr Elm nor seconded by Cllr Oak.", ""),
+        ("It was incorrect that Cllr Elm had moved the motion.", ""),
+        ("Cllr Elm had moved the bench to the green. All agreed that it looked better.", ""),
+        ("No amendments were moved by Cllr Elm or Cllr Oak.", ""),
+        ("Cllr Elm chose not to move the motion, and Cllr Oak did not second it.", ""),
+        ("Cllr Elm moved that the pier be let. The motion died for lack of a second.", "Elm/- lost"),
+    ],
+)
+def test_what_did_not_happen_is_not_recorded(text, motions):
+    assert motions_in(text) == motions
+
+
+@pytest.mark.parametrize(
+    ("text", "resolutions"),
+    [
+        ("It was not resolved that the rent rise.", ""),
+        ("It was NOT RESOLVED to raise the rent.", ""),
+        ("The Council has not resolved to raise the rent.", ""),
+        ("Nothing was resolved.", ""),
+        ("No decision: the item was held over.", ""),
+        ("The drain was discussed but not RESOLVED: the Clerk will ask again.", ""),
+        ("It was resolved not to raise the rent.", "not to raise the rent."),
+        ("RESOLVED not to raise the rent.", "not to raise the rent."),
+        ("Resolved not to raise the rent.", "not to raise the rent."),
+        ("The Council resolved not to raise the rent.", "not to raise the rent."),
+        ("It was not agreed that the rent rise.", ""),
+        ("It could not be agreed that the rent rise.", ""),
+        ("There being no objection it was RESOLVED that the rent rise.", "that the rent rise."),
+        ("As no quote was received it was resolved to wait.", "to wait."),
+        ("A leak was reported and it was resolved the next day.", ""),
+        ("A leak was reported and it was resolved by the plumber.", ""),
+        ("Cllr Elm asked if it was resolved that the rent rise.", ""),
+        ("It was never resolved that the shelter be removed.", ""),
+        ("The Council did not resolve to remove the shelter.", ""),
+        ("Members could not agree, and so it was not RESOLVED that the shelter be removed.", ""),
+        ("The Committee RESOLVED not to remove the shelter.", "not to remove the shelter."),
+        ("After a long debate it was resolved not to remove the shelter.", "not to remove the shelter."),
+        ("No resolution was passed.", ""),
+        ("Resolution: None was made.", ""),
+        ("It has not yet been decided that the shelter will go.", ""),
+        ("Rates were discussed and after a while it was resolved the Clerk would write.", "the Clerk would write."),
+        ("Invoice for the hedge £40 Resolved to pay", "to pay"),
+        ("RESOLVED: That it be let. (Cllr Elm proposed, Cllr Oak seconded, all were in favour)", "That it be let."),
+    ],
+)
+def test_a_resolution_needs_a_cue_that_is_not_denied(text, resolutions):
+    assert "; ".join(one.text for one in item_of(text).resolutions) == resolutions
+
+
+@pytest.mark.parametrize(
+    ("text", "declarers"),
+    [
+        ("Cllr Elm did not declare an interest in item 3.", ""),
+        ("Cllr Elm had not declared an interest in item 3.", ""),
+        ("Cllr Elm declared no interest.", ""),
+        ("Cllr Elm declared that he did not have an interest in item 3.", ""),
+        ("Cllr Elm confirmed that he had no interest in item 3.", ""),
+        ("Neither Cllr Elm nor Cllr Oak declared an interest.", ""),
+        ("Cllr Elm said he was not a member of the club.", ""),
+        ("Cllr Elm stated that he does not have a pecuniary interest in item 3.", ""),
+        ("Cllr Elm declared a personal interest in item 3 but not a pecuniary one.", "Elm"),
+        ("Cllr Elm declared an interest in item 3 and did not vote.", "Elm"),
+        ("Cllr Elm declared an interest in item 3; Cllr Oak did not declare one.", "Elm"),
+        ("Cllr Elm declared an interest in item 3, but Cllr Oak declared no interest.", "Elm"),
+        ("Cllr Elm declared a non-pecuniary interest in item 3.", "Elm"),
+        ("The Chair declared an interest in item 3.", "Ash"),
+        ("Cllr Elm had not declared an interest and remained in the room.", ""),
+        ("Cllr Elm asked whether Cllr Oak had declared an interest.", ""),
+        ("Cllr Elm would have declared an interest had he been present.", ""),
+        ("Cllr Elm declared that he did not have an interest in this item.", ""),
+        ("Cllr Elm had no interest to declare.", ""),
+        ("Cllr Elm never declared an interest in the shelter.", ""),
+        ("Cllr Elm advised that she was no longer a trustee of the hall.", ""),
+        ("It was not necessary for Cllr Elm to declare an interest.", ""),
+        ("Cllr Elm, who is not a trustee, declared a personal interest in item 3.", "Elm"),
+        ("Cllr Elm denied that he had an interest in item 3.", ""),
+    ],
+)
+def test_a_denied_interest_is_not_declared(text, declarers):
+    assert "; ".join(surname(one.person) for one in item_of(text, "DECLARATIONS OF INTEREST").declarations) == declarers
+
+
+def test_a_first_name_or_initials_that_two_members_share_stay_as_printed():
+    minutes = minutes_of(
+        "**PRESENT: Councillors Ann Ash, Ann Alder and Ben Elm**\n**1. PIER**", "Proposed by Ann, seconded by AA."
+    )
+    (motion,) = minutes.items[0].motions
+    assert (motion.proposer.name, motion.seconder.name) == ("Ann", "AA")
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "movers"),
+    [
+        ("ELECTION OF CHAIRMAN", "RESOLVED that Councillor Elm be elected Chairman.", ["Elm"]),
+        (
+            "ELECTION OF CHAIRMAN",
+            f"{BY_THE_CHAIR} | Councillor Elm was duly elected. | {BY_THE_CHAIR}",
+            ["Ash", "Elm", "Elm"],
+        ),
+        ("ELECTION OF CHAIRMAN", f"{BY_THE_CHAIR} | Councillor Ash was duly elected.", ["Chairman", "Ash"]),
+        ("ELECTION OF CHAIRMAN", f"{BY_THE_CHAIR} | Councillor Ash was re-elected.", ["Ash", "Ash"]),
+        ("ELECTION OF VICE-CHAIRMAN", "Councillor Elm was duly elected.", ["Ash"]),
+        ("ELECTION OF CHAIRMAN OF THE PLANNING COMMITTEE", "Councillor Elm was duly elected.", ["Ash"]),
+        ("QUAY", f"Councillor Ash left and Councillor Fir took the chair. | {BY_THE_CHAIR}", ["Fir", "Fir"]),
+        ("QUAY", f"Councillor Fir took the chair for this item. | {BY_THE_CHAIR}", ["Fir", "Ash"]),
+        ("QUAY", f"Councillor Fir took the chair. | {BY_THE_CHAIR} | The Chairman resumed the chair.", ["Fir", "Ash"]),
+    ],
+)
+def test_the_chairman_is_whoever_presides_at_that_point(title, text, movers):
+    minutes = minutes_of(PRESENT, f"**1. {title}**", *text.split(" | "), "**2. PIER**", BY_THE_CHAIR)
+    assert [surname(motion.proposer) for item in minutes.items for motion in item.motions] == movers
