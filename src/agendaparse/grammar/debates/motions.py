@@ -111,7 +111,7 @@ _OUTCOME_AS_PREDICATE = regex.compile(rf"\s*,?\s+(?:was|were|is)\s+{_OUTCOME}.*"
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
-    r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:(?:a|no)\s+seconder|(?:not|nobody|one)\s+seconded)\b.*"  # "... but failed to find a seconder"
+    r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:(?:a|no)\s+seconder|(?:not|nobody|one)\s+seconded)\b.*"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(

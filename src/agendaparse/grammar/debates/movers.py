@@ -213,8 +213,8 @@ class _Paragraph:
         name = self._name_from(gap.end())
         if name is None or self._text.startswith(("'", "’"), name.person.end):
             return None
-        is_verb_first = cue.word.startswith("cyn")  # as in Welsh
-        return name if cue.seconds or is_verb_first or _ENDS_ENTRY.match(self._text, name.person.end) else None
+        is_own = cue.word.startswith("cyn") or ":" in gap.group()  # in Welsh the verb comes first
+        return name if cue.seconds or is_own or _ENDS_ENTRY.match(self._text, name.person.end) else None
 
     def _is_label(self, cue: MoveCue, following: MoveCue | None) -> bool:
         """Return whether a cue labels the name after it, whatever is before it: "Cllr Ash Seconded: Cllr Elm"."""

@@ -116,7 +116,8 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
       \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
     | ^motion\s+status:
     | \bnot\s+(?:supported|agreed)\b | \bdeclared\s+(?:to\s+be\s+)?won\b
-    | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+    | \b{_QUESTION}\s+(?:\w+\s+)?
+      (?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
     | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
       (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful)
     | \b(?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+

@@ -92,7 +92,7 @@ _SCORE = regex.compile(
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
     | \b(?:carried|lost|agreed|approved|adopted|failed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)
-      ,?\s*(?:(?:by|with|on|of)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
+      ,?\s*(?:(?:by|with|on|of|was)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
     | \b(?:carried|lost|resolved|passed|failed|defeated)(?:\s+unanimously)?\s*
@@ -139,8 +139,8 @@ _OUTCOMES: tuple[Outcome, ...] = ("lost", "carried", "withdrawn", "deferred")
 _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weaker evidence than "... was lost"
     regex.compile(
         r"""
-        \b(?: (?P<lost> lost | died | fell | falls | fallen | failed | defeated | negatived | unsuccessful | voted\s+down
-                | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
+        \b(?: (?P<lost> lost | died | fell | falls | fallen | failed | defeated | negatived | unsuccessful
+                | voted\s+down | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
                   (?:carr(?:y|ied)|agreed|approved|pass(?:ed)?|supported|adopted|accepted|successful)
                 | gwrthodwyd | collwyd | syrthiodd )
             | (?P<carried> carried(?!\s+(?:out|forward|over)) | cariwyd ) )\b""",
