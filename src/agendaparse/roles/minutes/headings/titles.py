@@ -100,7 +100,7 @@ def _lead_end(block: Block) -> int:
         return 0
     for cue in find_cues(block.text):  # "Finance: RESOLVED", and plain "that ..."
         if MIN_LEAD_CHARS <= cue.start < len(block.lead):
-            return len(block.text[: cue.start].rstrip())
+            return len(block.text[: cue.start].rstrip(" :"))
     rest = block.text[len(block.lead) :].lstrip()
     if _TIME_NOTE.fullmatch(rest):
         return len(block.text)
