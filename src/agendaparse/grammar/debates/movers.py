@@ -7,8 +7,10 @@ have needs a partner, as mover or seconder, or a cue that can only be about a me
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from itertools import accumulate
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -155,16 +157,18 @@ class _Paragraph:
         self._people = [_with_office(text, person) for person in find_known(text, attending, titled)]
         self._sentence_starts = [start for start, _ in sentences(text)]
         self._acts: list[Act] = []
+        self._taken: set[int] = set()  # the offsets of the characters of their names
 
     def movers(self) -> list[Movers]:
         cues = list(find_move_cues(self._printed))
         while cues:
             cue, following = cues.pop(0), cues[0] if cues else None
-            if (both := self._both(cue, following)) is not None:
-                self._acts += both
-                cues = cues[cue.form != "pair" :]
-            else:
-                self._acts.append(self._act(cue, following))
+            both = self._both(cue, following)
+            if both is not None and cue.form != "pair":
+                del cues[0]
+            for act in both or [self._act(cue, following)]:
+                self._acts.append(act)
+                self._taken.update(range(act.person.start, act.person.end) if act.person else ())
         return [pair for pair in self._pairs() if _is_enough(pair)]
 
     def subject_at(self, start: int) -> PersonText | None:
@@ -362,21 +366,21 @@ class _Paragraph:
         return any(folded == fold(one.name.split()[-1]) for one in self._attending if " " in one.name)
 
     def _is_free(self, person: PersonText) -> bool:
-        taken = (act.person for act in self._acts if act.person is not None)
-        return not any(one.start < person.end and person.start < one.end for one in taken)
+        return self._taken.isdisjoint(range(person.start, person.end))
 
     def _sentence_start(self, offset: int) -> int:
-        return max(start for start in self._sentence_starts if start <= offset)
+        return self._sentence_starts[bisect_right(self._sentence_starts, offset) - 1]
 
     def _sentence_end(self, offset: int) -> int:
-        return next((start for start in self._sentence_starts if start > offset), len(self._text))
+        at = bisect_right(self._sentence_starts, offset)
+        return self._sentence_starts[at] if at < len(self._sentence_starts) else len(self._text)
 
     # Pairs
 
     def _pairs(self) -> list[Movers]:
         """Give each seconder to the mover before it or, in the same sentence, after it."""
         pairs: list[Movers] = []
-        for act in list(self._acts):
+        for act in self._acts:
             assert act.cue is not None
             mover, seconder = last = pairs[-1] if pairs else Movers(None, None)
             same_sentence = any(one and self._sentence_start(act.cue.start) < one.end for one in last)
@@ -389,7 +393,10 @@ class _Paragraph:
                 pairs[-1] = Movers(act, seconder)
             elif not (mover and mover.person and same_sentence and (act.person is None or self._is_attribute(act))):
                 pairs.append(Movers(act, None))
-        return [self._with_mover(pair) for pair in pairs]
+        named = [[act for act in pair if act is not None and act.person] for pair in pairs]
+        ends = accumulate((max((act.end for act in acts), default=0) for acts in named), max, initial=0)
+        starts = [min(act.start for act in pair if act is not None) for pair in pairs[1:]]
+        return list(map(self._with_mover, pairs, ends, [*starts, len(self._text)]))
 
     def _seconds(self, act: Act, mover: Act) -> bool:
         """Return whether a seconder is near enough to a mover. A short form or a synonym must be next to it."""
@@ -410,15 +417,14 @@ class _Paragraph:
             return False
         return _INSIDE_WORDING.match(self._text, 0, act.start) is not None
 
-    def _with_mover(self, pair: Movers) -> Movers:
-        """Look again for the mover of a seconder who has none: "Approved by Cllr Ash", "Cllr Ash, seconded by"."""
+    def _with_mover(self, pair: Movers, free_from: int, free_until: int) -> Movers:
+        """Look between the neighbouring pairs for a missing mover: "Approved by Cllr Ash", "Cllr Ash, seconded by"."""
         mover, seconder = pair
         if (mover and mover.person) or not (seconder and seconder.person and seconder.cue):
             return pair
         before = self._text[: seconder.start].rstrip()
-        earlier = (act.end for act in self._acts if act.person and act.end < seconder.start)
-        first = max([self._sentence_start(max(0, len(before) - 1)), *earlier])
-        cues = stand_ins(self._printed, first, self._sentence_end(seconder.start))
+        first = max(self._sentence_start(max(0, len(before) - 1)), free_from)
+        cues = stand_ins(self._printed, first, min(self._sentence_end(seconder.start), free_until))
         for cue in sorted(cues, key=lambda one: (one.start > seconder.start, abs(one.start - seconder.start))):
             is_weak = cue.start > seconder.start or seconder.cue.form in ("synonym", "participle")
             if (cue.form != "synonym" or not is_weak) and (act := self._act(cue, seconder.cue)).person:
