@@ -15,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import MAX_CHARS_BEFORE_CUE, MoveCue, find_move_cues
 from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
+from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import last_sentence, sentence_end
 from agendaparse.grammar.vocabulary import cached
@@ -179,7 +180,7 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
     if not mentions_move(text):
         return []
     moves = (_move(text, pair) for pair in find_movers(text, names))
-    return sorted((move for move in moves if move is not None), key=lambda move: move.start)
+    return sorted((move for move in moves if move and not _is_outsider(move, names)), key=lambda move: move.start)
 
 
 @cached(maxsize=1024)  # quotations, decisions and the wording of motions all end at a move
@@ -241,7 +242,8 @@ def _move(text: str, pair: Movers) -> Move | None:
         called = f"{subject['question'] if subject else ''} {text[end : end + OBJECT_WINDOW].partition('. ')[0]}"
         kind: MotionKind = "amendment" if question_named(called) == "amendment" else "original"
         follows = _ANNOUNCES.search(text, end) is not None
-        return Move(start, end, None, seconded_by, kind, follows=follows, formal=True, is_seconding=True)
+        recalled = _refers_back(text, acts[0]) or text.endswith(" had seconded", 0, end)
+        return Move(start, end, None, seconded_by, kind, None, follows, True, recalled, is_seconding=True)
     formal = _is_formal(text, mover, before, subject) if seconder is None else any((proposer, seconded_by))
     if formal is None:
         return None
@@ -251,10 +253,7 @@ def _move(text: str, pair: Movers) -> Move | None:
     wording, follows = _wording(mover, between, rest, text[end:].strip(), is_alone=seconder is None)
     wording = wording or (subject["wording"] if subject and not follows else None)
     named = question_named(_WORDING_START.split(f"{called} {rest}", maxsplit=1)[0][:OBJECT_WINDOW])
-    is_noun = mover.cue is not None and (
-        mover.cue.form in ("noun", "participle") or text.endswith(" as ", 0, mover.cue.start)
-    )
-    recalled = is_noun or _RECALLED.search(before) is not None
+    recalled = _refers_back(text, mover) or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
     aim = aim_of(f"{called} {rest[:OBJECT_WINDOW] if seconder is None else ''}") if wording is None else None
     group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
@@ -276,16 +275,30 @@ def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | N
     if cue.form == "noun":
         return True if _DECIDED_NEXT.match(text, mover.end) else None
     names_question = _QUESTION_NEXT.match(text, mover.end) is not None or subject is not None
-    if cue.form == "synonym":  # a motion that is only submitted is still to be moved
+    if cue.form == "synonym":  # a motion that is only submitted or presented is still to be moved
         is_motion = "proposal" not in f"{subject['question'] if subject else text[cue.end : cue.end + OBJECT_WINDOW]}"
-        return cue.word in ("made", "presented", "introduced", "offered") and is_motion
+        return cue.word in ("made", "offered") and is_motion
     if names_question or cue.form == "label" or cue.word == "motioned":
         return True
     if mover.end > cue.end:  # "moved by Cllr Ash"
-        return cue.word == "moved" if _NO_SUBJECT_BEFORE.search(before) else False if cue.passive else None
+        return True if _NO_SUBJECT_BEFORE.search(before) else False if cue.passive else None
     if _THAT_OR_COLON.match(text, cue.end):
         return cue.word == "moved"
     return False if _OBJECT_NEXT.match(text, cue.end) else None
+
+
+def _refers_back(text: str, act: Act) -> bool:
+    """Return whether a cue may only identify a motion or a speaker: "the motion of", "in moving", "as seconder"."""
+    cue = act.cue
+    return cue is not None and (cue.form in ("noun", "participle") or text.endswith(" as ", 0, cue.start))
+
+
+def _is_outsider(move: Move, names: Sequence[PersonText]) -> bool:
+    """Return whether a suggestion is made by a visitor, such as an applicant, who cannot move anything."""
+    person = move.proposer
+    if move.formal or not names or person is None or person.office is not None or person.honorific is None:
+        return False
+    return not is_known(person.name, names)
 
 
 def _between(text: str, mover: Act, seconder: Act | None) -> str:

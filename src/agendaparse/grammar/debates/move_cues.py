@@ -22,7 +22,8 @@ _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE = regex.compile(
     rf"""
     (?:^|\b(?=[2cehimnopstuw]))
-    (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd | seconds(?=\s(?:the|this|it)\b) )
+    (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd
+                         | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)[.;,]) )
       | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )
       | (?P<seconder_label> seconder | eilydd | (?-i:S)(?=:)(?<=\b(?-i:P):.{{3,40}})
                           | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )
@@ -42,7 +43,7 @@ _CUE = regex.compile(
 )
 _STAND_IN = regex.compile(
     rf"""\b(?: (?P<mover_noun>{_NOUN}) | (?P<mover_participle>proposing|moving)
-             | (?P<mover_synonym>approved|accepted|adopted|recommended|suggested) )\b""",
+             | (?P<mover_synonym>approved|accepted|adopted|recommended|suggested|put) )\b""",
     _FLAGS,
 )
 _ADVERBS = r"(?:(?:\w{2,20}ly|then|also|further|therefore|thereafter|thereupon|first)\s){0,2}"
@@ -58,7 +59,7 @@ _OTHER_SENSE = regex.compile(
                  | from(?!\sthe\schair) | to\s(?:the|an?|item|agenda|(?-i:\p{Lu}\p{Ll})|\d) )\b
     | moved \s [^.]{0,40}? \b(?:up|down)\sthe\sagenda
     | moved \s(?:the|an?)\s (?!motion|amendment|recommend|propos|resol) \w{2,20}\s (?:to\sthe|from|into|back|off)\b
-    | seconded \s (?:to\s(?:the|an?|(?-i:\p{Lu}))|from\s(?!the\schair))
+    | seconded \s (?:to\s(?:(?:the|an?)\b|(?-i:\p{Lu}\p{Ll}))|from\s(?!the\schair))
     """,
     _FLAGS,
 )

@@ -111,6 +111,26 @@ def motions_in(text):
             "The accounts were taken as read (proposed by Cllr Elm, seconded by | Cllr Oak and agreed).",
             "Elm/Oak carried",
         ),
+        ("Trustee Elm moved and Trustee Oak seconded to accept the tender.", "Elm/Oak"),
+        (
+            "An amendment to sell it was put by Cllr Fir and seconded by Cllr Yew. It was lost.",
+            "Fir/Yew amendment lost",
+        ),
+        ("Cllr Elm proposes that it be let, Cllr Oak seconds. All in favour.", "Elm/Oak carried"),
+        ("It was discussed. Mover: Ben Elm, Seconder: Di Oak, Result: Carried.", "Elm/Oak carried"),
+        (
+            "Mr Box, for the applicant, proposed a smaller porch. | RESOLVED to allow it. Voting: 4 for, 1 against.",
+            "-/- carried 4-1",
+        ),
+        (
+            "Cllr Elm moved it, seconded by Cllr Oak. | Carried. | Cllr Oak, as seconder, thanked members.",
+            "Elm/Oak carried",
+        ),
+        (
+            "Cllr Fir introduced the motion, which Cllr Elm then moved. Cllr Oak seconded it. Carried.",
+            "Elm/Oak carried",
+        ),
+        ("It was proposed by Cllr Elm that it be let. | RESOLVED that it be let.", "Elm/- carried"),
         ("BE approved the minutes; DO seconded.", "Elm/Oak carried"),
         ("Board Member Elm motioned to let it. Vice President Oak seconded. Approved 3-0.", "Elm/Oak carried 3-0"),
     ],

@@ -67,9 +67,10 @@ class Moved:
 
 @dataclass(slots=True)
 class Seconded:
-    """A question was seconded in a sentence of its own, which the wording may follow. It may have been moved before."""
+    """A question was seconded in a sentence of its own. If `recalled`, the words only refer to an earlier seconding."""
 
     question: Question
+    recalled: bool = False
 
 
 @dataclass(slots=True)

@@ -108,7 +108,9 @@ class Debate:
         if unseconded and not _is_same_person((question := unseconded[0]).proposer, new.seconder):
             question.seconder, question.formal, question.text = new.seconder, True, question.text or new.text
             question.sources += new.sources
-        elif not unseconded and not any(_is_same_person(one.seconder, new.seconder) for one in self._pending):
+        elif not (
+            unseconded or event.recalled or any(_is_same_person(q.seconder, new.seconder) for q in self._pending)
+        ):
             self._on_moved(Moved(new))
 
     def _on_unseconded(self, event: Unseconded) -> None:

@@ -191,7 +191,7 @@ class EventReader:
             wording = wording_below(self._until_set_out(index), index, self._starts, announced=move.follows)
         _add_wording(question, wording)
         if move.is_seconding:
-            self._events.append(Seconded(question))
+            self._events.append(Seconded(question, move.recalled))
         else:
             after_decision = self._decision_above(index) is not None
             self._add_wording_above(question, index)
