@@ -28,7 +28,7 @@ NAME_WINDOW = 80  # characters before a cue in which a name without a title is l
 MAX_CHARS_FROM_SUBJECT = 240  # to its cue: "Cllr Ash introduced the report and moved"
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
-_PRONOUNS = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
+_NO_NAMES = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
     r"Resolved|Agreed|Approved|Unanimous(?:ly)?|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED|AGREED|ACTION|THAT|S(?=:))\b"
@@ -195,7 +195,7 @@ class _Paragraph:
             return self._name_from(by.end()), True
         if cue.form == "noun":
             owner = _POSSESSIVE.match(text, 0, cue.start)
-            return owner and self._name_until(owner.start()), True
+            return self._name_until(owner.start()) if owner else None, True
         if cue.form == "participle" and (name := self._subject(cue, adjacent=True)) is not None:
             return name, True
         if cue.form == "participle" and (question := _AFTER_QUESTION.match(text, cue.end)) is not None:
@@ -244,13 +244,8 @@ class _Paragraph:
         if adjacent:
             return self._name_until(end)
         last = self._acts[-1] if self._acts and self._acts[-1].end > first else None
-        if (
-            last
-            and last.cue
-            and last.cue.seconds
-            and not cue.seconds
-            and _NO_WORDS.fullmatch(self._text, last.end, end)
-        ):
+        follows_seconder = last is not None and last.cue is not None and last.cue.seconds and not cue.seconds
+        if last is not None and follows_seconder and _NO_WORDS.fullmatch(self._text, last.end, end):
             end = len(self._text[: last.start].rstrip())  # "Cllr Ash, seconded by Cllr Elm, moved"
             if (name := self._name_until(len(self._text[:end].rstrip(" ,(")))) is not None and self._is_subject(name):
                 return name
@@ -325,7 +320,10 @@ class _Paragraph:
         return self._untitled(match, from_start=False) if match is not None else None
 
     def _untitled(self, match: regex.Match[str], *, from_start: bool) -> _Name | None:
-        """Return the name among capitalised words, without the posts and common words around it."""
+        """Return the name among capitalised words, without the posts and common words around it.
+
+        A surname may be such a word itself, after a title or an initial: "Councillor Mayor", "A. Close".
+        """
         titled = next((one for one in self._people if match.start() <= one.start < match.end()), None)
         if from_start and titled and not any(map(self._is_name_word, self._text[match.start() : titled.start].split())):
             return _Name(titled, True) if self._is_free(titled) else None  # "Deputy Mayor Cllr Ash"
@@ -333,10 +331,8 @@ class _Paragraph:
         has_title = match.start("name") > match.start()
         kept: list[regex.Match[str]] = []
         for word in words if from_start else reversed(words):
-            is_surname = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) or (
-                has_title and len(words) == 1
-            )
-            if is_surname or self._is_name_word(word.group()):  # "Councillor Mayor", "A. Close"
+            follows_initial = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) is not None
+            if follows_initial or (has_title and len(words) == 1) or self._is_name_word(word.group()):
                 kept.append(word)
             elif kept or not from_start:
                 break
@@ -357,11 +353,8 @@ class _Paragraph:
 
     def _is_name_word(self, word: str) -> bool:
         folded = fold(word).removeprefix("vice-")
-        if (
-            len(folded) == 1
-            or not (folded in NON_NAME_WORDS or folded in _PRONOUNS)
-            or (word.isupper() and len(word) == 2 and folded != "pc")
-        ):
+        may_be_initials = word.isupper() and len(word) <= 2 and folded != "pc"
+        if may_be_initials or not (folded in NON_NAME_WORDS or folded in _NO_NAMES):
             return True
         return any(folded == fold(one.name.split()[-1]) for one in self._attending if " " in one.name)
 
@@ -407,9 +400,7 @@ class _Paragraph:
         if act.start < self._sentence_end(mover.end - 1) or _NO_WORDS.fullmatch(self._text, mover.end, act.start):
             return True
         is_next = act.start < self._sentence_end(self._sentence_end(mover.end - 1))
-        return (mover.certain and not self._is_attribute(mover)) or (
-            is_next and (mover.person is None or not self._is_attribute(mover))
-        )
+        return (mover.certain or is_next) and not (mover.person and self._is_attribute(mover))
 
     def _is_attribute(self, act: Act) -> bool:
         """Return whether a cue only describes the noun before it: "the plan proposed by Cllr Ash"."""
@@ -430,13 +421,8 @@ class _Paragraph:
             if (cue.form != "synonym" or not is_weak) and (act := self._act(cue, seconder.cue)).person:
                 return Movers(act._replace(certain=False), seconder)
         name = self._name_until(len(before.rstrip(" ,("))) if mover is None and before.endswith((",", "(")) else None
-        if (
-            name
-            and name.certain
-            and self._is_subject(name)
-            and seconder.cue.form == "verb"
-            and not seconder.cue.passive
-        ):
+        is_aside = seconder.cue.form == "verb" and not seconder.cue.passive
+        if name is not None and name.certain and is_aside and self._is_subject(name):
             return Movers(Act(None, name.person, name.person.start, name.person.end), seconder)
         return pair
 

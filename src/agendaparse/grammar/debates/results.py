@@ -167,7 +167,8 @@ _VOTE_WORD = regex.compile(r"vot|favour|abst|against", regex.IGNORECASE)
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
 _OUTCOME_NEXT = regex.compile(
     r"""
-    [\s,;.:()\[\]–—-]* (?:and\s+|(?:result|outcome):\s*)? (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
+    [\s,;.:()\[\]–—-]* (?:and\s+|(?:result|outcome):\s*)?
+    (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
     (?P<outcome>not\s+carried|carried|lost|agreed|approved|accepted|adopted|defeated|rejected|withdrawn)\b
     (?!\s+(?:that|to|by)\b)""",
     _FLAGS,

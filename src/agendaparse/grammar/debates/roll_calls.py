@@ -75,6 +75,7 @@ _OUTCOME_AFTER_NAMES = regex.compile(
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
 _UNTITLED_NAMES = regex.compile(r"(?r)\b\p{Lu}[\p{L}'’.-]{0,30}(?:(?:,|,?\sand|\s&)?\s\p{Lu}[\p{L}'’.-]{0,30}){0,40}$")
+_WORD_LAST = regex.compile(r"(?r)\s\p{Ll}+$")  # the subject of the verb: "Ash and Elm were away, four voted for"
 _WITH_BEFORE = regex.compile(r"(?r)\b(?:carried|lost|agreed|approved|passed|defeated),?\swith\s$", regex.IGNORECASE)
 _IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")
 _DIVISION_COLUMN = regex.compile(
@@ -282,7 +283,7 @@ def _names_first_in_sentence(sentence: str) -> RollText | None:
         untitled = _UNTITLED_NAMES.match(sentence, end, word.start()) if title is None else None
         first = title or untitled
         names = sentence[title.end() if title else untitled.start() if untitled else 0 : word.start()]
-        if first is None or not is_name_list(names):
+        if first is None or not is_name_list(names) or _WORD_LAST.match(names):
             if word["verb"] is None:
                 continue
             return None
