@@ -68,6 +68,13 @@ def table(*rows):
         ("Bills to pay\nOak Ltd £50.00\nOak Ltd, returns £20.00 CR\n£30.00", [50, -20]),
         ("Bills to pay: Oak Ltd £12.50; Elm Ltd £30; Clerk £4. 50 - it was so agreed.", [12.5, 30, 4.5]),
         ("Bills to pay - Oak 10.00 2.00 12.00 Elm 5.00 0.00 5.00 Total 15.00 2.00 17.00", [12, 5]),
+        ("Cheques: £1.00 Oak Ltd £2.00 Elm Ltd £3.00 total", [1, 2]),
+        ("Bills to pay\nOak Ltd net £10.00 VAT £2.00 total £12.00", [12]),
+        (
+            "Bills to pay\na) Oak Ltd £1.00\nb) Insurance which is due in June £2.00\nc) The hall was hired for £3.00\nd) Elm Ltd £4.00",
+            [1, 2, 4],
+        ),
+        ("Payments totalling £3.00 were agreed.\nOak Ltd £1.00\nElm Ltd £2.00", [1, 2]),
         ("Bills to pay\n2.1 Oak Ltd £12.50\n2.2 Elm Ltd £30.00", [12.5, 30]),
         ("Oak Ltd £12.50\nElm Ltd £30.00\nThe above payments were agreed.", [12.5, 30]),
         (
@@ -90,6 +97,9 @@ def table(*rows):
         ("Payments\nOak Ltd £12.50\nThe balance is now £900.00.\nThe bank opens at 9.30 am", [12.5]),
         ("Payments\nOak Ltd £12.50\n**Hall hire charges**\nEvenings £20.00", [12.5]),
         ("The payment was queried. Three quotes were obtained:\nOak Ltd £12.50\nElm Ltd £30.00", []),
+        ("The county had paid its grant into the account last month.\nProject fund £600.00\nHall fund £50.00", []),
+        ("Payments\nApproved the scheme in paragraph 2.14", []),
+        ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nMarlbeck Bank £900.00", [1, 2]),
         ("Fees\nBurial £200.00\nPlot £30.00", []),
     ],
 )
@@ -109,6 +119,7 @@ def test_payments_are_found_whatever_separates_the_columns(text, paid):
             "Payments\nOak Ltd £12.50\nElm Ltd £30.00\nIt was agreed that payments of £52.50 be made.",
             ["payments-unclaimed"],
         ),
+        ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nAsh Ltd £2.00", ["payments-unclaimed"]),
         ("Payments\nIt was agreed that £30.00 be paid to Elm Ltd.", ["payments-unclaimed"]),
         ("Payments\nOak Ltd £12.50\nAfter this payment the account will stand at £900.00.", []),
         ("Payments\nOak Ltd £12.50\nReceipts\nPrecept £9,000.00\nTotal £9,500.00", []),
@@ -152,3 +163,8 @@ def test_an_item_with_an_amount_in_its_title_may_follow_a_list():
 
 def test_markdown_prints_a_list_once():
     assert parsed("Payments\nOak Ltd £12.50\nElm Ltd £30.00").minutes[0].to_markdown().count("12.50") == 1
+
+
+def test_details_that_wrap_above_their_amount_stay_in_the_row():
+    pack = printed("Cheques signed:", "Oak Ltd, gate by the pond,", "Cheque 101|12.50", "Elm Ltd|30.00")
+    assert pack.minutes[0].items[1].tables[0].rows[0] == ("Oak Ltd, gate by the pond, Cheque 101", "12.50")

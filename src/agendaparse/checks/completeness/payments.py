@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
@@ -17,7 +18,9 @@ from agendaparse.grammar.tables.payments import (
     is_receipt_label,
     is_sentence,
     is_sum_of_last,
+    may_mention_payments,
     money_in,
+    pounds_of,
     read_entries,
     sentence_on_money,
     split_heading,
@@ -26,6 +29,7 @@ from agendaparse.grammar.tables.payments import (
 from agendaparse.models import Diagnostic, Minutes, SectionBlock, Table
 
 MAX_HEADING_WORDS = 10
+MAX_BLOCKS_TO_AMOUNT = 10  # from a heading; each cell of a header may be a block
 MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer applies
 
 _PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
@@ -73,15 +77,17 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
 
 def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
     """Yield each sentence, line or row with an amount that follows a heading about payments."""
-    if not any(block.table is not None or has_money(block.text) for block in blocks):
-        return
+    priced = [block.table is not None or has_money(block.text) for block in blocks]
     remaining = 0  # words without an amount that the heading still covers
-    for block in blocks:
+    for index, block in enumerate(blocks):
+        may_be_heading = block.table is not None or may_mention_payments(block.text)
+        if remaining <= 0 and not (may_be_heading and any(priced[index : index + MAX_BLOCKS_TO_AMOUNT])):
+            continue
         is_numbered = any(map(str.isalnum, block.label or ""))
         if block.text in titles or (is_numbered and not read_entries(block.text)):
             remaining = 0
         for text, is_row in _texts(block):
-            subject = subject_of(text)
+            subject = subject_of(text) if remaining > 0 or not is_row else None
             if subject and not is_row and (introduces_list(sentence_on_money(text)) or _is_heading(text)):
                 remaining = MAX_WORDS_WITHOUT_AMOUNT if subject == "payments" else 0
             elif not has_money(text):
@@ -116,16 +122,17 @@ def _is_about_paying(sentence: str) -> bool:
 def _check_unclaimed(
     listed: Sequence[tuple[SectionBlock, str]], tables: Sequence[tuple[Table, str | None]]
 ) -> Iterator[Diagnostic]:
-    """Report the texts none of whose amounts is a payment, a total or the sum of a list."""
-    claimed: set[float] = set()
+    """Report the texts whose amounts are not payments, totals or the sum of a list."""
     paid: list[float] = []
-    ends: list[int] = []  # of each table, in `paid`
+    totals: set[float] = set()
     for table, title in tables:
-        for row in read_money(table.columns, table.rows, (table.title, table.notes), (title,)):
-            claimed.update(abs(cell.amount.number) for cell in row if cell.amount and (cell.payment or cell.total))
-            paid += [cell.amount.number for cell in row if cell.amount and cell.payment]
-        ends.append(len(paid))
-    missed = [(block, text) for block, text in listed if not _is_claimed(text, claimed, paid, ends)]
+        money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
+        cells = [(cell, cell.amount.number) for row in money for cell in row if cell.amount]
+        own = [number for cell, number in cells if cell.payment]
+        paid += own
+        totals.update(round(abs(one), 2) for one in (sum(own), sum(paid), *(n for cell, n in cells if cell.total)))
+    unused = Counter(map(abs, paid))
+    missed = [(block, text) for block, text in listed if not _is_claimed(text, unused, totals)]
     if missed:
         block, text = missed[0]
         more = f" and {len(missed) - 1} more" if len(missed) > 1 else ""
@@ -133,13 +140,16 @@ def _check_unclaimed(
         yield Diagnostic(code="payments-unclaimed", message=message, where=block.where, counts={"lines": len(missed)})
 
 
-def _is_claimed(text: str, claimed: set[float], paid: Sequence[float], ends: Sequence[int]) -> bool:
-    """Whether each entry of a line, or a sentence as a whole, has an amount that is accounted for."""
-    entries = [" ".join((*one.before, *one.amounts, *one.after)) for one in read_entries(text)]
-    for part in entries if len(entries) > 1 else [text]:
-        amounts = [abs(one) for one in money_in(part) if one]
-        if not amounts or not claimed.isdisjoint(amounts) or is_receipt_label(part):
-            continue
-        if not any(is_sum_of_last(max(amounts), paid[:end]) for end in ends):
-            return False
-    return True
+def _is_claimed(text: str, unused: Counter[float], totals: set[float]) -> bool:
+    """Whether a text is accounted for. Each row uses up a payment, but a sentence may repeat one."""
+    entries = read_entries(text)
+    if not entries:
+        return is_receipt_label(text) or any(abs(one) in unused or abs(one) in totals for one in money_in(text))
+    is_claimed = True
+    for entry in entries:
+        amounts = [abs(one) for one in map(pounds_of, (entry.amounts[entry.paid], *entry.amounts))]
+        if (found := next((one for one in amounts if unused[one]), None)) is not None:
+            unused[found] -= 1
+        elif any(amounts) and totals.isdisjoint(amounts) and not is_receipt_label(" ".join(entry.before + entry.after)):
+            is_claimed = False
+    return is_claimed

@@ -3,40 +3,47 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from itertools import accumulate, pairwise
 from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import contains_any
 
 Subject = Literal["payments", "receipts", "balances", "other"]
 """What the amounts under a heading are. "other" is for budgets, quotations, and receipts mixed with payments."""
 
 PENNY = 0.005  # pounds by which a total may differ from the sum of its rows
 MAX_ROW_WORDS = 30  # running text has more
+MAX_AMOUNT_CHARS = 20
 MAX_ROW_AMOUNTS = 6
 MAX_LIST_ROWS = 500  # rows that one total can cover
 
+_PAYING_STEMS = ("pay", "paid", "cheque", "chq", "invoice", "bill", "debit", "disburs", "outgoing", "spend", "expenditure",
+                 "accounts", "talu", "taliad", "creditor", "voucher")  # fmt: skip
 _SUBJECT = regex.compile(
     r"""(?ix) \b(?:
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
     | (?P<receipts> (?: payments? | cheques? | paid | money | monies ) \s+ (?: (?: was | were | ha[sv]e?\s+been ) \s+ )?
                     (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
-                  | receipts | income | derbyniadau )
+                  | receipts | income | deposits | ^credits (?= \W*$ ) | derbyniadau )
     | (?P<other> budgets? | quotes | quotations | tenders | estimates | unpresented | uncleared
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
     | (?P<balances> balances? | reconciliations? | reserves )
     | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
-                  | outgoings | (?: schedule | list | following ) \s+ (?: of\s+ )? (?: expenditure | accounts )
-                  | (?: spend\w* | expenditure ) \s+ (?: over | since | approved | authorised )
+                  | (?: schedule | list | following ) \s+ (?: of\s+ )? (?: expenditure | accounts | cheque | invoice )
+                  | (?: spend\w* | expenditure ) \s+ (?: over | since | approved | authorised | to \s+ be )
+                  | expenditure \s+ (?: for | in | during ) \s+ (?: the \s+ )? (?: month | period )
                   | (?: approve | authorise ) \s+ expenditure | accounts \s+ for \s+ (?: approval | authorisation )
-                  | invoice \s+ received | ^expenditure (?= \W*$ ) | taliadau | talu )
+                  | outgoings | invoice \s+ received | ^expenditure (?= \W*$ ) | taliadau | talu )
     | (?P<received> received )
     )(?!\w)"""
 )
 _POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below)\b")
 _POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills)\b")
+_ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bills)|(?:for|in)\s+payment|to\s+pay)\b")
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
 _RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^receipts?\s*(?:[:–-]|$)")
@@ -44,7 +51,8 @@ _TOTAL = regex.compile(
     r"""(?ix)
       ^(?: (?: grand | sub | net | gross | monthly | running ) [\s-]* )? (?: totals? | cyfanswm )
         (?: \W*$ | \W+ (?: payments? | paid | expenditure | spend | spent | receipts | income | cash | for | of | to
-                         | this | all | cheques | amount | value | costs? | due | payable | net | gross | \d+ )\b )
+                         | this | all | cheques | amount | value | costs? | due | payable | net | gross | \d+
+                         | inc\w* | outgoings | invoices | bills )\b )
     | \b (?: sub[\s-]? )? totals? \W*$                                          # "Staff costs total"
     """
 )
@@ -75,10 +83,14 @@ _WITHIN_ROW = regex.compile(  # between the amounts of one payment: "£50.00 plu
     r"(?i)(?:[^\p{L};]|\b(?:vat|nett?|gross|total|plus|less|inc|incl|includ\w+|of|which|nil|n/a|x|each)\b)*+"
 )
 _ADDED = regex.compile(r"(?i)\+|\bplus\b")
-_END_OF_ROW = regex.compile(r"[^;]*;|\s*(?:\([^()]*\))?[,.]?")  # after its amount, in a list that is run in
+_END_OF_ROW = regex.compile(
+    r"[^;]*;|[^()]*\p{Ll}{5}\.(?= )|\s*(?:\([^()]*\))?[,.]?"
+)  # after its amount, in a list that is run in
 _VERB = regex.compile(
-    r"""\b(?: was | were | is | are | has | have | had | will | would | should | could | stands? | stood | totall\w+
-            | it | [Pp]roposed | reported | asked | suggested | amount(?:s|ed|ing)\ to | sum\ of )\b
+    r"""\b (?<! \bwhich\  | \bwho\  )
+        (?: was | were | is | are | has | have | had | will | would | should | could | stands? | stood | totall\w+
+            | it | [Pp]roposed | reported | asked | suggested | amount(?:s|ed|ing)\ to | sum\ of
+            | [Mm]ae | bod | wedi | r?oedd )\b
       | \b(?: for | of | paying ) \ £ \ ? [\d,.]{1,15} \ \p{Ll}           # "a cheque for £50 to the bank"
     """,
     regex.VERBOSE,
@@ -115,6 +127,12 @@ class Entry(NamedTuple):
         return pounds_of(self.amounts[self.paid]) if self.amounts else 0.0
 
 
+def may_mention_payments(text: str) -> bool:
+    """A quick test, which every heading and column header of a list of payments passes."""
+    return contains_any(text.lower(), _PAYING_STEMS)
+
+
+@lru_cache(maxsize=256)  # the reader and the checks ask about the same headings
 def subject_of(text: str | None) -> Subject | None:
     """What a heading or a paragraph says that the amounts under it are; None if it does not say."""
     sentence = sentence_on_money(text or "")
@@ -125,10 +143,11 @@ def subject_of(text: str | None) -> Subject | None:
     return cast("Subject", next((one for one in found if one != "received"), "receipts" if found else None))
 
 
+@lru_cache(maxsize=256)
 def sentence_on_money(text: str) -> str:
     """The last sentence of a text that mentions a kind of money; empty if none does."""
-    found = [one for _, one in sentences(text) if _subjects(one)] if _SUBJECT.search(text) else []
-    return found[-1] if found else ""
+    starts = [match.start() for match in _SUBJECT.finditer(text) if match.lastgroup != "ignored"]
+    return [one for start, one in sentences(text) if start <= starts[-1]][-1] if starts else ""
 
 
 def _subjects(text: str) -> list[str | None]:
@@ -138,6 +157,12 @@ def _subjects(text: str) -> list[str | None]:
 def introduces_list(text: str) -> bool:
     """Whether a text refers to what is printed below it."""
     return text.rstrip(" -–").endswith((":", ";")) or _POINTS_DOWN.search(text) is not None
+
+
+def may_introduce_payments(sentence: str) -> bool:
+    """Whether a sentence that does not refer to a list may still lead into one: "The cheques were signed"."""
+    match = _ANNOUNCES.search(sentence)
+    return match is not None and (match["several"] is not None or not has_money(sentence))
 
 
 def reference_to_list_above(text: str) -> str:
@@ -173,7 +198,12 @@ def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
 
 def has_money(text: str) -> bool:
     """Whether a text has an amount with a pound sign or with pence."""
-    return _POUND_OR_PENCE.search(text) is not None and _MONEY.search(text) is not None
+    return _first_amount(text) is not None
+
+
+def _first_amount(text: str) -> regex.Match[str] | None:
+    hint = _POUND_OR_PENCE.search(text)  # much faster than the full pattern, which then starts near it
+    return _MONEY.search(text, max(hint.start() - MAX_AMOUNT_CHARS, 0)) if hint else None
 
 
 def money_in(text: str) -> list[float]:
@@ -181,6 +211,7 @@ def money_in(text: str) -> list[float]:
     return [pounds_of(match[0]) for match in _MONEY.finditer(text)]
 
 
+@lru_cache(maxsize=256)
 def pounds_of(text: str) -> float:
     """The value of a printed amount."""
     amount = read_amount(text)
@@ -192,18 +223,19 @@ def split_heading(line: str, *, in_list: bool) -> tuple[str, str]:
 
     Within a list only a colon ends a heading, because dashes and tabs separate the cells of its rows.
     """
-    first = _MONEY.search(line)
+    first = _first_amount(line)
     if first is None:
         return "", line
     for pattern in (_HEADING_END,) if in_list else (_HEADING_END, _BREAK):
         if end := pattern.search(line, 0, first.start()):
             heading, rest = line[: end.start()], line[end.end() :].strip()
             if subject_of(heading) and _WORD.search(rest) and not is_total_label(heading):
-                return f"{heading}:", rest
+                return line[: end.end()].strip(), rest
     return "", line
 
 
-def read_entries(line: str) -> list[Entry]:
+@lru_cache(maxsize=256)
+def read_entries(line: str) -> Sequence[Entry]:
     """Read a line, with tabs between any cells, as one or more entries; none if it is prose or has no amount.
 
     Amounts in brackets, and in the text of a line that has a cell of its own for the amount, only describe the entry.
@@ -273,7 +305,7 @@ def _is_smaller(first: regex.Match[str], second: regex.Match[str]) -> bool:
 def _without_parts(line: str, groups: list[_Group]) -> list[_Group]:
     """Keep only the sum, if a line gives one payment and its parts: "Clerk £320.00, salary £300.00, travel £20.00"."""
     amounts = [one for group in groups for one in group]
-    if len(groups) < 2 or len(amounts) < 3 or ";" in line:
+    if len(groups) < 2 or not 2 < len(amounts) <= MAX_ROW_AMOUNTS or ";" in line or "total" in line.casefold():
         return groups
     values = [pounds_of(one[0]) for one in amounts]
     at = next((at for at in (0, -1) if abs(sum(values) - 2 * values[at]) < PENNY), None)
@@ -290,9 +322,7 @@ def _row_end(line: str, start: int, end: int) -> int:
 
 
 def _entry(line: str, group: _Group, start: int, end: int) -> Entry:
-    """The entry in part of a line. If words come between its amounts, only the one that was paid is set apart."""
-    if any(_WORD.search(line, one.end(), other.start()) for one, other in pairwise(group)):
-        group = [max(reversed(group), key=lambda one: abs(pounds_of(one[0])))]
+    """The entry in part of a line, without any words between its amounts, such as "plus VAT"."""
     before, after = line[start : group[0].start()], line[group[-1].end() : end]
     if before.endswith("(") and after.startswith(")"):
         if before.endswith("\t("):  # a credit, as in accounts

@@ -29,6 +29,8 @@ from agendaparse.grammar.tables.payments import (
     is_sentence,
     is_sum_of_last,
     is_total_label,
+    may_introduce_payments,
+    may_mention_payments,
     read_entries,
     reference_to_list_above,
     sentence_on_money,
@@ -70,7 +72,7 @@ class _Line(NamedTuple):
 def is_table_of_amounts(table: Table) -> bool:
     """Whether a table without borders holds data, and does not only position text: most rows have a cell of money."""
     rows = [texts for row in table.rows if (texts := [cell.text for cell in row if cell.text])]
-    priced = sum(len(row) > 1 and any(has_money(text) and read_amount(text) for text in row[1:]) for row in rows)
+    priced = sum(len(row) > 1 and any(map(_is_amount, row[1:])) for row in rows)
     return 2 * priced >= len(rows) > 1 and all(len(cell.text) <= MAX_CELL_CHARS for cell in table.cells)
 
 
@@ -79,7 +81,7 @@ def mark_payment_lines(blocks: Sequence[Block]) -> None:
     priced = [index for index, block in enumerate(blocks) if block.table is None and has_money(block.full_text)]
     for run in group_consecutive(priced, lambda run, index: index - run[-1] <= MAX_BLOCKS_BETWEEN_ROWS):
         near = blocks[max(run[0] - MAX_BLOCKS_BETWEEN_ROWS, 0) : run[-1] + MAX_BLOCKS_IN_ROW]
-        if any(subject_of(block.text) == "payments" for block in near if block.table is None):
+        if any(may_mention_payments(one.text) and subject_of(one.text) == "payments" for one in near):
             for block in _blocks_in_lists(_lines([block for block in near if block.table is None])):
                 if block.role is None:
                     block.set_role(Role(RoleName.PARAGRAPH, "is in a list of payments"))
@@ -88,31 +90,32 @@ def mark_payment_lines(blocks: Sequence[Block]) -> None:
 def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
     """Yield the blocks of the rows and column headers that follow a heading about payments."""
     heading: _Line | None = None
-    first: Block | None = None
+    rows: list[_Line] = []
     gap = 0
     for line in lines:
-        block = line.blocks[0]
-        if _is_header(line.text):
-            heading, first, gap = line, None, 0
-            yield from line.blocks
-        elif heading is not None and read_entries(line.text):
-            # A line that is numbered unlike the first row may be the next item, and so may a numbered first row.
-            is_like = block.number is None or (first is not None and _list_style(block) == _list_style(first))
-            if len(line.blocks) > 1 or is_like or (_list_style(block) != _list_style(heading.blocks[0]) and not first):
-                yield from (one for one in line.blocks if one is not heading.blocks[0])
-                first, gap = first or block, 0
-            else:
+        if heading is not None and read_entries(line.text):
+            block = line.blocks[0]
+            is_row = block.number is None or len(line.blocks) > 1
+            # A numbered line may be the next item, unless the line before is a row that is numbered like it.
+            like = [one for one in rows[-1:] if _list_style(one.blocks[0]) == _list_style(block)]
+            for row in [line] if is_row else [*like, line] if like else []:
+                yield from (one for one in row.blocks if one is not heading.blocks[0])
+            rows, gap = [line], 0
+        elif _is_header(line.text) or subject_of(line.text) == "payments":
+            heading, rows, gap = line, [], 0
+            yield from line.blocks if _is_header(line.text) else ()
+        else:
+            rows, gap = [], gap + (" " in line.text)  # a single word may be a note in the margin
+            if gap > MAX_LINES_BETWEEN_ROWS or line.text.count(" ") >= MAX_HEADING_WORDS:
                 heading = None
-        elif subject_of(line.text) == "payments":
-            heading, first, gap = line, None, 0
-        elif (gap := gap + (line.text.count(" ") > 0)) > MAX_LINES_BETWEEN_ROWS or line.text.count(
-            " "
-        ) >= MAX_HEADING_WORDS:
-            heading = None
 
 
 def _list_style(block: Block) -> object:
     return block.number and block.number.shape, block.emphasis
+
+
+def _is_short(text: str) -> bool:
+    return text.count(" ") < MAX_HEADING_WORDS and not is_sentence(text)
 
 
 def _is_header(text: str) -> bool:
@@ -127,7 +130,9 @@ def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Bloc
         heading: The blocks of its heading.
         body: The blocks under the heading.
     """
-    if not has_money(title or "") and not any(has_money(block.full_text) for block in body):
+    texts = [title or "", *(block.full_text for block in body)]
+    has_table = any(block.table is not None for block in body)
+    if not (any(map(has_money, texts)) and (has_table or any(map(may_mention_payments, texts)))):
         return [table for block in body if (table := _printed_table(block))]
     if body and heading and len(heading[0].lines) > 1 and not body[0].lines and body[0].sources == heading[0].sources:
         body = [heading[0], *body[1:]]  # text that runs on after the title has the lines of the heading
@@ -160,12 +165,17 @@ def _printed_table(block: Block) -> MinuteTable | None:
 
 def _lines(blocks: Sequence[Block]) -> Iterator[_Line]:
     """The lines of some blocks as a reader sees them: blocks that are side by side share their lines."""
-    for placed, group in groupby(blocks, lambda block: bool(block.lines)):
+    for placed, group in groupby(blocks, lambda block: bool(block.lines) and not _is_prose(block)):
         if placed:
             yield from _lines_of_cells(_cells_of(list(group)))
         else:
             for row in group_consecutive(list(group), lambda _, block: block.position.follows_in_row):
                 yield _line("\t".join(block.full_text for block in row), row, is_first=True)
+
+
+def _is_prose(block: Block) -> bool:
+    """Whether a block is a long paragraph without amounts, whose lines do not matter."""
+    return len(block.text) > MAX_CELL_CHARS and not has_money(block.text)
 
 
 def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
@@ -175,7 +185,7 @@ def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
     ]
     amounts: dict[int, list[Box]] = defaultdict(list)
     for one, _ in printed:
-        if one.lines and has_money(one.full_text) and read_amount(one.full_text):
+        if one.lines and _is_amount(one.full_text):
             amounts[one.lines[0].page].append(one.lines[0].box)
     for one, block in printed:
         beside: list[Box] = []
@@ -212,19 +222,25 @@ def _line(text: str, blocks: Sequence[Block], *, is_first: bool) -> _Line:
 def _wraps(above: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
     """Whether a printed line continues the one above it."""
     before, after = above[-1].text, below[0].text
-    if above[-1].block is not below[0].block or (len(below) > 1 and any(read_amount(one.text) for one in below)):
-        return False
-    if len(below) > 1 and not is_sentence(before):
+    same_block = above[-1].block is below[0].block
+    if any(_is_amount(one.text) for one in below[1:]):  # the details of a row may start above its amount
+        is_cut = has_open_bracket(before) or before.endswith(",")
+        return is_cut and not any(has_money(one.text) for one in above) and not introduces_list(before)
+    if not same_block or (len(below) > 1 and not is_sentence(before)):
         return False
     if has_open_bracket(before) or (after[0] == "(" and not split_label(after)[0]):
         return True
     entries = read_entries(before) if has_money(after) else []
-    if len(entries) > 1:  # a list that is run in
+    is_full = before.count(" ") >= MIN_FULL_LINE_WORDS and not ends_clause(before)
+    if len(entries) > 1 or (entries and is_full and "), " in "".join(entries[0].after)):  # a list that is run in
         return True
     if has_money(after) and (introduces_list(before) or (entries and not entries[0].after)):
         return False
-    is_full = before.count(" ") >= MIN_FULL_LINE_WORDS and not ends_clause(before) and not entries
-    return is_full or after[0].islower() or ends_mid_phrase(before)
+    return (is_full and not entries) or after[0].islower() or ends_mid_phrase(before)
+
+
+def _is_amount(text: str) -> bool:
+    return has_money(text) and read_amount(text) is not None
 
 
 @dataclass(slots=True)
@@ -234,6 +250,7 @@ class _List:
     Attributes:
         title: Its heading.
         header: The cells of the line above its first row.
+        is_announced: Whether the heading certainly introduces it, so that one row is enough.
         table: The part that layout found as a table, or None.
         rows: Its lines, and the rows of `table`.
         blocks: The blocks that it was read from.
@@ -241,6 +258,7 @@ class _List:
 
     title: str | None
     header: Sequence[str] = ()
+    is_announced: bool = False
     table: TableText | None = None
     rows: list[Entry | tuple[str, ...]] = field(default_factory=list)
     blocks: list[Block] = field(default_factory=list)
@@ -254,9 +272,11 @@ class _Reader:
         self._subject: Subject | None = None  # of the amounts that come next
         self._heading = ""  # the words that gave the subject
         self._in_title = False  # whether they are the title, which holds for the whole minute
+        self._is_announced = False  # whether they are a heading or a lead-in, and not a remark
         self._has_rows = False  # whether a list has been read under them
         self._gap: list[_Line] = []  # the lines since the heading or the last row
         self._list: _List | None = None
+        self._row_style: object = None  # of the number of the last row
         self._paid: list[float] = []
 
     def read_title(self, title: str, blocks: Sequence[Block]) -> None:
@@ -276,19 +296,28 @@ class _Reader:
         if heading:
             self._set_subject(heading)
         entries = read_entries(text) if self._subject == "payments" else []
-        if entries and not (subject_of(text) and text.endswith(":")):
+        if entries and self._follows_total(entries[0]):
+            self._set_subject("")
+        elif entries and not (subject_of(text) and text.endswith(":")):
             rows = list(takewhile(lambda one: not any(map(is_balance_label, one.before)), entries))
             if rows:
                 self._add(rows, line.blocks)
+                self._row_style = _list_style(line.blocks[0]) if line.blocks else None
             if len(rows) < len(entries) and self._has_rows:
                 self._set_subject("Balances")
         elif not heading:
             self._read_text(line)
 
+    def _follows_total(self, entry: Entry) -> bool:
+        """Whether an entry that is no total comes straight after the total of the list, and so is not part of it."""
+        last = self._list.rows[-1] if self._list and self._list.rows and not self._gap else ()
+        labels = last.before if isinstance(last, Entry) else last
+        return _is_payment(entry) and any(is_total_label(one) and "sub" not in one.casefold() for one in labels)
+
     def _read_text(self, line: _Line) -> None:
         """Read a line that is not a row: it may start a list, interrupt it or end it."""
         text = line.text
-        is_short = text.count(" ") < MAX_HEADING_WORDS and not is_sentence(text)
+        is_short = _is_short(text)
         sentence = sentence_on_money(text)
         if _is_header(text):
             if self._subject in (None, "balances"):
@@ -303,7 +332,9 @@ class _Reader:
             if not is_short or line.starts_section or len(self._gap) > MAX_LINES_BETWEEN_ROWS:
                 self._close()
             starts_other_list = introduces_list(text) and not is_short and self._has_rows
-            leaves_heading = line.starts_section if self._has_rows else len(self._gap) > MAX_LINES_BEFORE_LIST
+            is_like_row = line.starts_section and has_money(text) and _list_style(line.blocks[0]) == self._row_style
+            is_far = len(self._gap) > MAX_LINES_BEFORE_LIST
+            leaves_heading = line.starts_section and not is_like_row if self._has_rows else is_far
             if starts_other_list or (leaves_heading and not self._in_title):
                 self._set_subject("")
 
@@ -315,7 +346,9 @@ class _Reader:
             return is_short or not (has_money(sentence) or self._in_title)
         if self._subject == "payments":
             return is_short and line.starts_section
-        return not has_money(sentence) and (is_short or line.text.endswith(sentence))
+        return (is_short and not has_money(sentence)) or (
+            line.text.endswith(sentence) and may_introduce_payments(sentence)
+        )
 
     def _set_subject(self, heading: str) -> None:
         self._close()
@@ -323,6 +356,7 @@ class _Reader:
             subject_of(heading),
             sentence_on_money(heading).rstrip(" :;-–").replace("\t", " "),
         )
+        self._is_announced = introduces_list(heading) or _is_short(self._heading)
         self._in_title &= self._subject == "payments"
         self._has_rows, self._gap = False, []
 
@@ -335,7 +369,8 @@ class _Reader:
             first = first._replace(before=(" ".join(" ".join(line.text for line in payee).split()),) if payee else ())
             blocks, gap = [*(block for line in payee for block in line.blocks), *blocks], []
         if self._list is None:
-            self._list = _List(self._heading or None, gap[-1].text.split("\t") if gap else ())
+            is_announced = self._in_title or self._has_rows or self._is_announced
+            self._list = _List(self._heading or None, gap[-1].text.split("\t") if gap else (), is_announced)
         else:
             self._list.rows += [Entry(tuple(line.text.split("\t"))) for line in gap]
         self._list.rows += [first, *others]
@@ -393,7 +428,7 @@ def _needs_reading_by_line(table: Table, text: TableText) -> bool:
     """Whether the rows of a table are not its payments: a cell has several amounts, or no cell has only an amount."""
     for cell in table.cells:
         lines = [one for block in cell.blocks for one in [line.text for line in block.lines] or [block.text]]
-        if sum(has_money(line) and read_amount(line) is not None for line in lines) > 1:
+        if sum(map(_is_amount, lines)) > 1:
             return True
     has_amounts = any(read_amount(cell) and (has_money(cell) or text.columns) for row in text.rows for cell in row)
     return not has_amounts and 2 * sum(any(map(has_money, row)) for row in text.rows) >= len(text.rows)
@@ -408,7 +443,7 @@ def _laid_out(found: _List) -> TableText | None:
     """Set lines in columns: the words before the amounts, the amounts aligned on the one paid, and the words after."""
     entries = [row for row in found.rows if isinstance(row, Entry)]
     payments = [entry for entry in entries if _is_payment(entry)]
-    if not payments:
+    if len(payments) < (1 if found.is_announced and any("£" in "".join(one.amounts) for one in entries) else 2):
         return None
     before = min((len(one.before) for one in payments if one.before), default=int(any(one.before for one in entries)))
     after = min((len(one.after) for one in payments if one.after), default=int(any(one.after for one in entries)))
@@ -442,7 +477,7 @@ def _fitted(found: _List, table: TableText) -> TableText:
         if isinstance(row, Entry):
             rows.append(_fitted_row(row, len(columns), paid, of_words))
             continue
-        strayed = any(has_money(row[column]) and read_amount(row[column]) for column in of_words)
+        strayed = any(_is_amount(row[column]) for column in of_words)
         is_misread = not read_amount(row[paid]) and (strayed or has_money(row[paid]))
         entries = read_entries("\t".join(filter(None, row))) if is_misread else []
         rows += [_fitted_row(entry, len(columns), paid, of_words) for entry in entries] or [row]
