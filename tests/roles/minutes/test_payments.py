@@ -33,7 +33,7 @@ def printed(*lines):
         "Present: Cllrs Ash and Birch",
         "",
     ]
-    for row, line in enumerate([*start, "*1. Apologies", "There were none.", "", "*2. Finance", *lines, "", "*3. Footpaths", "The stile was mended."]):  # fmt: skip
+    for row, line in enumerate([*start, "*1. Apologies", "There were none.", "", "*2. Finance", *lines, "", "*4. Footpaths", "The stile was mended."]):  # fmt: skip
         shown = " -3000 ".join(f"({part})" for part in line.removeprefix("*").split("|"))
         content += f"BT /{'B' if line[:1] == '*' else 'F1'} 10 Tf 72 {700 - 12 * row} Td [{shown}] TJ ET "
     return agendaparse.parse(pdf_of(content), ocr=False)
@@ -100,6 +100,7 @@ def table(*rows):
         ("The county had paid its grant into the account last month.\nProject fund £600.00\nHall fund £50.00", []),
         ("Payments\nApproved the scheme in paragraph 2.14", []),
         ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nMarlbeck Bank £900.00", [1, 2]),
+        ("Payments\nOak Ltd £1.00\nReceipts in May £2.00\nInterest £3.00", [1]),
         ("Fees\nBurial £200.00\nPlot £30.00", []),
     ],
 )
@@ -168,3 +169,9 @@ def test_markdown_prints_a_list_once():
 def test_details_that_wrap_above_their_amount_stay_in_the_row():
     pack = printed("Cheques signed:", "Oak Ltd, gate by the pond,", "Cheque 101|12.50", "Elm Ltd|30.00")
     assert pack.minutes[0].items[1].tables[0].rows[0] == ("Oak Ltd, gate by the pond, Cheque 101", "12.50")
+
+
+def test_a_heading_with_a_tab_after_its_number_is_not_a_column_header():
+    pack = printed("Nothing to report.", "", "*3|Invoices", "Oak Ltd 12.50", "Elm Ltd 30.00")
+    assert "Invoices" in [item.title for item in pack.minutes[0].items]
+    assert payments(pack) == [12.5, 30]

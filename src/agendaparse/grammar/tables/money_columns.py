@@ -134,6 +134,12 @@ def names_payees(headers: Sequence[str]) -> bool:
     return any(map(_PAYEE_HEADER.search, headers))
 
 
+def are_payment_headers(cells: Sequence[str]) -> bool:
+    """Whether the cells of a line are the headers of a list of payments: one for the payee, another for the amount."""
+    amounts = [one for one in cells if _MONEY_HEADER.match(one) or _TOTAL_HEADER.fullmatch(one) or unit_of(one)]
+    return bool(amounts) and names_payees([one for one in cells if one not in amounts])
+
+
 def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Sequence[str | None]) -> Subject | None:
     """What a table lists, according to its headers and the nearest text that says so."""
     if any(header.casefold().rstrip("s £()") == "payment" for header in headers):

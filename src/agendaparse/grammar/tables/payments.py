@@ -21,8 +21,10 @@ MAX_AMOUNT_CHARS = 20
 MAX_ROW_AMOUNTS = 6
 MAX_LIST_ROWS = 500  # rows that one total can cover
 
-_PAYING_STEMS = ("pay", "paid", "cheque", "chq", "invoice", "bill", "debit", "disburs", "outgoing", "spend", "expenditure",
-                 "accounts", "talu", "taliad", "creditor", "voucher")  # fmt: skip
+_PAYING_STEMS = (
+    "pay", "paid", "cheque", "chq", "invoice", "bill", "debit", "disburs", "outgoing", "spend", "expenditure",
+    "accounts", "talu", "taliad", "creditor", "voucher",
+)  # fmt: skip
 _SUBJECT = regex.compile(
     r"""(?ix) \b(?:
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
@@ -58,7 +60,7 @@ _TOTAL = regex.compile(
 )
 _BALANCE = regex.compile(
     r"""(?ix)
-      ^balances? (?: \W*$ | \W+ (?: at | as | on | in | per | after | [bc] \W? f (?:wd)? | \d+ )\b )  # not "of"
+      ^balances? (?: \W*$ | \W+ (?: at | as | on | in | per | after | [bc] \W? f (?:wd)? | \d+ )\b )
     | \b(?: opening | closing | bank | cash | account | cashbook | current ) \s+ balances?\b
     | \b(?: brought | carried ) \s+ (?: forward | fwd | down )\b | ^[bc]/f(?:wd)?\b
     | \b(?: current | deposit | savings | reserve | business | community | premium | treasurer\W?s? ) \s+
@@ -72,7 +74,8 @@ _MONEY = regex.compile(
     rf"""(?x)
     (?: (?<= ^ | \t ) [-−] )?
     (?: £ \ ? -? {_POUNDS} (?: \ ?\.\ ?\d\d(?!\d) | \.\d (?: \ \d (?= \t | $ ) )? )?     # "£50", "£ 1,250.00"
-      | (?<! [\w.,/:$€£] | [$€]\ | \bat\  ) {_POUNDS} \.\d\d                             # "50.00", but not a time
+      | (?<! [\w.,/:$€£] | [$€]\ | \b(?i: at | section | paragraph )\  )
+        {_POUNDS} \.\d\d                             # "50.00", but not a time
         (?! \ ? (?i: [ap]\.?m | hours | hrs | miles )\b )
       | (?<= \t ) {_POUNDS} \.\d (?= \t | $ ) )                                         # "50.5" from a spreadsheet
     (?! [\d%] | [.,/]\d | \ ? (?i: k | m | bn | million )\b )
@@ -92,10 +95,12 @@ _VERB = regex.compile(
             | it | [Pp]roposed | reported | asked | suggested | amount(?:s|ed|ing)\ to | sum\ of
             | [Mm]ae | bod | wedi | r?oedd )\b
       | \b(?: for | of | paying ) \ £ \ ? [\d,.]{1,15} \ \p{Ll}           # "a cheque for £50 to the bank"
+      | \b(?: approximately | about | around | up\ to ) \ £
     """,
     regex.VERBOSE,
 )
 _HEADING_END = regex.compile(r"(?r):[-–]?|(?<=^(?i:payments|receipts|income|expenditure))(?:\t|\ [-–])")
+_STARTS_RECEIPTS = regex.compile(r"(?i)(?:receipts|income(?!\ tax))\b")
 _BREAK = regex.compile(r"(?r)\t|\ [-–]\ |(?<=\p{Ll}{4})[.;]\ ")
 _END_OF_CLAUSE = regex.compile(r"[\t.,;:–-]|$")
 _LEADER = regex.compile(r"[.…_]{3,}")
@@ -181,7 +186,7 @@ def is_total_label(text: str) -> bool:
 
 
 def is_balance_label(text: str) -> bool:
-    """Whether the words of a row call it a balance."""
+    """Whether the words of a row call it a balance. "Balance of fee" is a payment."""
     return _BALANCE.search(text) is not None
 
 
@@ -231,7 +236,8 @@ def split_heading(line: str, *, in_list: bool) -> tuple[str, str]:
             heading, rest = line[: end.start()], line[end.end() :].strip()
             if subject_of(heading) and _WORD.search(rest) and not is_total_label(heading):
                 return line[: end.end()].strip(), rest
-    return "", line
+    receipts = _STARTS_RECEIPTS.match(line)
+    return (receipts[0], line[receipts.end() :].strip()) if receipts else ("", line)
 
 
 @lru_cache(maxsize=256)

@@ -19,7 +19,7 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket
-from agendaparse.grammar.tables.money_columns import heading_subject, names_payees, read_money
+from agendaparse.grammar.tables.money_columns import are_payment_headers, heading_subject, names_payees, read_money
 from agendaparse.grammar.tables.payments import (
     Entry,
     Subject,
@@ -95,7 +95,7 @@ def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
     for line in lines:
         if heading is not None and read_entries(line.text):
             block = line.blocks[0]
-            is_row = block.number is None or len(line.blocks) > 1
+            is_row = block.number is None or any(map(_is_amount, line.text.split("\t")))
             # A numbered line may be the next item, unless the line before is a row that is numbered like it.
             like = [one for one in rows[-1:] if _list_style(one.blocks[0]) == _list_style(block)]
             for row in [line] if is_row else [*like, line] if like else []:
@@ -119,7 +119,7 @@ def _is_short(text: str) -> bool:
 
 
 def _is_header(text: str) -> bool:
-    return "\t" in text and not has_money(text) and not is_sentence(text) and names_payees(text.split("\t"))
+    return "\t" in text and not has_money(text) and are_payment_headers(text.split("\t"))
 
 
 def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Block]) -> list[MinuteTable]:
