@@ -2,7 +2,8 @@
 
 A value that differs from the gold counts twice: as a false fact and as a missed one. A record under the wrong item is
 wrong. Text is right at a similarity of 0.9, ignoring case and punctuation, if its sums of money and its decision words
-are the same. Only the parts and fields that the gold holds are counted.
+are the same. Only the parts and fields that the gold holds are counted. A mover who is printed as initials may be given
+in full. Where the gold has `"_sub_items": "optional"`, a sub-item that it does not list is neither right nor wrong.
 """
 
 from __future__ import annotations
@@ -75,9 +76,17 @@ def same(field: str, gold, found) -> bool:
         gold, found = LEAD_IN.sub("", gold), LEAD_IN.sub("", found)
         if DECISIVE.findall(gold.lower()) != DECISIVE.findall(found.lower()):
             return False
+    if field in ("proposer", "seconder") and is_initials_of(gold, found):
+        return True
     if field == "reference":
         return field_scores.fold(gold or "") == field_scores.fold(str(found or ""))
     return field_scores.value_score(field, gold, found) >= (SAME_SITE if field == "site" else SAME_TEXT)
+
+
+def is_initials_of(gold, found) -> bool:
+    printed, words = (gold or {}).get("name") or "", field_scores.person(found)[0].upper().split()
+    is_initials = re.fullmatch("[A-Z]{2,3}", printed) is not None
+    return is_initials and len(words) > 1 and (printed[0], printed[-1]) == (words[0][0], words[-1][0])
 
 
 def records(value) -> list[dict]:
@@ -142,7 +151,24 @@ def describe(record: dict, fields: list[str]) -> str:
 
 def count(gold: dict, found: dict) -> list[tuple[str, str, str]]:
     """The facts of one document. A RAG row or a work plan entry is right whichever table holds it."""
+    if gold.get("_sub_items") == "optional":
+        listed = [item for minutes in records(gold.get("minutes")) for item in records(minutes.get("items"))]
+        found = found | {
+            "minutes": [one | {"items": rolled_up(one["items"], listed)} for one in records(found.get("minutes"))]
+        }
     return list(compare("pack", tables_joined(gold), tables_joined(found), set(gold)))
+
+
+def rolled_up(items: list[dict], listed: list[dict]) -> list[dict]:
+    """The items without the sub-items that the gold does not list, whose records go to the item above."""
+    kept: list[dict] = []
+    for item in items:
+        is_listed = any(same("title", one["title"], item.get("title")) for one in listed if one.get("title"))
+        if kept and item.get("level") and not is_listed:
+            kept[-1] = kept[-1] | {key: kept[-1].get(key, []) + item.get(key, []) for key in CHILDREN["items"]}
+        else:
+            kept.append(item)
+    return kept
 
 
 def tables_joined(pack: dict) -> dict:
