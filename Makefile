@@ -4,7 +4,7 @@ VENV ?= .venv
 BIN = $(VENV)/bin
 BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
 
-.PHONY: demo docs test test-model quick lint types tests wheel lowest accuracy archives floors schema bench tables
+.PHONY: demo docs test test-model quick lint types tests wheel lowest accuracy archives floors train schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -67,6 +67,10 @@ archives: $(VENV)/installed-dev
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-dev
 	$(BIN)/python -m tests.gate.floors
+
+# Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
+train: $(VENV)/installed-dev
+	$(BIN)/python -m tests.training $(ARGS)
 
 schema: $(VENV)/installed-dev
 	$(BIN)/python -m agendaparse.schema

@@ -1,4 +1,4 @@
-"""A narrow win of one outline over another is a warning."""
+"""A narrow win of one outline of an agenda over another is a warning."""
 
 import pytest
 
@@ -11,7 +11,7 @@ from agendaparse.roles.outlines import HeadingCandidate
 from agendaparse.roles.readings import Reading, choose
 from agendaparse.split import Paper
 
-PAPER = Paper("minutes", None, None, [PageLayout(1, 595, 842)])
+PAPER = Paper("front_sheet", None, None, [PageLayout(1, 595, 842)])
 
 
 @pytest.mark.parametrize(("rival", "warns"), [(7.2, True), (6.95, True), (6.6, True), (6.4, False), (9, False)])
@@ -31,7 +31,7 @@ def test_one_item_more_or_fewer_is_no_reason_for_review(rival, severity):
     ("number", "score", "warns"), [("1", 0.7, True), ("1", 1.2, False), ("", 1.2, True), ("", 2, False)]
 )
 def test_an_outline_with_little_evidence_is_reported(number, score, warns):
-    choice = choose([Reading("rules", (HeadingCandidate(0, parse_number(number)),), score)])
+    choice = choose([Reading("rules", (HeadingCandidate(0, parse_number(number)),) * 4, score)])
     assert [one.code for one in check_outline(choice, PAPER, Context())] == ["outline-uncertain"] * warns
 
 

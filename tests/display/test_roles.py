@@ -40,9 +40,7 @@ def test_each_block_has_the_fields_that_hold_it(roles: Roles) -> None:
 def test_item_headings_give_their_reason(roles: Roles) -> None:
     text = roles.text(3)
     assert text.startswith("PDF pages 3 to 4: minutes, probability ")
-    assert (
-        "item heading     6. Declarations of Interest\n      why   emphasised (underlined); numbered 6 after 5" in text
-    )
+    assert "item heading     6. Declarations of Interest\n      why   scored as a likely heading" in text
 
 
 @pytest.mark.parametrize(("page", "subjects"), [(1, ["agenda"]), (3, ["outline", "attendance"]), (5, ["title block"])])
@@ -50,6 +48,13 @@ def test_the_readings_of_a_paper_are_shown(roles: Roles, page: int, subjects: li
     for text in (roles.text(page), roles.explain(page, "1")):
         shown = [line[10:].partition(":")[0] for line in text.splitlines() if line.startswith("readings")]
         assert [subject for subject in shown if subject != "kind"] == subjects
+
+
+def test_each_candidate_for_a_heading_shows_its_probability(roles: Roles) -> None:
+    lines = roles.text(3).splitlines()
+    probabilities = [float(line.split()[-1]) for line in lines if line.strip().startswith("score item heading")]
+    assert sum(one >= 0.5 for one in probabilities) == sum(line[6:].startswith("item heading") for line in lines) > 0
+    assert min(probabilities) < 0.5
 
 
 def test_the_reading_that_was_used_comes_first_with_its_margin() -> None:

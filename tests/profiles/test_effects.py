@@ -231,7 +231,7 @@ def test_members_on_a_front_sheet():
     ("example", "heading", "number"),
     [
         ("Matter 12: Budget", "Matter {}: {}", "{}"),
-        ("§ 40", "§ {} {}", "{}"),
+        ("¶ 40", "¶ {} {}", "{}"),
         ("PL/7 of 2024", "CAB/{} of 2031 {}", "CAB/{} of 2031"),
         ("Business No. 4 - Budget", "**Business No. {} - {}**", "{}"),
     ],

@@ -18,6 +18,7 @@ from agendaparse.split import break_pages_at_papers
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.gate.papers import Paper, papers
+from tests.training.bodies import body_of
 
 TRAINED_AS = {"appendix": "other"}  # an appendix is identified by its position and title
 SKETCHES = Path(__file__).with_name("sketches.txt")
@@ -121,4 +122,4 @@ def cached_layout(path: Path, cache: Path | None) -> DocumentLayout | None:
 
 def _body(paper: Paper) -> str:
     """Return the council of a paper. Each non-council paper counts as its own group."""
-    return paper.name if paper.suite in ("not-papers", "difficulties") else paper.name.partition("-")[0]
+    return paper.name if paper.suite in ("not-papers", "difficulties") else body_of(paper)

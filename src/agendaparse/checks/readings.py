@@ -19,11 +19,45 @@ if TYPE_CHECKING:
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
 WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 0.8, 1.5  # most outlines that score less are wrong or incomplete
+MIN_CONFIDENCE = 0.9  # in the headings of minutes; chosen on bodies that were left out of training
+MIN_DOUBT = 0.2  # the probability that the decision on a heading is wrong, from which it is cited
+MIN_UNHEADED_PARAGRAPHS = 4  # fewer may be the whole of a meeting with one item
+HEADINGS_SHOWN = 4
 NAMES_SHOWN = 6
 
 
+def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
+    """Report `items-unreadable` if no heading was found, and `outline-uncertain` if the confidence in them is low.
+
+    One doubtful heading is only `info`, because most of the result then holds either way.
+    """
+    candidates, confidence = outline.scores.candidates, outline.scores.confidence
+    found = sum(one.chosen for one in candidates)
+    if not found:
+        if sum(len(item.paragraphs) for item in outline.items) < MIN_UNHEADED_PARAGRAPHS:
+            return []
+        message = "No headings of items were found in the minutes, so their business is returned as one item."
+        return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
+    if confidence >= MIN_CONFIDENCE:
+        return []
+    by_doubt = sorted(candidates, key=lambda one: -one.doubt)
+    doubtful = [one for one in by_doubt if one.doubt >= MIN_DOUBT] or by_doubt[:1]
+    shown = doubtful[:HEADINGS_SHOWN]
+    named = (f"{quoted(one.block.full_text)} ({'an item' if one.chosen else 'not an item'})" for one in shown)
+    return [
+        Diagnostic(
+            code="outline-uncertain",
+            severity="info" if len(doubtful) == 1 < found else "warning",
+            message=f"The confidence in the items of the minutes is {confidence:.2f}. "
+            f"Most doubtful: {', '.join(named)}.",
+            where=tuple(dict.fromkeys(where for one in shown for where in ctx.where(one.block.sources))),
+            counts={"items": found, "doubtful": len(doubtful)},
+        )
+    ]
+
+
 def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `items-unreadable` if no outline was plausible, and `outline-uncertain` for a weak or narrow win.
+    """Report `items-unreadable` if no agenda was plausible, and `outline-uncertain` for a weak or narrow win.
 
     One item more or fewer is only `info`, because most of the result then holds either way.
     """
@@ -32,12 +66,9 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
     kind, best, where = paper.kind.replace("_", " "), choice.best, (ctx.cite_box(paper.first_page),)
     used = len(best.value)
     if best.objection:
-        result = (
-            "The minutes are returned as one item" if kind == "minutes" else f"No items are returned for the {kind}"
-        )
-        message = f"{result}. The best outline was rejected because {best.objection}."
+        message = f"No items are returned for the {kind}. The best outline was rejected because {best.objection}."
         return [Diagnostic(code="items-unreadable", message=message, where=where)]
-    if _is_weak(best, paper):
+    if _is_weak(best):
         message = f"Little shows that the headings found in the {kind} are those of its items."
         return [Diagnostic(code="outline-uncertain", message=message, where=where, counts={"items": used})]
     if choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
@@ -54,13 +85,13 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
     ]
 
 
-def _is_weak(outline: Reading[Sequence[HeadingCandidate]], paper: Paper) -> bool:
+def _is_weak(outline: Reading[Sequence[HeadingCandidate]]) -> bool:
     """Whether an outline scores too little. The few numbered items of a supplement cannot score more."""
     if outline.score >= WEAK_UNNUMBERED_SCORE:
         return False
     if not any(one.number for one in outline.value):
         return True
-    return outline.score < WEAK_SCORE and (paper.kind == "minutes" or len(outline.value) >= MIN_JUDGED_HEADINGS)
+    return outline.score < WEAK_SCORE and len(outline.value) >= MIN_JUDGED_HEADINGS
 
 
 def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) -> list[Diagnostic]:

@@ -40,9 +40,9 @@ ENTRIES = (
     CatalogueEntry(
         "outline-uncertain",
         "warning",
-        "There is little evidence for the items that were returned, or another set of headings fits the paper about as "
-        "well. It is only `info` if that set has one item more or fewer.",
-        "Compare the items with the headings on the page.",
+        "The confidence in the headings of minutes is low, or another set of headings fits an agenda about as well. It "
+        "is only `info` if one item is in doubt.",
+        "Compare the items with the headings on the page. For minutes, `where` cites the most doubtful ones.",
         parts=("agenda", "items"),
     ),
     CatalogueEntry(

@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from agendaparse.roles.readings import Choice, Reading
+
+if TYPE_CHECKING:
+    from agendaparse.roles.minutes.headings.choice import HeadingScores
 
 MAX_READINGS = 5  # shown for one decision
 
@@ -14,6 +19,12 @@ def describe_choice(subject: str, choice: Choice[object]) -> str:
     shown = [f"{_describe(choice.best)} (used, {margin})", *map(_describe, others[: MAX_READINGS - 1])]
     more = f"; and {len(others) + 1 - MAX_READINGS} more" if len(others) >= MAX_READINGS else ""
     return f"{subject}: {'; '.join(shown)}{more}"
+
+
+def describe_scores(scores: HeadingScores) -> str:
+    """How many candidates for the headings of minutes were chosen, and with what confidence."""
+    chosen = sum(one.chosen for one in scores.candidates)
+    return f"outline: {chosen} of {len(scores.candidates)} candidates chosen, confidence {scores.confidence:.2f}"
 
 
 def _describe(reading: Reading[object]) -> str:

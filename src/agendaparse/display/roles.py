@@ -11,7 +11,7 @@ from typing import NamedTuple
 from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
-from agendaparse.display.readings import describe_choice
+from agendaparse.display.readings import describe_choice, describe_scores
 from agendaparse.document import Block, DocumentLayout, PageLayout, Role
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
@@ -64,6 +64,8 @@ class Roles:
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
         self._rag_roles = cell_roles(stitch(items)) if self._pack.rag_tables else {}
+        scored = (one for _, outline in self._labelled.minutes for one in outline.scores.candidates)
+        self._probabilities = {id(source): one.probability for one in scored for source in one.block.sources}
 
     def role_of(self, block: Block) -> Role | None:
         """The role of a block, or None if it is running text."""
@@ -93,6 +95,7 @@ class Roles:
             )
             if role is not None:
                 lines.append(f"{'':6}why   {_reason(explained)}")
+            lines += [f"{'':6}score {text}" for text in self._score(block)]
             fields = _collapsed(explained.fields)
             more = f" and {len(fields) - MAX_FIELDS} more" if len(fields) > MAX_FIELDS else ""
             lines.append(f"{'':6}field {', '.join(fields[:MAX_FIELDS]) or UNCLAIMED}{more}")
@@ -138,6 +141,7 @@ class Roles:
         yield "block", f"{explained.number}{f' on PDF page {explained.page}' if explained.page else ''}"
         yield "text", _text(block)
         yield "role", f"{explained.role.term}: {_reason(explained)}" if explained.role else "none (running text)"
+        yield from (("score", text) for text in self._score(block))
         yield from (("field", field) for field in _collapsed(explained.fields) or [UNCLAIMED])
         yield "style", _style(block)
         yield "matches", "; ".join(_vocabulary_matches(block)) or "no vocabulary"
@@ -153,6 +157,11 @@ class Roles:
             if any(page.page in pages for page in diagnostic.where) and explained.page:
                 yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
 
+    def _score(self, block: Block) -> Iterator[str]:
+        """The probability that a block heads an item of minutes, if it is a candidate."""
+        if (probability := self._probabilities.get(id(block))) is not None:
+            yield f"item heading with probability {probability:.2f}"
+
     def _sections(self, page: int | None) -> list[Section]:
         """The papers that a page belongs to."""
         if page is None:
@@ -161,6 +170,9 @@ class Roles:
 
     def _readings(self, page: int | None) -> Iterator[str]:
         """Describe each decision between competing readings in the papers that a page belongs to."""
+        for paper, outline in self._labelled.minutes:
+            if page is None or paper.first_page <= page <= paper.last_page:
+                yield describe_scores(outline.scores)
         for paper, subject, choice in self._labelled.choices:
             if page is None or paper.first_page <= page <= paper.last_page:
                 several = page is None and len(self._pack.sections) > 1

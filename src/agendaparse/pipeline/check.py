@@ -8,7 +8,7 @@ from agendaparse.checks.coverage import check_coverage
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import with_quality
 from agendaparse.checks.rag import check_rag_tables
-from agendaparse.checks.readings import check_attendance, check_outline, check_title_block
+from agendaparse.checks.readings import check_attendance, check_minute_headings, check_outline, check_title_block
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.label import LabelledPack
@@ -43,7 +43,7 @@ def check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> li
         check_outline(labelled.agenda.choice, front, ctx) if front and "agenda" in (pack.parts or ("agenda",)) else []
     )
     for paper, outline in labelled.minutes:
-        found += [*check_outline(outline.choice, paper, ctx), *check_attendance(outline, paper, ctx)]
+        found += [*check_minute_headings(outline, paper, ctx), *check_attendance(outline, paper, ctx)]
     for report in labelled.reports if pack.reports else ():
         found += check_title_block(report.structure.title_choice, report.part, ctx)
     return found

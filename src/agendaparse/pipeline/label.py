@@ -70,7 +70,6 @@ class LabelledPack:
         if front is not None:
             yield front, "agenda", self.agenda.choice
         for paper, outline in self.minutes:
-            yield paper, "outline", outline.choice
             yield paper, "attendance", outline.attendance.choice
         for report in self.reports:
             yield report.part, "title block", report.structure.title_choice

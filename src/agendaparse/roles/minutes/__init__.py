@@ -1,7 +1,7 @@
 """The structure of a set of minutes. `label_minutes` is the entry point.
 
 1. `flatten` turns the paper into one list of blocks, in which each heading is one block with its number.
-2. `block_roles` gives each block a role, and `headings` chooses the item headings from competing readings.
+2. `block_roles` gives each block a role, and `headings` chooses the item headings with fitted weights.
 3. `outline` groups the blocks into the preamble, the items and the closing words.
 4. `title_block` and `attendance` read the preamble. `body`, `debate` and `declarations` read each item.
 """

@@ -7,7 +7,6 @@ closing words. Then the item headings, which are decided for the whole paper (`h
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
-from itertools import pairwise
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
@@ -31,7 +30,6 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import contains_any
 from agendaparse.roles.minutes.blocks import cues_in, is_standalone_cue
-from agendaparse.roles.minutes.headings.rules import mark_headings
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 
 SUBJECT = Role(RoleName.ITEM, "the subject of a form")
@@ -62,39 +60,18 @@ ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNO
 _DIGITS = regex.compile(r"\d+")
 
 
-def assign_roles(blocks: Sequence[Block], listed: Set[int] = frozenset(), excluded: Set[int] = frozenset()) -> None:
-    """Give every block a role; the rules look for item headings unless some blocks are marked as such already.
-
-    Args:
-        blocks: The blocks in reading order.
-        listed: The positions of the blocks that are in attendance lists.
-        excluded: The positions of the blocks that are not item headings.
-    """
-    has_headings = any(block.has_role(RoleName.ITEM) for block in blocks)
-    after_label = _assign_own_roles(blocks, listed)
-    if not has_headings:
-        known = _headings_by_reference(blocks)
-        mark_headings(blocks, after_label, known, excluded - known)
-        for index in known:
-            if blocks[index].role is None:
-                blocks[index].set_role(Role(RoleName.ITEM, "names an item of the agenda"))
-    _assign_remaining_roles(blocks)
-
-
-def _assign_own_roles(blocks: Sequence[Block], listed: Set[int]) -> int:
-    """Assign the roles that do not depend on the headings; return the position after the first attendance label."""
-    after_label = 0
+def assign_own_roles(blocks: Sequence[Block], listed: Set[int]) -> None:
+    """Assign the roles that do not depend on the headings; `listed` are the positions of the attendance lists."""
+    labelled = False
     for index, block in enumerate(blocks):
         if block.role is not None:
             continue
-        role = _own_role(blocks, index, labelled=after_label > 0)
+        role = _own_role(blocks, index, labelled=labelled)
         if role is None and index in listed:
             role = Role(RoleName.ATTENDANCE, "in a list of names")
         if role is not None:
             block.set_role(role)
-        if not after_label and starts_attendance(blocks, index):
-            after_label = index + 1
-    return after_label
+        labelled = labelled or starts_attendance(blocks, index)
 
 
 def starts_attendance(blocks: Sequence[Block], index: int) -> bool:
@@ -105,22 +82,7 @@ def starts_attendance(blocks: Sequence[Block], index: int) -> bool:
     return any(is_label(cell.text) for row in table.rows[:1] for cell in row)
 
 
-def _headings_by_reference(blocks: Sequence[Block]) -> set[int]:
-    """The blocks above a reference such as "(Item 3)", and a single heading such as "Item 5 Trees"."""
-    known = {
-        index
-        for index, (block, below) in enumerate(pairwise(blocks))
-        if below.has_role(RoleName.ITEM_REFERENCE) and _may_be_heading(block)
-    }
-    named = [index for index, block in enumerate(blocks) if _names_item(block)]
-    if len(named) == 1 and not any(
-        block.number and block.emphasised for index, block in enumerate(blocks) if index not in named
-    ):
-        known.update(named)
-    return known
-
-
-def _assign_remaining_roles(blocks: Sequence[Block]) -> None:
+def assign_remaining_roles(blocks: Sequence[Block]) -> None:
     """Assign the roles of group headings and of body text."""
     first_heading = next((index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)), len(blocks))
     for index, block in enumerate(blocks):
@@ -132,12 +94,6 @@ def _assign_remaining_roles(blocks: Sequence[Block]) -> None:
             block.set_role(Role(RoleName.GROUP_NOTE, "under the heading of a group"))
         else:
             block.set_role(business_role(block))
-
-
-def _names_item(block: Block) -> bool:
-    """Whether a block is a heading such as "Item 5 Trees", which may be the only one in an extract of minutes."""
-    has_word = block.number is not None and block.number.kind == "number" and block.number.raw[:1].isalpha()
-    return has_word and bool(block.text) and block.table is None and not SENTENCE_WORD.search(block.text)
 
 
 def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | None:
@@ -242,15 +198,6 @@ def _introduces_sentence(blocks: Sequence[Block], index: int, end: int) -> bool:
         return False
     is_sentence = SENTENCE_WORD.search(below.text) is not None or names_nobody(below.text)
     return item_reference(below.text) is not None or is_sentence
-
-
-def _may_be_heading(block: Block) -> bool:
-    return (
-        block.table is None
-        and 0 < len(block.text) < MAX_HEADING_CHARS
-        and block.text[-1] not in ".;"
-        and not block.bullet
-    )
 
 
 def _is_group_heading(blocks: Sequence[Block], index: int, *, started: bool) -> bool:

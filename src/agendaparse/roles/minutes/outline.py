@@ -2,35 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence, Set
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Item, Role, RoleName
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import attendance_list_indexes
-from agendaparse.roles.minutes.block_roles import assign_roles, business_role
+from agendaparse.roles.minutes.block_roles import assign_own_roles, assign_remaining_roles, business_role
 from agendaparse.roles.minutes.body.action_owners import attach_owners
 from agendaparse.roles.minutes.body.decisions import Decision
 from agendaparse.roles.minutes.body.paragraphs import ItemParagraph
 from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.declarations import DeclaredInterest
 from agendaparse.roles.minutes.flatten.paper import flatten_minutes
+from agendaparse.roles.minutes.headings.choice import HeadingScores, mark_headings
 from agendaparse.roles.minutes.headings.minute_numbers import number_items_from_text
-from agendaparse.roles.minutes.headings.readings import choose_reading
 from agendaparse.roles.minutes.headings.titles import title_end
 from agendaparse.roles.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.title_block import MinutesHeading
-from agendaparse.roles.outlines import Headings
-from agendaparse.roles.readings import Choice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
 MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
+MIN_NARRATIVE_BLOCKS = 3  # after the attendance, which are business; fewer may say who chaired and who arrived
 MAX_CAPTION_CHARS = 160
 MAX_BLOCKS_BEFORE_REFERENCE = 1  # blocks that may come between a heading and its "(Item 3)"
 MAX_CLOSING_BLOCKS = 14
@@ -81,7 +81,7 @@ class Outline:
         closing: The blocks after the last item: closing time, next meeting, signature.
         groups: The headings that cover several items.
         meeting: The council, committee, date and venue.
-        choice: The outline that was used, the runner-up and the margin between them.
+        scores: The candidates for headings, with their probabilities.
         attendance: Who was present or absent.
         blocks: Every block with its role, in reading order.
     """
@@ -91,26 +91,33 @@ class Outline:
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
     meeting: MinutesHeading = field(default_factory=MinutesHeading)
-    choice: Choice[Headings] | None = None
+    scores: HeadingScores = field(default_factory=HeadingScores)
     attendance: Roster = field(default_factory=Roster)
     blocks: Sequence[Block] = ()
+
+
+def prepare_blocks(items: Sequence[Item]) -> list[Block]:
+    """Flatten minutes, and assign the roles that do not depend on the headings."""
+    blocks = flatten_minutes(items)
+    note_rows(blocks[:MAX_PREAMBLE_BLOCKS])
+    assign_own_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]))
+    return blocks
 
 
 def find_outline(items: Sequence[Item]) -> Outline:
     """Give each block of minutes a role, and group the blocks into preamble, items and closing words.
 
-    If no outline is plausible the business is one item without number and title, and `choice` shows why.
+    If no block is likely to be a heading, the business is one item without number and title.
     """
-    blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
-    rejected = [block for block in blocks if block.has_role(RoleName.ITEM, RoleName.GROUP_HEADING)]
-    for block in rejected if choice.best.objection else ():
-        block.set_role(business_role(block))
+    blocks = prepare_blocks(items)
+    scores = mark_headings(blocks)
+    assign_remaining_roles(blocks)
     number_items_from_text(blocks)
     outline = _group_blocks(blocks)
-    outline.choice, outline.blocks = choice, blocks
+    outline.scores, outline.blocks = scores, blocks
     _move_time_slots(outline.items)
     if not outline.items:
-        _add_untitled_item(outline, rejected[0] if rejected and choice.best.objection else None)
+        _add_untitled_item(outline)
     if outline.items:
         _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
@@ -119,11 +126,6 @@ def find_outline(items: Sequence[Item]) -> Outline:
         heading.body = attach_owners(heading.body)
         _attach_captions(heading.body)
     return outline
-
-
-def _label_blocks(blocks: list[Block], excluded: Set[int]) -> None:
-    note_rows(blocks[:MAX_PREAMBLE_BLOCKS])
-    assign_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]), excluded)
 
 
 def _group_blocks(blocks: Sequence[Block]) -> Outline:
@@ -182,17 +184,20 @@ def _move_time_slots(items: Sequence[OutlineItem]) -> None:
             item.body.insert(0, replace(time, role=Role(RoleName.PARAGRAPH, "is printed beside the title")))
 
 
-def _add_untitled_item(outline: Outline, latest: Block | None) -> None:
-    """In minutes without headings, make the business one untitled item, which starts at `latest` or above it."""
+def _add_untitled_item(outline: Outline) -> None:
+    """In minutes without headings, make the business one untitled item."""
     business = (
         index
         for index, block in enumerate(outline.preamble)
-        if block is latest
-        or (block.label and not block.has_role(RoleName.ATTENDANCE))
+        if (block.label and not block.has_role(RoleName.ATTENDANCE))
         or block.has_role(RoleName.DECISION, RoleName.MOTION, RoleName.DECLARATION)
         or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
     )
     start = next(business, len(outline.preamble))
+    lists = (RoleName.ATTENDANCE_LABEL, RoleName.ATTENDANCE)
+    after = max((at + 1 for at, block in enumerate(outline.preamble[:start]) if block.has_role(*lists)), default=start)
+    narrative = [at for at, block in enumerate(outline.preamble[after:], after) if is_narrative(block.text)]
+    start = min(start, narrative[0]) if len(narrative) >= MIN_NARRATIVE_BLOCKS else start
     if outline.preamble[start:]:
         outline.items.append(OutlineItem(None, body=outline.preamble[start:]))
         del outline.preamble[start:]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from bisect import bisect
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence, Sized
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from itertools import accumulate, pairwise
 
@@ -23,7 +23,6 @@ from agendaparse.roles.readings import Choice, Reading, choose
 IN_SEQUENCE = 1.5  # times the continuity of its number
 EMPHASISED = 0.75
 USUAL_TITLE = 0.75
-OWN_BUSINESS = 1.0  # a motion or decision is recorded under it
 SENTENCE = -1.0
 REPEATED_TITLE = -1.0  # a label such as "Reasons" recurs, a title does not
 NOTHING_UNDER = -1.0  # an unnumbered heading directly above the next is an entry in a list
@@ -31,7 +30,6 @@ ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it dif
 
 MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
 MIN_MARGIN = 0.5  # by which an outline from styles must beat the rules
-SHORTLIST_MARGIN = 1.0  # an outline that is further behind the best is not completed
 MAX_IRREGULAR_SHARE = 0.25  # of the headings of an outline that may be misprinted
 MIN_RUN_IN_CHARS = 20  # of the text that follows a title in the same block
 MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
@@ -39,7 +37,6 @@ MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 _FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
 
 TitleTest = Callable[[str], object]
-BusinessTest = Callable[[Iterable[int]], Sized]
 Headings = tuple[HeadingCandidate, ...]
 
 
@@ -49,9 +46,6 @@ def choose_outline(
     challengers: Iterable[Proposal],
     *,
     is_usual_title: TitleTest,
-    with_business: BusinessTest | None = None,
-    complete: Callable[[Headings], Headings] | None = None,
-    objection: Callable[[Reading[Headings]], str | None] = lambda _: None,
 ) -> Choice[Headings]:
     """Keep the outline of the rules unless another scores clearly higher.
 
@@ -59,12 +53,9 @@ def choose_outline(
         blocks: The blocks that the outlines refer to.
         by_rules: What the rules for this kind of paper found; it may have no headings.
         challengers: Other outlines, usually from `propose_by_style`.
-        is_usual_title: Whether a title is common in this kind of paper, as "Apologies" is in minutes.
-        with_business: Given the positions of headings, those that have a motion or decision under them.
-        complete: Corrects an outline. It is applied to those that may win, which then compete as corrected.
-        objection: Why a corrected outline cannot be right, or None.
+        is_usual_title: Whether a title is common in this kind of paper, as "Background" is in reports.
     """
-    scorer = _Scorer(blocks, is_usual_title, with_business)
+    scorer = _Scorer(blocks, is_usual_title)
     challengers = list(challengers)
     by_example = [one for one in challengers if one.source == BY_EXAMPLE]
 
@@ -79,22 +70,7 @@ def choose_outline(
     rivals = (_completed(one, by_rules) for one in challengers if not _is_nested(one, rules))
     distinct = {_key(one.headings): one for one in rivals}
     distinct.pop(_key(rules.value), None)
-    choice = choose([rules, *map(scored, distinct.values())], lead=lead_needed)
-    if complete is None:
-        return choice
-
-    def completed(one: Reading[Headings]) -> Reading[Headings]:
-        headings = complete(one.value)
-        if _key(headings) == _key(one.value):
-            return replace(one, value=headings)
-        score = scorer.score([heading for heading in headings if not heading.level])
-        return Reading(one.name, headings, max(one.score, score))
-
-    best = completed(choice.best)
-    least = choice.best.score - SHORTLIST_MARGIN if objection(best) is None else 0.0
-    others = (one for one in choice.readings if one is not choice.best and one.score >= MIN_SCORE)
-    finalists = (best, *(completed(one) if one.score >= least else one for one in others))
-    return choose(finalists, lead=MIN_MARGIN, key=_key, objection=objection)
+    return choose([rules, *map(scored, distinct.values())], lead=lead_needed)
 
 
 def score_outline(blocks: Sequence[Block], headings: Sequence[HeadingCandidate], *, is_usual_title: TitleTest) -> float:
@@ -161,13 +137,10 @@ def _fits(before: HeadingCandidate | None, one: HeadingCandidate, after: Heading
 class _Scorer:
     """Scores the outlines of one paper."""
 
-    def __init__(
-        self, blocks: Sequence[Block], is_usual_title: TitleTest, with_business: BusinessTest | None = None
-    ) -> None:
+    def __init__(self, blocks: Sequence[Block], is_usual_title: TitleTest) -> None:
         self._body = body_style(blocks)
         self._offsets = [0, *accumulate(len(block.text) for block in blocks)]
         self._is_usual_title = is_usual_title
-        self._with_business = with_business
 
     def score(self, headings: Sequence[HeadingCandidate]) -> float:
         """The summed evidence over the square root of the number of headings, scaled by how much they span.
@@ -178,8 +151,6 @@ class _Scorer:
             return 0.0
         evidence = _sequence_evidence(headings) + self._title_evidence(headings) + self._style_evidence(headings)
         evidence += NOTHING_UNDER * sum(not a.number and self._is_empty(a, b) for a, b in pairwise(headings))
-        if self._with_business is not None:
-            evidence += OWN_BUSINESS * len(self._with_business(one.index for one in headings))
         return evidence / math.sqrt(len(headings)) * (1 + self._span(headings)) / 2
 
     def _is_empty(self, heading: HeadingCandidate, following: HeadingCandidate) -> bool:

@@ -56,20 +56,6 @@ def continuity(before: Label | None, after: Label | None) -> float:
     return NEXT_NUMBER if step == 1 else SMALL_GAP if step <= MAX_SMALL_STEP else LARGE_GAP
 
 
-def without_subdivisions(lines: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
-    """Remove the subdivisions of items, such as "6.1" after "6"."""
-    found: list[HeadingCandidate] = []
-    counts: set[str] = set()
-    for line in lines:
-        main, _, part = line.value.partition(".")
-        if part and main in counts:
-            continue
-        if line.shape == "#":
-            counts.add(line.value)
-        found.append(line)
-    return found
-
-
 def find_series(
     lines: Sequence[HeadingCandidate], *, sparse: bool = False, ascending: bool = False
 ) -> tuple[list[HeadingCandidate], float]:
@@ -132,22 +118,6 @@ def _with_displaced(series: list[HeadingCandidate], lines: Sequence[HeadingCandi
         if line.ordinal in missing and line.index < series[-1].index and (line.column, line.emphasis) in styles
     }
     return sorted([*series, *displaced.values()], key=lambda line: line.index)
-
-
-def with_misprinted(series: Sequence[HeadingCandidate], lines: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
-    """Add each single line between two of a series that is emphasised like both: "11, 10, 12"."""
-    found = list(series[:1])
-    for a, b in pairwise(series):
-        both = a.emphasis & b.emphasis
-        alike = [
-            one
-            for one in lines
-            if a.index < one.index < b.index and one.column in (a.column, b.column) and one.emphasis >= both
-        ]
-        is_single = bool(both) and len(alike) == 1 and alike[0].weight > STRONG_EVIDENCE
-        is_misprint = is_single and alike[0].ordinal > MAX_FIRST_COUNT  # "1" starts a list
-        found += [*alike, b] if is_misprint else [b]
-    return found
 
 
 def _missing_before(first: HeadingCandidate, above: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:

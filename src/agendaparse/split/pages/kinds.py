@@ -57,7 +57,7 @@ def ranked(values: Mapping[str, float], model: Mapping[str, Mapping[str, float]]
 
 @cache
 def weights() -> dict[str, dict[str, float]]:
-    """The fitted weight of each feature for each kind. `python -m tests.training fit` writes them."""
+    """The fitted weight of each feature for each kind. `make train` writes them."""
     model: dict[str, dict[str, float]] = json.loads(files(__package__).joinpath("kinds.json").read_text("utf8"))
     return model
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Block, RoleName
-from agendaparse.roles.minutes.block_roles import assign_roles
+from agendaparse.roles.minutes.block_roles import assign_own_roles
 from agendaparse.roles.minutes.body.action_owners import attach_owners
 
 
@@ -16,7 +16,7 @@ def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None
         Block(text="Tree works", indent=60.0),
         Block(text="Action Ned", indent=450.0),
     ]
-    assign_roles(body)
+    assign_own_roles(body, set())
     found = attach_owners(body)
     assert [(block.text, [one.text for one in block.attached(RoleName.ACTION)]) for block in found] == [
         ("The ditches have not been dug.", ["RB/IL"]),

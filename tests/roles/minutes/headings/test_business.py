@@ -182,17 +182,17 @@ def parsed_markdown(*paragraphs):
 
 
 @pytest.mark.parametrize(
-    ("paragraphs", "reason"),
+    "paragraphs",
     [
-        ([TEXT] * 5 + ["**1. Bus Times**", "**2. Grit Bins**", "**3. Tree Survey**"], "above its first heading"),
-        ([TEXT] * 5 + ["**NEXT MEETING**", "In June."], "above its first heading"),
-        ([line for owner in ("AA", "BE", "IY") for line in (f"**{owner}/TF**", TEXT)], "are not words"),
+        [TEXT] * 5 + ["**1. Bus Times**", "**2. Grit Bins**", "**3. Tree Survey**"],
+        [TEXT] * 5 + ["**NEXT MEETING**", "In June."],
+        [line for owner in ("AA", "BE", "IY") for line in (f"**{owner}/TF**", TEXT)],
     ],
 )
-def test_an_outline_that_scores_well_but_is_not_a_list_of_items(paragraphs, reason):
+def test_emphasised_lines_that_are_not_a_list_of_items(paragraphs):
     pack = parsed_markdown(*paragraphs)
     assert [(item.number, item.title) for item in pack.minutes[0].items] == [(None, None)]
-    assert [reason in one.message for one in pack.diagnostics if one.code == "items-unreadable"] == [True]
+    assert "items-unreadable" in pack.quality.reasons
 
 
 def test_numbered_items_after_a_long_public_session_are_kept():

@@ -98,3 +98,43 @@ def test_a_title_on_the_first_line_of_its_paragraph() -> None:
         blocks += blocks_of(runs, 1)
     found = label_minutes(blocks).items
     assert [(item.number, item.title) for item in found] == [(str(n), title) for n, title in enumerate(PLAIN_TITLES, 1)]
+
+
+@pytest.mark.parametrize(
+    ("line", "title"),
+    [
+        ("**2. Mill Pond – The Clerk reported that it was full.**", "Mill Pond"),
+        ("**2. Motion – Buses are vital**", "Motion – Buses are vital"),
+        ("2. Payments: Mill Trust £16. Mrs Yew was paid too.", "Payments"),
+        ("2. PLANNING i. The barn was refused.", "PLANNING"),
+        ("2. County Council - Grant for the Hall:", "County Council - Grant for the Hall"),
+        ("2. To note what has been spent", "To note what has been spent"),
+        (
+            "2. To Approve the Accounts of the Hall for the Year to the End of March There were no questions.",
+            "To Approve the Accounts of the Hall for the Year to the End of March",
+        ),
+    ],
+)
+def test_a_title_ends_where_its_text_starts_even_if_it_is_a_sentence(line: str, title: str) -> None:
+    mark = "**" * line.startswith("**")
+    items = minutes_of(
+        PREAMBLE, f"{mark}1. Apologies{mark}\nNone.\n{line}\nNoted.\n{mark}3. Finance{mark}\nNone."
+    ).items
+    assert [item.title for item in items] == ["Apologies", title, "Finance"]
+
+
+@pytest.mark.parametrize("mark", ["**", ""])
+def test_sub_items_may_be_titled_with_addresses(mark: str) -> None:
+    sites = {"6.1": "ORCHARD HOUSE", "6.2": "10 MILL ROAD", "6.3": "27A GULL LANE"}
+    parts = (f"{mark}{number} {site}{mark}\nRESOLVED that it be granted." for number, site in sites.items())
+    items = minutes_of(PREAMBLE, "**5. MINUTES**\nSigned.\n**6. APPLICATIONS**", *parts, "**7. TREES**\nNone.").items
+    assert [(item.number, item.title, len(item.resolutions)) for item in items if item.level] == [
+        (number, site, 1) for number, site in sites.items()
+    ]
+
+
+@pytest.mark.parametrize("heading", ["**{n}. {title}**", "**{title}**"])
+def test_a_motion_in_bold_is_not_a_heading(heading: str) -> None:
+    motion = "Cllr Ash moved, seconded by Cllr Elm:\n**This Council opposes the closure of the ford**\nCARRIED"
+    lines = [f"{heading.format(n=n, title=title)}\nThe Clerk reported." for n, title in enumerate(PLAIN_TITLES, 1)]
+    assert [item.title for item in minutes_of(PREAMBLE, *lines[:2], motion, *lines[2:]).items] == PLAIN_TITLES

@@ -1,7 +1,6 @@
-"""Find the item headings of minutes. `readings.choose_reading` is the entry point.
+"""Find the item headings of minutes. `choice.mark_headings` is the entry point.
 
-The outline that `rules` finds competes with those that the paper's own styles propose (`roles.outlines`).
-`business` finds the motions and decisions, against which every outline is scored. `completion` and `unnumbered` add
-the items that the winner lacks. A saved meeting page needs no competition, because its markup lists the items
-(`meeting_pages`). `minute_numbers`, `titles` and `subheadings` describe single headings.
+`features` describes each block that may be a heading, with evidence from `business` on where the motions, the
+decisions and the cover are. `choice` scores the candidates with the fitted `weights` and takes the likely ones, and
+`titles` finds where each title ends. `minute_numbers`, `meeting_pages` and `subheadings` serve `flatten` as well.
 """

@@ -1,6 +1,7 @@
 """Where minutes record their business, and the blocks that therefore cannot head an item.
 
-Neither depends on the outline, so both are found once and every reading of the outline is tested against them.
+Those are the parts of motions and decisions, recurring labels, a cover, a table of contents and attachments. They are
+not scored.
 """
 
 from __future__ import annotations
@@ -12,25 +13,36 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
+from agendaparse.grammar.meetings.minutes_words import CONCLUDED
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label, integers_in
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.blocks import cues_in
-from agendaparse.roles.minutes.headings.outside import next_item, outside_meeting
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
+from agendaparse.roles.outlines import describe_heading
+from agendaparse.roles.outlines.series import cover_numbers
 
 MAX_OUTCOME_CHARS = 60  # of a line such as "Motion passed (5 to 0)"
 MAX_MOVERS_CHARS = 140  # of a line that only names the mover and the seconder
 MIN_CLOSED_SHARE = 0.75  # of the motions that end in an outcome line, where that is the paper's habit
-MIN_EARLIER_BLOCKS = 4  # of narrative above the first item; a preamble may say who chaired and when
 MIN_LABEL_REPEATS = 3  # of a title, which make it a label in the template of every item: "Purpose of report"
+MIN_CONTENTS_ENTRIES = 3
+MIN_LEADER_CHARS = 7  # of a page number with the dots that lead to it
+TAIL_CHARS = 12  # at the end of a text, in which a page number is looked for
+COMPARED_CHARS = 24  # at the start of a title, by which its entry in a table of contents is recognised
+MIN_MINUTED_BLOCKS = 3  # above the closing time, which a preamble may give too
 
+_PAGE_NUMBER = regex.compile(r"[\s.…]+\d{1,3}$")
+_ATTACHMENT = regex.compile(r"(?:appendix|annex|attachment|schedule)\b", regex.IGNORECASE)
 _MOVERS_FIRST = regex.compile(
     r"(?:it\s+was\s+)?(?:moved|mover|proposer|proposed(?!\s+(?-i:\p{Lu})))\b", regex.IGNORECASE
 )
@@ -43,23 +55,28 @@ class Business:
     """The motions and decisions of one set of minutes.
 
     Attributes:
+        records: The positions of the blocks that record a motion, its outcome or a decision.
         in_motions: The positions of the blocks between the movers of a motion and its outcome.
-        not_headings: Those and the other positions that the paper as a whole shows not to head an item.
         numbered_paragraphs: The positions of the blocks whose numbers, such as "6.1", count the paragraphs of an item.
+        not_headings: The positions that the paper as a whole shows not to head an item.
         end: The position of the last outcome, or else of the last decision; the number of blocks if there is none.
     """
 
     def __init__(self, blocks: Sequence[Block]) -> None:
         """Find the business in the flattened blocks of minutes."""
         outcomes = {index for index, block in enumerate(blocks) if is_outcome(block)}
-        self._decided = [index for index, block in enumerate(blocks) if is_business(block)]
-        self._blocks, self._length = blocks, len(blocks)
-        self.end = max(outcomes or self._decided, default=len(blocks))
+        self._decided = decided = [index for index, block in enumerate(blocks) if is_business(block)]
+        self._length = len(blocks)
+        self.records = set(decided)
+        self.end = max(outcomes or decided, default=len(blocks))
+        first = decided[0] if decided else len(blocks)
         self.in_motions = _within_motions(blocks, outcomes)
+        self.numbered_paragraphs = _numbered_paragraphs(blocks)
         self.not_headings = {
-            *self.in_motions,
-            *outside_meeting(blocks, self._decided),
-            *_introduced_lists(blocks, self._decided),
+            *_cover(blocks, first),
+            *_table_of_contents(blocks, first),
+            *_attachments(blocks, decided),
+            *_introduced_lists(blocks, decided),
             *outcomes,
             *_advice_captions(blocks),
             *(index for index, block in enumerate(blocks) if _is_caption(block)),
@@ -67,7 +84,6 @@ class Business:
             *_recurring_labels(blocks),
             *_recurring_leads(blocks),
         }
-        self.numbered_paragraphs = _numbered_paragraphs(blocks)
 
     def under(self, starts: Iterable[int]) -> set[int]:
         """Of the positions of some headings, those that have a motion or decision before the next."""
@@ -78,22 +94,6 @@ class Business:
         """The position of the next motion or decision; the number of blocks if there is none."""
         at = bisect_right(self._decided, start)
         return self._decided[at] if at < len(self._decided) else self._length
-
-    def is_mostly_before(self, position: int) -> bool:
-        """Whether most of the motions, decisions and narrative come before a position.
-
-        Narrative that precedes every decision does not count, because it may be a session for the public.
-        """
-        if self._decided and self._decided[0] > position:
-            return False
-        decided = set(self._decided)
-
-        def count(indices: range) -> int:
-            texts = (index for index in indices if self._blocks[index].table is None)
-            return sum(index in decided or is_narrative(self._blocks[index].text) for index in texts)
-
-        before = count(range(position))
-        return before >= MIN_EARLIER_BLOCKS and before > count(range(position, self._length))
 
     def is_between(self, start: int, end: int) -> bool:
         """Whether a motion or decision is recorded after one position and before another."""
@@ -191,7 +191,7 @@ def _introduced_lists(blocks: Sequence[Block], decided: Sequence[int]) -> Iterat
             continue
         stop = next((at for at in range(lead + 1, end) if _ends_wording(blocks[at])), end)
         if stop < len(blocks) and not cues_in(blocks[start]) and _is_only_outcome(blocks[stop]):
-            yield from range(lead + 1, next_item(blocks, lead + 1, stop))
+            yield from range(lead + 1, _next_item(blocks, lead + 1, stop))
         else:
             clauses = _clauses(counts[blocks[lead + 1].emphasis], lead, stop)
             below = blocks[clauses[-1] + 1 : stop] if clauses else ()
@@ -283,3 +283,59 @@ def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
 
 def _is_title(block: Block) -> bool:
     return block.emphasised and bool(block.text) and not is_label_within_item(block.text)
+
+
+def _next_item(blocks: Sequence[Block], start: int, end: int) -> int:
+    """The position of the first number in a range if it continues the last one of its style above; otherwise `end`."""
+    first = next((index for index in range(start, end) if blocks[index].number), end)
+    if first == end or (number := blocks[first].number) is None:
+        return end
+    above = (blocks[index] for index in reversed(range(start)))
+    last = next((one.number for one in above if one.number and one.emphasis == blocks[first].emphasis), None)
+    is_next = last is not None and step_between(last, number) == 1 and not number.is_under(last)
+    return first if is_next else end
+
+
+def _cover(blocks: Sequence[Block], end: int) -> list[int]:
+    """The numbered blocks above the attendance that are not items; the first business is at `end`."""
+    opening = next((index for index in range(end) if _opens_meeting(blocks[index])), 0)
+    first = next((index for index in range(opening) if blocks[index].number), None)
+    if first is None or any(is_narrative(block.text) for block in blocks[first:opening]):
+        return []
+    numbered = [describe_heading(blocks, index) for index, block in enumerate(blocks) if block.number]
+    return [one.index for one in cover_numbers(numbered, opening)]
+
+
+def _opens_meeting(block: Block) -> bool:
+    """Whether a block starts the attendance, or is a numbered item that most meetings have."""
+    return attendance_label(block.text) is not None or (block.number is not None and is_standing_title(block.text))
+
+
+def _table_of_contents(blocks: Sequence[Block], end: int) -> set[int]:
+    """The blocks before the first business at `end` that lead to a page number or whose titles are printed again."""
+    paged = {index: page for index in range(end) if (page := _PAGE_NUMBER.search(blocks[index].text[-TAIL_CHARS:]))}
+    found = {index for index, page in paged.items() if len(page[0]) > MIN_LEADER_CHARS}
+    possible = {index for index in range(end) if blocks[index].number or index in paged}
+    if sum(index + 1 in possible for index in possible) < MIN_CONTENTS_ENTRIES - 1:
+        return found
+    keys = [fold(_PAGE_NUMBER.sub("", block.text[: 2 * COMPARED_CHARS]))[:COMPARED_CHARS] for block in blocks]
+    last = {key: index for index, key in enumerate(keys)}
+    listed = {index for index in possible if keys[index] and last[keys[index]] > index + 1}
+    entries = sorted(index for index in listed if index - 1 in listed or index + 1 in listed)
+    is_contents = len(entries) >= MIN_CONTENTS_ENTRIES and all(last[keys[index]] > entries[-1] for index in entries)
+    return {*found, *range(entries[0], entries[-1] + 1)} if is_contents else found
+
+
+def _attachments(blocks: Sequence[Block], decided: Sequence[int]) -> range:
+    """The blocks from an appendix or a new number 1 after the meeting has closed, if nothing more is minuted."""
+    start = len(blocks)
+    for index in range(len(blocks) - 1, decided[-1] - 1 if decided else -1, -1):
+        block = blocks[index]
+        if start < len(blocks) and CONCLUDED.search(block.text):
+            minuted = len(decided) + sum(is_narrative(above.text) for above in blocks[:index])
+            return range(start, _next_item(blocks, start, len(blocks)) if minuted >= MIN_MINUTED_BLOCKS else start)
+        if block.table is None and (is_narrative(block.text) or find_results(block.text)):
+            break
+        if (block.number is not None and block.number.value == "1") or _ATTACHMENT.match(block.text):
+            start = index
+    return range(0)

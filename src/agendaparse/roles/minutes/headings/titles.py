@@ -5,8 +5,10 @@ from __future__ import annotations
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
+from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.roles.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
@@ -14,6 +16,7 @@ from agendaparse.roles.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
 MAX_MINOR_WORD_CHARS = 3  # of a word such as "and", which is in lower case even in a title
 MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
+MAX_PURPOSE_CHARS = 300  # of a plain title such as "To consider ..."
 
 SENTENCE_WORD: regex.Pattern[str] = regex.compile(
     r"\b(?:was|were|had|has|have|would|is|are|be|been|said|asked|reported|noted|agreed|resolved|received|advised|"
@@ -38,17 +41,19 @@ _UPPER_CASE_TITLE = regex.compile(
       (?P<title>\p{Lu}[\p{Lu}\d '’&,/()\-]{3,80}) (?:[.:…]+\s|\s+[-–—]\s) (?=.*\p{Ll})
     | # CHAIR’S REPORT The chair had been away.
       (?P<title> A\.?O\.?(?:\p{Lu}\.?){0,2}B\.? | \p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}\d’'&(),\-]+){1,12} )
-      \s(?=\p{Lu}\p{Ll}*\s.*\p{Ll}\.)
+      \s(?=\p{Lu}\p{Ll}*\s.*\p{Ll}\.|i\.\s)
     | # APOLOGIES FOR ABSENCE were received
       (?P<title>\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}’'&(),\-]+){1,7})
       \s(?=(?:was|were|is|are|has|have|had|will|of|from|for)\s\p{Ll})
     """,
     regex.VERBOSE,
 )
+_FIRST_STOP = regex.compile(r"(?:\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
     r"""
-    (?=\s\p{Lu}) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
-    \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?P<member>Cllrs?|Councillors?|Mrs?|Ms) )\b )""",
+    (?=\s[\p{Lu}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
+    \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?P<member>Cllrs?|Councillors?|Mrs?|Ms) )\b
+         | (?P<list> • | i\. | \(?[ai]\) )\s )""",
     regex.VERBOSE,
 )
 
@@ -70,11 +75,22 @@ def title_end(block: Block) -> int:
     if item_reference(text) is not None or (is_emphasised and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
         end = len(text)
     elif is_emphasised:
-        end = _lead_end(block) or (0 if block.bold else _upper_case_end(text)) or len(text)
+        end = _lead_end(block) or (0 if block.bold else _upper_case_end(text)) or _emphasised_end(text)
     else:
-        end = _line_break_end(block) or _plain_end(text)
+        end = _line_break_end(block) or _plain_end(text) or (len(block.lead) if block.number else 0)
     colon_dash = _COLON_DASH.search(text, 0, end)
     return end if colon_dash is None else colon_dash.start()
+
+
+def set_heading_number(block: Block, number: Label | None) -> None:
+    """Make the number that a heading starts with its label, and the rest its text. Without one, all of it is text."""
+    if number is block.number:
+        return
+    printed = block.full_text
+    start = number.end if number else 0
+    lead_end = len(printed) - len(block.text) + len(block.lead)
+    block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
+    block.label, block.number = printed[:start].strip() or None, number
 
 
 def _upper_case_end(text: str) -> int:
@@ -117,22 +133,36 @@ def _line_break_end(block: Block) -> int:
     return len(title) if broken and block.text.startswith(title) and not SENTENCE_WORD.search(title) else 0
 
 
+def _emphasised_end(text: str) -> int:
+    """Where a title ends if the narrative after its dash or colon is emphasised too; otherwise the end of the text."""
+    match = _PUNCTUATED_TITLE.match(text) if text.endswith(".") else None
+    runs_in = match is not None and is_narrative(text[match.end() :]) and not SENTENCE_WORD.search(match["title"])
+    return match.end("title") if match and runs_in else len(text)
+
+
 def _plain_end(text: str) -> int:
     """Where a title ends that is in the same style as the text after it."""
-    for match in _NEW_SENTENCE.finditer(text, 3, SHORT_TITLE_CHARS):
-        if match["member"] and text.startswith("To "):  # "To invite Councillors to declare"
-            continue
-        if SENTENCE_WORD.search(text, match.end()) and not SENTENCE_WORD.search(text, 0, match.start()):
-            return len(text[: match.start()].rstrip(","))
+    is_purpose = text.startswith("To ")  # "To note what has been paid" is a title, although it has a verb
+
+    def is_title(end: int) -> bool:
+        return is_purpose or not SENTENCE_WORD.search(text, 0, end)
+
     punctuated = _PUNCTUATED_TITLE.match(text)
-    if punctuated is None or _continues_after_dash(punctuated, text):
-        return 0 if len(text) > MAX_PLAIN_TITLE_CHARS or SENTENCE_WORD.search(text) else len(text)
-    return 0 if SENTENCE_WORD.search(punctuated["title"]) else punctuated.end("title")
+    stop = _FIRST_STOP.search(text, 0, MAX_PLAIN_TITLE_CHARS)
+    for match in _NEW_SENTENCE.finditer(text, 3, stop.start() if stop else MAX_PLAIN_TITLE_CHARS):
+        if match["member"] and (is_purpose or match.start() > SHORT_TITLE_CHARS):  # "To invite Councillors to declare"
+            continue
+        if (match["list"] or SENTENCE_WORD.search(text, match.end())) and is_title(match.start()):
+            return len(text[: match.start()].rstrip(","))
+    if punctuated is not None and not _continues_after_dash(punctuated, text):
+        return punctuated.end("title") if is_title(punctuated.end("title")) else 0
+    longest = MAX_PURPOSE_CHARS if is_purpose and ". " not in text else MAX_PLAIN_TITLE_CHARS
+    return len(text) if len(text) <= longest and is_title(len(text)) else 0
 
 
 def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
     """Whether the words after a dash are the second half of a title, as in "Trees – Future Options"."""
-    if title.group().rstrip()[-1:] not in "-–—" or not (text[-1].isalnum() or text[-1] == ")"):
+    if title.group().rstrip()[-1:] not in "-–—" or not (text[-1].isalnum() or text[-1] in "):"):
         return False
     rest = text[title.end() :]
     words = [word for word in rest.split() if len(word) > MAX_MINOR_WORD_CHARS]

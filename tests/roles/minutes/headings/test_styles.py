@@ -1,5 +1,5 @@
 # ruff: noqa: E501  (one example per line)
-"""The rules that find item headings."""
+"""The styles of item headings that are found."""
 
 import pytest
 

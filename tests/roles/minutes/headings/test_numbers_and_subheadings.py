@@ -1,4 +1,4 @@
-"""The choice between competing outlines of minutes."""
+"""Numbers, titles and subheadings in the outline of minutes."""
 
 import pytest
 

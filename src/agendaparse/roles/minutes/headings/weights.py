@@ -1,0 +1,52 @@
+"""The fitted weights that score headings: gradient-boosted trees for each of two passes, and the log-odds of words."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from functools import cache
+from importlib.resources import files
+from math import exp
+from operator import itemgetter
+from typing import Any, NamedTuple
+
+DECIMALS = 3  # of a probability, so that the last bits of `exp` cannot change a result
+
+
+class Trees(NamedTuple):
+    """Decision trees whose leaves add up to log-odds.
+
+    Attributes:
+        features: The names of the features that they use.
+        roots: The trees. A node is a leaf's value, or a list of the position of a feature in `features`, a threshold,
+            the node for values up to the threshold, and the node for greater ones.
+    """
+
+    features: Sequence[str]
+    roots: Sequence[Any]
+
+    def probability(self, features: Mapping[str, float]) -> float:
+        """The probability that a candidate with these features is a heading."""
+        row = list(map(float, itemgetter(*self.features)(features)))  # floats are the fastest to compare
+        total = 0.0
+        for root in self.roots:
+            node = root
+            while type(node) is list:
+                node = node[2] if row[node[0]] <= node[1] else node[3]
+            total += node
+        return round(1 / (1 + exp(-total)), DECIMALS)
+
+
+class Weights(NamedTuple):
+    """Everything that `make train` fits for headings."""
+
+    words: Mapping[str, float]
+    first_pass: Trees
+    second_pass: Trees
+
+
+@cache
+def weights() -> Weights:
+    """The weights in the package."""
+    stored = json.loads(files(__package__).joinpath("weights.json").read_text("utf8"))
+    return Weights(stored["words"], Trees(**stored["first_pass"]), Trees(**stored["second_pass"]))

@@ -1,0 +1,40 @@
+"""Low confidence in the headings of minutes is a warning that cites the doubtful ones."""
+
+import pytest
+
+from agendaparse.checks.readings import check_minute_headings
+from agendaparse.document import Block, PageLayout
+from agendaparse.extractors.context import Context
+from agendaparse.roles.minutes import Outline
+from agendaparse.roles.minutes.headings.choice import HeadingScores, ScoredBlock
+from agendaparse.split import Paper
+
+PAPER = Paper("minutes", None, None, [PageLayout(1, 595, 842)])
+
+
+def diagnostics(*probabilities):
+    """Check candidates with these probabilities, each on a page of its own."""
+    blocks = (Block(text=f"Line {page}", pages=(page,)).copy() for page in range(1, 99))
+    scored = (ScoredBlock(block, value, value >= 0.5) for value, block in zip(probabilities, blocks, strict=False))
+    return check_minute_headings(Outline([], [], [], scores=HeadingScores(tuple(scored))), PAPER, Context())
+
+
+@pytest.mark.parametrize(
+    ("probabilities", "severities"),
+    [
+        ((0.99, 0.01, 0.98, 0.97), []),
+        ((*[0.99] * 12, 0.55), []),
+        ((0.99, 0.52), ["info"]),
+        ((0.6,), ["warning"]),
+        ((0.99, 0.6, 0.45, 0.7), ["warning"]),
+    ],
+)
+def test_the_confidence_decides(probabilities, severities):
+    assert [one.severity for one in diagnostics(*probabilities)] == severities
+
+
+def test_the_most_doubtful_headings_are_cited_first():
+    (found,) = diagnostics(0.99, 0.6, 0.45, 0.02)
+    assert (found.code, dict(found.counts)) == ("outline-uncertain", {"items": 2, "doubtful": 2})
+    assert [where.page for where in found.where] == [3, 2]
+    assert "“Line 3” (not an item), “Line 2” (an item)" in found.message

@@ -1,0 +1,18 @@
+"""The body that published each paper. All papers of one body are left out together, whichever suite they are in."""
+
+from __future__ import annotations
+
+from tests.gate.papers import EXACT_SUITES, Paper
+
+INVENTED_SUITES = (*EXACT_SUITES, "house-styles", "round 8", "round 10", "fixtures")
+PRINCIPAL_COUNCILS = ("birmingham", "bristol", "kent", "kingston", "lambeth", "sevenoaks", "southwark")
+"""The principal councils of the UK among the real bodies. Their figures are printed apart."""
+
+
+def body_of(paper: Paper) -> str:
+    """The first word of a paper's name. The small cases of faults are one body, because they share a few templates."""
+    return "small cases" if paper.suite in EXACT_SUITES else paper.name.partition("/")[0].partition("-")[0]
+
+
+def is_real(paper: Paper) -> bool:
+    return paper.suite not in INVENTED_SUITES

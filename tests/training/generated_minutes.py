@@ -1,0 +1,120 @@
+"""Minutes in random house styles, in the format of `minutes.txt`.
+
+Real papers are mostly long and regular. These add short meetings, forgotten emphasis, and the lines inside an item that
+look like its heading, in every combination of styles.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from random import Random
+
+NUMBERS = ("{}. ", "{}. ", "{}. ", "{} ", "{} ", "{}) ", "31/{:03} ", "{}/31 ", "PL.{} ", "Item {} ", "", "", "")
+MARKS = ("**{}**", "**{}**", "**{}**", "__{}__", "# {}", "{}", "{}")
+OPENING = (
+    "Welcome", "Call to Order", "Election of Chair", "Apologies for Absence", "Declarations of Interest",
+    "Public Forum", "Minutes", "Matters Arising",
+)  # fmt: skip
+SUBJECTS = (
+    "Library", "Pier", "Roads", "Trees", "Finance", "Planning", "Allotments", "Village Pond", "Hall Roof", "Grants",
+    "Street Lighting", "Sale of Land at Mill Lane", "Harbour Dredging", "Budget Monitoring", "Fees and Charges",
+    "Report of the Clerk", "Play area", "Bus shelter repairs", "Notice of Motion - Buses", "Officers", "Payments",
+    "To consider the hire of the hall", "20mph Zones", "Mill", "Flooding", "Correspondence", "Grit bins",
+)  # fmt: skip
+CLOSING = ("Exclusion of the Press and Public", "Any Other Business", "Date of Next Meeting")
+SITES = ("10 Mill Road", "The Quay", "Land at Weir Farm", "3 Gull Lane", "31/0012/FUL - The Old Yard", "Boat Hire")
+SUBHEADINGS = ("Discussion", "Capital", "Revenue", "Next steps", "Financial Position", "Background", "Footpaths")
+HEADS = (
+    ["Minutes of the meeting of Hazelmoor Parish Council held on 4 May 2031"],
+    ["**HAZELMOOR DISTRICT COUNCIL**", "**Parks Committee**", "Minutes of the meeting held on 3 March 2031 at 7.00 pm"],
+    ["# Minutes of the Cabinet held on 4 May 2031"],
+    ["**Harbour Board Minutes**", "4 May 2031"],
+    [],
+)
+ATTENDANCE = (
+    ["**Present**", "Councillors Ann Ash and Ben Elm"],
+    ["Present: Cllrs Ash (Chair), Elm and Fir"],
+    ["PRESENT:", "Ann Ash", "Ben Elm", "Cy Fir", "**Officers:**", "Ida Yew, Clerk"],
+    ["**Present:**", "Councillor Ash (Chair)", "Councillor Elm", "**In Attendance:**", "Ida Yew (Clerk)"],
+    [],
+)
+NARRATIVE = (
+    "The Clerk explained the report and answered questions about the cost.", "There were none.", "None.", "Noted.",
+    "Councillor Ash said that the work had been done.", "A resident asked when the lane would be swept.",
+    "It was agreed to ask for a price.", "Members were told that a reply was still awaited from the owner.",
+)  # fmt: skip
+CUES = ("RESOLVED:", "**RESOLVED**", "**Decision**", "**Decisions:**", "Resolved -", "**Recommended**", "RESOLUTIONS:")
+WORDINGS = ("That the report be noted.", "That the fee be waived.", "That the pier be let", "That the bill be paid.")
+MOVERS = "Moved by Councillor Ash, seconded by Councillor Elm"
+INSIDE = (
+    ["**Reasons:**", "To balance the budget."],
+    ["**Action:** Clerk to write to the owner."],
+    ["**ACTION: Clerk to get a price**"],
+    ["**Councillor Elm left the meeting.**"],
+    ["**That the Council opposes the closure of the ford**", "CARRIED"],
+    ["For: 4", "Against: 1"],
+    ["- New gate", "- Two benches"],
+    ["[table]"],
+    ["These letters had come:", "1. County Council", "2. Water Company", "3. Mill Trust"],
+    ["a) The wall was painted.", "b) The lamp was out."],
+)
+
+
+def generate(seed: int) -> str:
+    """One set of minutes."""
+    rng = Random(seed)
+    pattern, mark, case = rng.choice(NUMBERS), rng.choice(MARKS), rng.choice([str, str, str.upper])
+    ending, is_run_in = rng.choice(["", "", "", ":"]), rng.random() < 0.2 and mark in ("{}", "**{}**")
+    ending = rng.choice([":", ".", " -"]) if is_run_in else ending
+    size = rng.choice([1, 1, 1, 2, 2, 3, 4, 6] if pattern else [3, 4, 6])
+    titles = rng.sample(SUBJECTS, size)
+    if size > 1:
+        titles = [*_some(rng, OPENING, 0.3), *titles, *_some(rng, CLOSING, 0.25)]
+    lines = [*rng.choice(HEADS), *rng.choice(ATTENDANCE)]
+    cue, labels = rng.choice(CUES), rng.choice(["1. 2. 3.", "(1) (2) (3)", "a) b) c)", "(i) (ii) (iii)"]).split()
+    if pattern and size > 2 and not is_run_in and rng.random() < 0.15:  # opening business without numbers
+        opening = [title for title in titles if title in OPENING]
+        lines += [line for title in opening for line in (f"> {mark.format(case(title))}", rng.choice(NARRATIVE))]
+        titles = titles[len(opening) :]
+    for count, title in enumerate(titles, rng.choice([1, 1, 1, 1, 47])):
+        number = pattern.format(count)
+        forgotten = pattern and len(titles) > 3 and rng.random() < 0.06
+        lines.append("> " + ("{}" if forgotten else mark).format(number + case(title) + ending))
+        if is_run_in:
+            lines[-1] += f" {rng.choice(NARRATIVE)}"
+            lines += _body(rng, cue, labels, title in SUBJECTS) if rng.random() < 0.4 else []
+            continue
+        if pattern in ("{}. ", "{} ") and len(titles) > 2 and title in SUBJECTS and rng.random() < 0.12:
+            own_mark = rng.choice([mark, "{}"])
+            for part, site in enumerate(rng.sample(SITES, rng.randint(2, 3)), 1):
+                lines += ["> " + own_mark.format(f"{count}.{part} {case(site)}"), *_decision(rng, cue, labels)]
+        elif pattern == "{}. " and rng.random() < 0.1:
+            lines += [f"{count}.{part} {text}" for part, text in enumerate(rng.sample(NARRATIVE, 2), 1)]
+        else:
+            lines += _body(rng, cue, labels, title in SUBJECTS)
+        if pattern and title in SUBJECTS and rng.random() < 0.1:
+            lines += [line for one in rng.sample(SUBHEADINGS, 2) for line in (f"**{one}**", rng.choice(NARRATIVE))]
+    return "\n".join([*lines, *rng.choice([[], [], ["The meeting closed at 8.15 pm.", "CHAIR"]])])
+
+
+def _some(rng: Random, titles: tuple[str, ...], share: float) -> list[str]:
+    return [title for title in titles if rng.random() < share]
+
+
+def _body(rng: Random, cue: str, labels: list[str], is_long: bool) -> Iterator[str]:
+    is_decided = is_long and rng.random() < 0.6
+    yield from rng.sample(NARRATIVE, rng.randint(not is_decided, 1 + is_long))
+    yield from _decision(rng, cue, labels) if is_decided else ()
+    yield from rng.choice(INSIDE) if is_long and rng.random() < 0.35 else ()
+
+
+def _decision(rng: Random, cue: str, labels: list[str]) -> list[str]:
+    wordings, mark = rng.sample(WORDINGS, rng.randint(2, 3)), rng.choice(["{}", "{}", "**{}**"])
+    return rng.choice(
+        [
+            [cue, mark.format(wordings[0])],
+            [cue, *(mark.format(f"{label} {text}") for label, text in zip(labels, wordings, strict=False))],
+            [MOVERS, mark.format(wordings[0]), "CARRIED"],
+            [mark.format(f"RESOLVED t{wordings[0][1:]}")],
+        ]
+    )
