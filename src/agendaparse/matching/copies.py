@@ -9,6 +9,7 @@ difference in the papers.
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -18,7 +19,6 @@ from itertools import combinations, pairwise, product
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sums import sums_in
-from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.editions import Edition, fuller_first, in_order, why_preferred
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
@@ -32,6 +32,7 @@ MIN_SPELLING_RATIO = 0.8  # of a word and its misprint
 MAX_MISPRINTS = 20
 MAX_QUOTE_CHARS = 80
 
+_WORD = re.compile(r"[^\W\d_]+|\d+")
 _ARTICLES = frozenset({"a", "an", "the", "that"})
 _PARTICULAR = regex.compile(r"(?<=[\p{Ll},] )\p{Lu}\p{Ll}\p{L}*|\d+")  # a name within a sentence, or a number
 _POUNDS_AND_PENCE = regex.compile(r"\d[\d,]{0,14}\.\d\d")
@@ -164,8 +165,17 @@ class _Content:
         return parts
 
     @cached_property
+    def words(self) -> list[str]:
+        return _words(self.edition.text)
+
+    @cached_property
+    def vocabulary(self) -> set[str]:
+        """The words that it prints."""
+        return {*self.words, *_words(self.edition.section.text if self.edition.section else "")}
+
+    @cached_property
     def pairs(self) -> Counter[tuple[str, str]]:
-        return Counter(pairwise(folded_words(self.edition.text)))
+        return Counter(pairwise(self.words))
 
     @cached_property
     def printed(self) -> str:
@@ -174,7 +184,7 @@ class _Content:
 
     @cached_property
     def letters(self) -> str:
-        return _letters(self.printed)
+        return self.section_letters + "".join(self.words)
 
     @cached_property
     def section_letters(self) -> str:
@@ -216,13 +226,18 @@ class _Content:
         """A name or number of its own that the other does not print."""
         if self.edition.text == other.edition.text:
             return None
-        known = {*folded_words(other.printed), *_PARTICULAR.findall(other.printed)}
-        return next((word for word in _PARTICULAR.findall(self.edition.text) if fold(word) not in known), None)
+        new = set(self.words) - other.vocabulary
+        names = (found[0] for found in _PARTICULAR.finditer(self.edition.text)) if new else ()
+        return next((name for name in names if name.casefold() in new), None)
+
+
+def _words(text: str) -> list[str]:
+    return _WORD.findall(text.casefold())
 
 
 def _letters(text: str) -> str:
     """A text without case, spaces and punctuation, which differ between formats."""
-    return "".join(folded_words(text))
+    return "".join(_words(text))
 
 
 def _papers(contents: Sequence[_Content]) -> list[list[_Content]]:
@@ -258,7 +273,7 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
         if a.translates(b):
             return are_two_meetings(x, y)
         shared = (_letters(title) in other.letters for own, other in ((x, b), (y, a)) for title in own.business)
-        is_other_business = bool(x.business and y.business) and not any(shared)
+        is_other_business = bool(x.business and y.business) and x.business != y.business and not any(shared)
         return is_other_business or not same_body(first.committee, second.committee) or are_two_meetings(x, y)
     own, others = (
         {one.reference for one in getattr(record, "applications", ())} - {None} for record in (first, second)
@@ -353,11 +368,11 @@ def _changes(copy: _Content, preferred: _Content) -> dict[str, str]:
 
 
 def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
-    sums = part.sums - others.sums
     if other is None:
         lacking = _decision_not_in(part, own, None, others)
         return f"only one has {_quote(lacking)}" if lacking else None
-    if sums and (other_sums := other.sums - own.sums):
+    sums = set() if part.text == other.text else part.sums - other.sums
+    if sums and (sums := sums - others.sums) and (other_sums := other.sums - own.sums):
         return f"{_pounds(max(other_sums))} in one and {_pounds(max(sums))} in the other"
     if lacking := _decision_not_in(part, own, other, others) or _decision_not_in(other, others, part, own):
         return f"only one has {_quote(lacking)}"
@@ -371,10 +386,11 @@ def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -
 
 def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
     """A decision or recommendation that the other edition does not print, even with a misprint."""
-    is_replaced = other is not None and any(_letters(text) not in part.letters for text in other.decisions)
+    instead = [text for text in other.decisions if text not in part.decisions] if other else []
+    is_replaced = any(_letters(text) not in part.letters for text in instead)
     for text in part.decisions:
         letters = _letters(text)
-        if other is not None and letters in other.letters:
+        if other is not None and (text in other.decisions or letters in other.letters):
             continue
         is_printed = others.section_letters.count(letters) >= max(own.section_letters.count(letters), 1)
         if is_printed and not is_replaced:
@@ -385,8 +401,8 @@ def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _C
 
 
 def _has_other_words(text: str, other: str) -> bool:
-    known = set(folded_words(other))
-    words = set(folded_words(text)) - known - _ARTICLES
+    known = set(_words(other))
+    words = set(_words(text)) - known - _ARTICLES
     if len(words) > MAX_MISPRINTS or not all(word.isalpha() for word in words):
         return True
     similar = ((word, [one for one in known if abs(len(one) - len(word)) < 2]) for word in words)

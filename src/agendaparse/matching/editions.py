@@ -19,7 +19,7 @@ from agendaparse.models.texts import texts_in
 OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
 MAX_NOTICE_BLOCKS = 20  # of a paper that only says that a meeting is cancelled or moved
-LANGUAGE_CHARS = 5000  # of a record, which show its language
+LANGUAGE_CHARS = 3000  # of a record, which show its language
 _CHANGE_STEMS = ("cancel", "postpon", "reschedul", "arranged", "moved", "originally", "previously", "will now")
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans"]

@@ -27,6 +27,7 @@ from agendaparse.matching.titles import (
     same_body,
     share_in,
     similarity,
+    term_counts,
     term_list,
     terms_of,
     words_only,
@@ -67,6 +68,7 @@ class Dossier:
 
     item: Item
     papers: list[Paper] = field(default_factory=list)
+    _counted: int = 0
 
     @cached_property
     def titles(self) -> list[Terms]:
@@ -84,11 +86,17 @@ class Dossier:
         pages = next((entry.pages for entry in self.item.entries if entry.pages), None)
         return pages.last - pages.first + 1 if pages else None
 
+    def words(self) -> Counter[str]:
+        """Return the terms of its titles, its description, its minute and its papers so far."""
+        for paper in self.papers[self._counted :]:
+            self._words.update(paper.words if paper.minutes is None else ())
+        self._counted = len(self.papers)
+        return self._words
+
     @cached_property
-    def own_words(self) -> Counter[str]:
-        """The terms of its titles, its description and its minute."""
+    def _words(self) -> Counter[str]:
         minuted = (paragraph.text for minute in self.item.minutes[:1] for paragraph in minute.paragraphs)
-        return Counter(term_list(" ".join((*self.item.titles, self.item.description, *minuted))[:CONTENT_CHARS]))
+        return term_counts(" ".join((*self.item.titles, self.item.description, *minuted))[:CONTENT_CHARS])
 
     def free_pages(self) -> int:
         """Return how many pages of its range its papers leave free. Each paper starts on an odd page."""
@@ -128,8 +136,11 @@ class Scorer:
             return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
         factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
         title = self._best(paper.subjects, dossier.titles)
-        if title and not paper.is_main_report and not self._share_two_words(paper.subjects, dossier.titles):
-            factor = APPENDIX_TITLE_FACTOR  # its first lines may be an address or a greeting
+        if title and not self._share_two_words(paper.subjects, dossier.titles):
+            if title < 1 and self.is_reprint(paper):
+                title = 0.0  # it has a subject of its own
+            elif not paper.is_main_report:
+                factor = APPENDIX_TITLE_FACTOR  # its first lines may be an address or a greeting
         description = frozenset() if is_procedural(item.title) else terms_of(item.description)
         described = max((self._share(terms, description) for terms in paper.subjects if description), default=0.0)
         clues |= {
@@ -298,10 +309,7 @@ class _Content:
     """The text of each item as a TF-IDF vector, in which words that most items have count for little."""
 
     def __init__(self, dossiers: Sequence[Dossier]) -> None:
-        counts = {dossier: Counter(dossier.own_words) for dossier in dossiers}
-        for dossier, words in counts.items():
-            for paper in dossier.papers:
-                words.update(paper.words if paper.minutes is None else ())
+        counts = {dossier: dossier.words() for dossier in dossiers}
         items_with = Counter(chain.from_iterable(counts.values()))
         rarity = [math.log((1 + len(dossiers)) / max(items, 1)) for items in range(len(dossiers) + 1)]
         self._rarity = {word: rarity[items] for word, items in items_with.items() if not word.isdecimal()}

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, names_appendix
 from agendaparse.grammar.text import words_in
-from agendaparse.matching.titles import Terms, references_in, spaced_name, term_list, terms_of, words_only
+from agendaparse.matching.titles import Terms, references_in, spaced_name, term_counts, term_list, terms_of, words_only
 from agendaparse.models import AgendaPack, Minutes, Report, Section
 
 HEADING_BLOCKS = 3  # blocks at the start of a file that may be its heading
@@ -154,7 +154,7 @@ class Paper:
     @cached_property
     def words(self) -> Counter[str]:
         """The terms of its name and of the start of its text."""
-        return Counter(term_list(f"{self.name} {self._text[:CONTENT_CHARS]}"))
+        return term_counts(f"{self.name} {self._text[:CONTENT_CHARS]}")
 
     @cached_property
     def _text(self) -> str:

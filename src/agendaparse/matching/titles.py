@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable
 from functools import lru_cache
+from itertools import chain
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.references import find_reference
@@ -56,6 +58,11 @@ def terms_of(text: str | None) -> Terms:
 def term_list(text: str) -> list[str]:
     """Return the terms of a text in order; see `terms_of`."""
     return [term for word in fold(text).split() for term in _terms_in_word(word)]
+
+
+def term_counts(text: str) -> Counter[str]:
+    """Count the terms of a long text."""
+    return Counter(chain.from_iterable(map(_terms_in_word, fold(text).split())))
 
 
 @lru_cache(maxsize=65_536)

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import gc
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
 
@@ -29,9 +31,23 @@ from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import read_parts
 
+ALLOCATIONS_PER_COLLECTION = 100_000
+
 Groups = Mapping[Meeting, list[Member]]
 
 
+@contextmanager
+def _fewer_collections() -> Iterator[None]:
+    """Run the garbage collector less often. Loading results makes many objects, and almost no cycles."""
+    before = gc.get_threshold()
+    gc.set_threshold(max(before[0], ALLOCATIONS_PER_COLLECTION))
+    try:
+        yield
+    finally:
+        gc.set_threshold(*before)
+
+
+@_fewer_collections()
 def update_links(store: Store, run: str | None = None, *, aliases: Aliases | None = None) -> int:
     """Link the meetings whose files have changed, and rewrite the chunks in which a link changes.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import re
 from collections.abc import Iterable, Iterator
 from typing import Literal, NamedTuple
 
@@ -35,6 +36,10 @@ _REPLACES = regex.compile(
 _VERSION = regex.compile(r"(?<![a-z])(?:version|revision|rev|v)[.:]?\s?(\d{1,2})(?!\d)", regex.IGNORECASE)
 _ISSUED = regex.compile(
     r"\b(?:issued?|published|publication|d[ei]spatch(?:ed)?)(?:\s(?:date|on))?[\s:|]{0,4}$", regex.IGNORECASE
+)
+
+_MAY_BE_MARKED = re.compile(
+    "|".join((*sorted(_DRAFT | _APPROVED | _REVISED), r"replac|supers|issue|publi|spatch|v(?:ersion|ision)?\W{0,2}\d"))
 )
 
 _CHANGES = r"cancell?ed|postponed|rescheduled|re-?arranged"
@@ -100,7 +105,7 @@ def edition_marks(lines: Iterable[str]) -> EditionMarks:
     words: set[str] = set()
     versions: list[str] = []
     dates: list[dt.date] = []
-    for line in (line for line in lines if len(line) <= MAX_LINE_CHARS):
+    for line in (line for line in lines if len(line) <= MAX_LINE_CHARS and _MAY_BE_MARKED.search(line.casefold())):
         words.update(["revised"] if _REPLACES.search(line) else ())
         versions += _VERSION.findall(line)
         marks = list(_MARK.finditer(line))
