@@ -7,12 +7,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import takewhile
-from pathlib import PurePosixPath
 from typing import Literal
 
 from agendaparse.grammar.meetings.editions import DateChange, EditionMarks, date_change, edition_marks, marks_in_name
 from agendaparse.grammar.text import contains_any, welsh_words
-from agendaparse.matching.titles import spaced_name
+from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.texts import texts_in
 
@@ -100,7 +99,8 @@ class Edition:
     def marks(self) -> EditionMarks:
         """What it prints about its edition. The date and version of its pack count if it has none of its own."""
         pack = self.file.pack
-        outer = edition_marks(opening_lines(pack))
+        is_first = self.section is not None and self.section is pack.sections[0]
+        outer = EditionMarks() if is_first else edition_marks(opening_lines(pack))
         issued = outer.issued or (pack.meeting.published if pack.meeting else None)
         if self.kind == "agenda":
             return outer._replace(issued=issued)
@@ -112,7 +112,7 @@ class Edition:
     def name_marks(self) -> EditionMarks:
         """What the name of its file says. A draft or final pack says nothing about the papers in it."""
         title = None if self.kind == "agenda" else getattr(self.record, "title", None)
-        marks = marks_in_name(spaced_name(PurePosixPath(self.file.name).stem), title)
+        marks = marks_in_name(spaced_stem(self.file.name), title)
         return marks._replace(status=0) if self.kind != "agenda" and self.file.pack.agenda else marks
 
 
@@ -187,7 +187,7 @@ def notice_in(pack: AgendaPack) -> str | None:
         pack.reports or pack.work_plans or sum(len(one.blocks) for one in pack.sections) > MAX_NOTICE_BLOCKS
     ):
         return None
-    parts = spaced_name(PurePosixPath(pack.source.name or "").stem).split() if pack.meeting else ()
+    parts = spaced_stem(pack.source.name or "").split() if pack.meeting else ()
     named = [word.strip("()-") for word in parts if word.strip("()-").casefold() in ("cancelled", "postponed")]
     text = "\n".join((*named, *opening_lines(pack)))
     date = heading.date if heading else None

@@ -76,6 +76,11 @@ class Dossier:
         return list(dict.fromkeys(map(terms_of, self.item.titles)))
 
     @cached_property
+    def description(self) -> Terms:
+        """The terms of the text under the item, unless it is procedure."""
+        return frozenset() if is_procedural(self.item.title) else terms_of(self.item.description)
+
+    @cached_property
     def references(self) -> frozenset[str]:
         """The decision and application numbers in the item's titles."""
         return references_in(self.item.titles)
@@ -127,7 +132,8 @@ class Scorer:
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
         item = dossier.item
-        number = paper.named_number or (None if self.is_reprint(paper) else paper.printed_number)
+        printed = paper.printed_number
+        number = paper.named_number or (printed if printed and not self.is_reprint(paper) else None)
         clues = {
             "link": float(any(is_link_to(link, paper) for entry in item.entries for link in entry.documents)),
             "item number": float(number is not None and number_key(number) in item.numbers),
@@ -141,7 +147,7 @@ class Scorer:
                 title = 0.0  # it has a subject of its own
             elif not paper.is_main_report:
                 factor = APPENDIX_TITLE_FACTOR  # its first lines may be an address or a greeting
-        description = frozenset() if is_procedural(item.title) else terms_of(item.description)
+        description = dossier.description
         described = max((self._share(terms, description) for terms in paper.subjects if description), default=0.0)
         clues |= {
             "reference": _has_reference(paper, dossier.references),

@@ -233,7 +233,8 @@ def _item_numbers(item: Item) -> list[str]:
 
 
 def _clues(entry: _Entry, item: Item) -> dict[str, float]:
-    own, others = references_in([entry.title]), references_in(item.titles)
+    titles = item.titles
+    own, others = references_in([entry.title]), references_in(titles)
     if own and others and not own & others:
         return {}
     terms = terms_of(entry.title)
@@ -244,7 +245,7 @@ def _clues(entry: _Entry, item: Item) -> dict[str, float]:
     clues = {
         "reference": float(bool(own & others)),
         "item number": STATED_NUMBER_SCORE * is_stated,
-        "title": max((similarity(terms, terms_of(title)) for title in item.titles), default=0.0),
+        "title": max((similarity(terms, terms_of(title)) for title in titles), default=0.0),
         "minute number": SAME_NUMBER_SCORE * (is_printed and not entry.stated),
     }
     return {kind: score for kind, score in clues.items() if score}

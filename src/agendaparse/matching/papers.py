@@ -5,14 +5,22 @@ from __future__ import annotations
 import datetime as dt
 from collections import Counter
 from dataclasses import dataclass
-from functools import cached_property
-from pathlib import PurePosixPath
+from functools import cached_property, lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, names_appendix
 from agendaparse.grammar.text import words_in
-from agendaparse.matching.titles import Terms, references_in, spaced_name, term_counts, term_list, terms_of, words_only
+from agendaparse.matching.titles import (
+    Terms,
+    references_in,
+    spaced_name,
+    spaced_stem,
+    term_counts,
+    term_list,
+    terms_of,
+    words_only,
+)
 from agendaparse.models import AgendaPack, Minutes, Report, Section
 
 HEADING_BLOCKS = 3  # blocks at the start of a file that may be its heading
@@ -176,7 +184,7 @@ def paper_of_file(pack: AgendaPack, name: str, folder: str = "") -> Paper:
         titles += _opening(first)
     numbers = {one.agenda_item for one in pack.reports}.union(one.agenda_item for one in pack.sections) - {None}
     return Paper(
-        name=spaced_name(PurePosixPath(name).stem),
+        name=spaced_stem(name),
         folder=spaced_name(folder),
         addresses=tuple(filter(None, (pack.source.url, name))),
         titles=tuple(dict.fromkeys(filter(None, titles))),
@@ -204,7 +212,7 @@ def appendix_heading(pack: AgendaPack, name: str | None = None) -> str | None:
     first = _first_section(pack)
     if first is None or pack.meeting or pack.agenda:
         return None
-    stem = " ".join(words_in(spaced_name(PurePosixPath(name or pack.source.name or "").stem)))
+    stem = " ".join(words_in(spaced_stem(name or pack.source.name or "")))
     opening = _opening(first)
     named = _IN_FILE_NAME.search(stem.casefold())
     titled = first.kind == "appendix" or any(map(names_appendix, (first.title or "", *opening[:1])))
@@ -224,12 +232,14 @@ def listed_appendix(entry: str) -> Listed:
     return Listed(label_in(entry), subject_of(entry))
 
 
+@lru_cache(maxsize=8192)
 def label_in(text: str) -> str | None:
     """Return the label of the first appendix that a text names: "b" for "Appendix B"."""
     found = _LABEL.search(text)
     return found[1].casefold() if found else None
 
 
+@lru_cache(maxsize=8192)
 def subject_of(text: str) -> Terms:
     """Return the terms of a title or name without "Appendix B" and "Item 7"."""
     return terms_of(_ITEM.sub(" ", _LABEL.sub(" ", text).casefold()))

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import lru_cache
 from itertools import chain
+from pathlib import PurePosixPath
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.references import find_reference
@@ -77,6 +78,12 @@ def _term(token: str) -> str | None:
     return None if token in _SMALL_WORDS or term in _PAPER_WORDS else _SYNONYMS.get(term, term)
 
 
+@lru_cache(maxsize=8192)
+def spaced_stem(name: str) -> str:
+    """Return the name of a file without its extension, and with spaces between its words."""
+    return spaced_name(PurePosixPath(name).stem)
+
+
 def spaced_name(stem: str) -> str:
     """Return the name of a file with spaces between its words."""
     return " ".join(_JOINED_WORDS.sub(" ", stem).replace("_", " ").split())
@@ -88,6 +95,7 @@ def words_only(terms: Terms) -> Terms:
     return frozenset(term for term in terms if not term.isdecimal())
 
 
+@lru_cache(maxsize=8192)
 def similarity(a: Terms, b: Terms) -> float:
     """Compare two titles, from 0 to 1: the mean of the overlap coefficient and the Dice coefficient."""
     shared = a & b
@@ -97,6 +105,7 @@ def similarity(a: Terms, b: Terms) -> float:
     return (both / min(first, second) + 2 * both / (first + second)) / 2
 
 
+@lru_cache(maxsize=8192)
 def same_title(a: str | None, b: str | None) -> bool:
     """Whether two titles name the same business: they have one reference, or one has all the words of the other."""
     own, others = references_in([a]), references_in([b])
@@ -147,6 +156,7 @@ def has_reference(name: str, reference: str) -> bool:
     return re.search(rf"(?<!\d){'[-_ ./]?'.join(parts)}(?!\d)", name, re.IGNORECASE) is not None
 
 
+@lru_cache(maxsize=8192)
 def same_body(a: str | None, b: str | None) -> bool:
     """Whether two names can be those of one committee. Either may be shorter ("Full Council"), or unknown."""
     first, second = terms_of(a) - _BODY_WORDS, terms_of(b) - _BODY_WORDS

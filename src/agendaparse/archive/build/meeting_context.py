@@ -6,7 +6,7 @@ import datetime as dt
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 from pathlib import PurePosixPath
 from typing import Any, Final
 from urllib.parse import unquote
@@ -194,6 +194,7 @@ def _council_from_folder(source: str) -> str | None:
     return None
 
 
+@lru_cache(maxsize=1024)
 def date_from_path(source: str) -> dt.date | None:
     """Return the year-month-day date in the file's name, or else in the nearest folder name that has one."""
     for part in reversed(PurePosixPath(unquote(source)).parts):
