@@ -278,12 +278,9 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
     own, others = (
         {one.reference for one in getattr(record, "applications", ())} - {None} for record in (first, second)
     )
-    if isinstance(first, Report) and isinstance(second, Report):
-        if {(bool(one.decision), bool(one.recommendations)) for one in (first, second)} == {
-            (True, False),
-            (False, True),
-        }:
-            return True  # the record of a decision quotes the report that recommended it
+    contents = {(bool(one.decision), bool(one.recommendations)) for one in (first, second) if isinstance(one, Report)}
+    if contents == {(True, False), (False, True)}:
+        return True  # the record of a decision quotes the report that recommended it
     labels = {label_in(one.edition.file.name) for one in (a, b)}
     items = {a.edition.item, b.edition.item}
     is_elsewhere = any(len(places - {None}) > 1 for places in (items, labels))

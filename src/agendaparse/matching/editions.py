@@ -88,7 +88,10 @@ class Edition:
     @cached_property
     def text(self) -> str:
         """The text of the record, or of the agenda's items."""
-        return "\n".join(texts_in(self.file.pack.agenda if self.kind == "agenda" else self.record))
+        record = self.file.pack.agenda if self.kind == "agenda" else self.record
+        if not isinstance(record, Minutes):
+            return "\n".join(texts_in(record))
+        return "\n".join((*texts_in(record.items), *(f"{one.person.name} {one.status}" for one in record.attendance)))
 
     @cached_property
     def is_welsh(self) -> bool:

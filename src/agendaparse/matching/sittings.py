@@ -53,6 +53,8 @@ class Outline:
 def shared_business(a: Outline, b: Outline) -> float | None:
     """Return the share of the shorter list of business that the other has too; None if they cannot be compared."""
     fewer, more = sorted((a.business, b.business), key=lambda titles: (len(titles), titles))
+    if fewer and fewer == more:
+        return 1.0
     if not fewer or a.is_welsh != b.is_welsh:
         return None
     return sum(any(same_title(title, other) for other in more) for title in fewer) / len(fewer)

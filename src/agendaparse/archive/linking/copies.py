@@ -62,7 +62,7 @@ class Comparison:
     links: list[Row] = field(default_factory=list)
     copies: list[Row] = field(default_factory=list)
     warnings: list[Row] = field(default_factory=list)
-    _loaded: dict[str, MeetingFile | None] = field(default_factory=dict)
+    _loaded: dict[str, MeetingFile] = field(default_factory=dict)
 
     def add_meetings(self, catalogue: Catalogue, keys: Collection[str | None]) -> None:
         """Compare the documents of some meetings. The key None stands for all minutes without a date."""
@@ -111,9 +111,11 @@ class Comparison:
         if row["pack"] not in self._loaded:
             file = self.files.get(row["pack"])
             pack = self.load(file) if file else None
-            self._loaded[row["pack"]] = file and pack and MeetingFile(
+            if file is None or pack is None:
+                return None
+            self._loaded[row["pack"]] = MeetingFile(
                 pack, file.name, replaces=file.replaces, for_old_date=file.for_old_date
-            )  # fmt: skip
+            )
         return self._loaded[row["pack"]]
 
     def _agendas(self, documents: Sequence[Row]) -> list[Row]:

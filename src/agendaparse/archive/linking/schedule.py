@@ -65,10 +65,10 @@ class Schedule:
         for row, (_, named) in self._documents.items():
             if self.meetings[row].key and named.items:
                 days[self.meetings[row]].append(named)
-        days = {day: named for day, named in days.items() if _may_be_several(named)}
-        outlines = self._outlines([one.row for named in days.values() for one in named])
-        for day, named in days.items():
-            rows = {outlines[one.row]: one.row for one in named}
+        days = {day: documents for day, documents in days.items() if _may_be_several(documents)}
+        outlines = self._outlines([one.row for documents in days.values() for one in documents])
+        for day, documents in days.items():
+            rows = {outlines[one.row]: one.row for one in documents}
             sittings = find_sittings(rows)
             if len(sittings) < 2:
                 continue
@@ -137,7 +137,7 @@ class Schedule:
         for meeting, change in changed.items():
             new = _on_date(meeting, change.moved_to) if change.moved_to else None
             new = new or (self._with_business_of(meeting, known.values()) if change.kind == "moved" else None)
-            self.not_held[meeting.id] = NotHeld(change.kind, new and new.name.date)
+            self.not_held[meeting.id] = NotHeld(change.kind, new.name.date if new else None)
             self._unusual.add(key_of_day(meeting.id))
             if new and new.id in known:
                 self.successors[meeting.id] = known[new.id]
