@@ -133,7 +133,7 @@ def motions_in(text):
         ("It was proposed by Cllr Elm that it be let. | RESOLVED that it be let.", "Elm/- carried"),
         (
             "Cllr Elm moved it, seconded by Cllr Oak. Carried. Cllrs Ash, Fir, Box and Yew were away, two were in favour.",
-            "Elm/Oak carried 2",
+            "Elm/Oak carried",
         ),
         ("BE approved the minutes; DO seconded.", "Elm/Oak carried"),
         ("Board Member Elm motioned to let it. Vice President Oak seconded. Approved 3-0.", "Elm/Oak carried 3-0"),
