@@ -131,6 +131,7 @@ def assert_reported(pack, code, words):
         ("attendance.1.role", None, "field-missing", "vice-chair"),
         ("attendance.4", DELETE, "field-missing", "officers"),
         ("attendance.5", DELETE, "attendance-unaccounted", "Frost"),
+        ("attendance.5", DELETE, "field-missing", "apologies"),
         ("attendance.4.person.name", "Ida Voss Planning Manager", "value-implausible", "one person"),
         ("attendance.4.person.name", "QUESTION TIME", "value-implausible", "one person"),
         ("attendance.2", DELETE, "mover-not-present", "Dunn"),
@@ -333,3 +334,16 @@ def test_a_sub_heading_between_clauses_is_part_of_the_resolution(after, reported
     data = with_blocks_added(MINUTES, {"kind": "heading", "text": "Boundaries:"}).model_dump(mode="json")
     data["minutes"][0]["items"][2]["resolutions"][0]["text"] = f"1. A lime be planted. Boundaries: {after}"
     assert bool(check_completeness(AgendaPack.model_validate(data))) == reported
+
+
+@pytest.mark.parametrize(
+    ("printed", "instead"),
+    [
+        ("seconded by Councillor Dunn", "seconded by Councillor Dun"),
+        ("A Birch (Chair), B Cole", "A Birch, B Cole"),  # only the vice-chair is marked
+        ("Ida Voss (Planning Manager)", "Ida Voss (Planning Manager), Chief Inspector Gale"),
+    ],
+)
+def test_attendance_that_is_read_as_printed_has_no_warning(printed, instead):
+    pack = agendaparse.parse(MINUTES.replace(printed, instead).encode())
+    assert [one.message for one in pack.diagnostics if one.severity != "info"] == []

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from difflib import get_close_matches
 
 from agendaparse.checks.completeness.findings import missing_fields
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_description
-from agendaparse.grammar.names.titles import CLLR
+from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import Diagnostic, Minutes, Person
 
@@ -19,16 +21,24 @@ MAX_ITEMS_BEFORE_APOLOGIES = 5
 MAX_PREAMBLE_BLOCKS = 60
 OFFICER_LIST_CHARS = 80  # searched for a name after the label
 TITLE_CHARS = 200  # at the start of the minutes
+MAX_APOLOGY_CHARS = 300
+MIN_SIMILARITY = 0.85  # of two spellings of one surname
 NAMES_SHOWN = 6
 
-_CHAIR = regex.compile(r"\b(?:chair|convener|mayor|provost|cadeirydd|cathaoirleach)", regex.IGNORECASE)
+_CHAIR = (
+    regex.compile(  # of this meeting: not a deputy, "the Chair" of a sentence, or the "Chairman of the Cricket Club"
+        r"""(?ix) (?<! \b (?:vice|deputy|depute|is|leas) [\s-]* ) \b
+    (?: chair(?:man|person|woman)? | convener | mayor | provost | cadeirydd | cathaoirleach ) \b
+    (?! \s of \s (?!the\s(?:council|committee|meeting)) | \s \p{Ll}{3,} (?<=\bthe\s\w+\s(?-i:\p{Ll}+ed)) \b )"""
+    )
+)
 _VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
 )
 _ABSENCE_LINE = regex.compile(r"^(?:apolog|absent|regrets).*", regex.IGNORECASE | regex.MULTILINE)
-_ABSENTEES = regex.compile(rf"^(?:apologies|absent).{{0,20}}{CLLR}", regex.IGNORECASE | regex.MULTILINE)
+_ABSENCE_TITLE = regex.compile(r"(?:to\s[\p{L} ]{3,30})?apolog\w+(?:\s(?:for|of)\sabsence)?\W*", regex.IGNORECASE)
 _COUNCILLOR = regex.compile(
     r"""
     \b(?:Councillors?|Cllrs?\.?|COUNCILLORS?|Alderman|Bailie)\s    # Councillor
@@ -60,7 +70,7 @@ def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
         "chair": "chair" in roles or not _CHAIR.search(_ABSENCE_LINE.sub("", preamble)),
         "vice-chair": "vice_chair" in roles or not _VICE_CHAIR.search(preamble),
         "officers": bool(statuses & {"officer", "also_present"}) or not _names_officers(preamble),
-        "apologies": bool(statuses & {"apologies", "absent"}) or not _ABSENTEES.search(preamble),
+        "apologies": bool(statuses & {"apologies", "absent"}) or not _names_absentees(minutes, preamble),
     }
 
 
@@ -76,6 +86,17 @@ def _names_officers(preamble: str) -> bool:
     label = _OFFICERS.search(preamble)
     names = _FULL_NAME.findall(preamble, label.end(), label.end() + OFFICER_LIST_CHARS) if label else []
     return any(map(is_plausible_name, names))
+
+
+def _names_absentees(minutes: Minutes, preamble: str) -> bool:
+    """Whether the text under a label or title on apologies names somebody who is in no list."""
+    items = [item for item in minutes.items[:MAX_ITEMS_BEFORE_APOLOGIES] if _ABSENCE_TITLE.fullmatch(item.title or "")]
+    texts = [*_ABSENCE_LINE.findall(preamble), *(one.text for item in items for one in item.paragraphs[:1])]
+    listed = {surname(one.person.name) for one in minutes.attendance}
+    sentences = (first_sentence(text)[:MAX_APOLOGY_CHARS] for text in texts if not _PART_OF_MEETING.search(text))
+    return any(
+        surname(one.name) not in listed for text in sentences for one in people_listed(text) if is_confirmed(one)
+    )
 
 
 def _number_present(minutes: Minutes) -> int:
@@ -153,6 +174,8 @@ def _check_number_voting(minutes: Minutes) -> Iterator[Diagnostic]:
 
 
 def _is_stranger(person: Person, known_words: set[str]) -> bool:
-    """Whether no attendee has the person's last name. Initials alone ("JB") and offices cannot be checked."""
-    surname = folded_words(person.name)[-1:]
-    return person.office is not None and not person.name.isupper() and known_words.isdisjoint(surname)
+    """Whether no attendee has the person's last name, even misspelt. Initials and offices cannot be checked."""
+    last = "".join(folded_words(person.name)[-1:])
+    if person.office is None or person.name.isupper() or last in known_words:
+        return False
+    return not get_close_matches(last, known_words, n=1, cutoff=MIN_SIMILARITY)

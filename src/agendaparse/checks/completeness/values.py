@@ -42,6 +42,7 @@ _NOT_A_TITLE = regex.compile(
 )
 _STARTS_WITH_NUMBER = regex.compile(r"(?P<number>[^\s\d]*\d\S*)\s+\p{L}")
 _DIGITS = regex.compile(r"\d+")
+_RANK = regex.compile(r"^Chief\s(?=Insp|Sup|Constable\s)")
 _NOT_COUNTED_IN_NAMES = frozenset(
     """
     mr mrs ms miss mx dr sir dame rev revd reverend prof professor lord lady flt sgt lt col cdr capt insp supt
@@ -109,7 +110,7 @@ def is_plausible_name(name: str) -> bool:
     words = [word.casefold() for word in name.split() if len(word.replace(".", "")) > 2]
     if sum(word.strip(".") not in _NOT_COUNTED_IN_NAMES for word in words) > MAX_NAME_WORDS:
         return False
-    parts = words_in(name.casefold())
+    parts = words_in(_RANK.sub("", name).casefold())
     if parts[-1:] in (["head"], ["mayor"], ["leader"]):  # also surnames
         parts.pop()
     return all(part[0].isalpha() and part not in _NOT_IN_NAMES for part in parts)

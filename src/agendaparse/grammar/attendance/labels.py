@@ -29,7 +29,7 @@ AttendanceKind = Literal[
 
 _ABSENCE_WORDS: dict[str, AttendanceKind] = {
     "apology": "apologies", "apologies": "apologies", "regrets": "apologies", "ymddiheuriadau": "apologies",
-    "excused": "apologies",
+    "excused": "apologies", "appologies": "apologies",
     "absent": "absent", "absence": "absent", "absences": "absent", "absentees": "absent", "absennol": "absent",
 }  # fmt: skip
 """Words of absence."""

@@ -73,7 +73,7 @@ def _with_post_apart(line: str) -> str:
     """Put a tab before the post in a line that is one entry: "Ann Ash Head of Parks and Clean Air"."""
     apart = separate_post(line)
     post = apart.partition("\t")[2]
-    has_more_names = apart != line and tokenise(post).names and not _SUBJECT_OF_POST.match(post)
+    has_more_names = ("," in post or tokenise(post).names) and not _SUBJECT_OF_POST.match(post)
     return line if apart == line or has_more_names or is_run_on(line) else apart
 
 

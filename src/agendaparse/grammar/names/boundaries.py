@@ -46,9 +46,9 @@ MAX_NAME = 5  # words that are enough to recognise a name
 _TOKEN = regex.compile(
     rf"""(?P<B>{BRACKETS.pattern})|(?P<T>(?=\p{{L}})(?:(?:[Yy]r?\s+)?{OFFICE}|{HONORIFIC}))"""
     rf"""|(?P<I>(?:{INITIAL})++|\p{{Lu}}(?![\w'’&]))|(?P<p>{PARTICLE}(?=\p{{Lu}}|{PARTICLE}))"""
-    r"""|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)|[^ \n]"""
+    r"""|(?P<number>\d{1,2}\)(?=\s?\p{Lu}))|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)|[^ \n]"""
 )
-_PUNCTUATION = dict(zip("-–—\t.:/|+•·", "----.:/|///", strict=True))
+_PUNCTUATION = dict(zip("-–—\t.:/|+•·\\", "----.:/|////", strict=True))
 _NAME = regex.compile(
     r"""(?x) T* (?: I | K(?=p*[NS](?![NS])) ) I* p* [NSQ] (?:p*[NS]){0,2}   # "Mr A B Ash", "AB Ash"
     | (?: T+[NSC] | [NS] ) I* p* [NSQ] (?:I*p*[NS])*                        # "Ann Ash", "Cllr Ann B. de Ash"
@@ -61,6 +61,7 @@ _PAIRS = regex.compile(r"T*(?P<words>(?:[NS][NS]){2,})")
 _PUNCTUATED = regex.compile(
     r"[BK)]*(?P<mark>[.:/|])(?:[RPQCS]+w?[-:]?)?|(?:-.*)?[BKRPQCS](?P<mark>[./|])|-.*(?P<mark>:)"
 )
+_DASHED = regex.compile(r"[BK]*(?P<mark>-)")
 _ENTRY_END = regex.compile(r"[BK]*(?:$|[-.:/|RPQT(])")
 _ONLY_POSTS = JOB_WORDS - SURNAMES_TOO
 _OFFICER = regex.compile(r"\b(?:clerk|officer)\b", regex.IGNORECASE)
@@ -112,7 +113,9 @@ def tokenise(text: str) -> Tokens:
             kind = "word"
         elif kind == "T" and at > 1 and word == words[at - 2][0] + words[at - 1][0]:  # "Moira Sim MS"
             kind = "K"
-        if kind == "word":
+        if kind == "number":  # "2) Bo Elm"
+            kind = "/"
+        elif kind == "word":
             is_second = at > 0 and classes[-1] == "P" and starts_post(words[at - 1 : at + 1], after_full_name=False)
             is_first = word[0].isupper() and starts_post(words[at : at + 2], after_full_name=False)
             kind = "P" if is_first or is_second else _class_of(word, "".join(words[at + 1 : at + 2]))
@@ -168,10 +171,11 @@ def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
     """Find the boundaries between the entries in a text that has no comma or "and"."""
     tokens = tokenise(text)
     names = [one for name in tokens.names for one in _in_pairs(text, tokens, name, style)]
-    for before, name in pairwise(names):
-        gap = tokens.classes[before[1] : name[0]]
-        punctuated = _PUNCTUATED.fullmatch(gap)
-        if punctuated is not None and _separates(punctuated["mark"], tokens, before, name, style):
+    gaps = [tokens.classes[before[1] : name[0]] for before, name in pairwise(names)]
+    is_dashed = len(gaps) > 1 and "\t" not in text and all(map(_DASHED.fullmatch, gaps))  # "Ann Ash - Bo Elm - Cy Fir"
+    for (before, name), gap in zip(pairwise(names), gaps, strict=True):
+        punctuated = (_DASHED if is_dashed else _PUNCTUATED).fullmatch(gap)
+        if punctuated is not None and (is_dashed or _separates(punctuated["mark"], tokens, before, name, style)):
             at = before[1] + punctuated.start("mark")
             yield Boundary(tokens.spans[at - 1][1], tokens.spans[at + 1][0], ",")
         elif (start := _entry_start(text, tokens, before, name)) is not None:

@@ -31,7 +31,7 @@ from agendaparse.grammar.names.segments import (
     read_trailing,
     with_remark,
 )
-from agendaparse.grammar.names.words import CIVIL_HONORIFICS, SURNAMES_TOO
+from agendaparse.grammar.names.words import CIVIL_HONORIFICS, RARE_SURNAMES, SURNAMES_TOO
 from agendaparse.grammar.sentences import sentence_end
 
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
@@ -40,6 +40,7 @@ _CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s?\([^()]*\))?\.?")
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
+_EVERYDAY_SURNAMES = SURNAMES_TOO | RARE_SURNAMES
 _MAX_REMARK = 4  # words after a name that do not turn a list into a sentence
 _LOOK_AHEAD = 40  # segments
 _MAX_POST_PART = 60  # characters in a part of a job title after a comma
@@ -265,7 +266,7 @@ class _ListParser:
         rest = rest.strip(" .")
         if not rest or rest[0] == "(" or person.role or is_key(rest.split()[0], person.name):
             return bool(among_names or self.found or not rest)
-        if lead or not (among_names or self.found):
+        if lead not in ("", "with ") or not (among_names or self.found):
             return False
         if not rest[0].isupper():
             return post_kind(rest.split()[0].removesuffix("s")) is None  # "Hazel Moor residents"
@@ -459,7 +460,7 @@ def _is_everyday_name(text: str) -> bool:
     """Whether two words are a name that could also be a place or a post: "Dean Lord", "Carol Warden"."""
     first, _, last = text.partition(" (")[0].strip(" .").partition(" ")
     is_post = post_kind(first) is not None or tokenise(text).classes[:1] not in ("N", "S")
-    return last.istitle() and last.lower() in SURNAMES_TOO and last != "Clerk" and not is_post
+    return last.istitle() and last.lower() in _EVERYDAY_SURNAMES and last != "Clerk" and not is_post
 
 
 def _is_staff(post: str) -> bool:

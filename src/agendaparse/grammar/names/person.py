@@ -88,7 +88,10 @@ MEMBERS: WordList[str] = WordList("members")
 POSTS: WordList[PostKind] = WordList("posts", POST_KINDS)
 """The built-in posts and those that a profile adds."""
 
-HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasurer)\b(?:.{0,12}|\s*[|/,].*)", regex.I)
+HONORARY_POST = regex.compile(
+    r"""(?ix) (?: (?:hon\w*\.?|acting|assistant|joint|planning|correspondence|membership) \s+ )?
+    (?:secretary|treasurer) \b (?: .{0,12} | \s*[|/,].* )"""
+)
 """A post that a member holds unpaid, although its word is that of a paid one."""
 
 _OFFICE_KIND = (

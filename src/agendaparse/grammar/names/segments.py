@@ -28,6 +28,7 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
     parse_role,
+    post_kind,
 )
 from agendaparse.grammar.names.split import DASH, LABEL, initials_after_surname
 from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE, CLLR
@@ -89,6 +90,7 @@ _BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}
 _OBJECT_OF = regex.compile(r"\b(?:of|the|an?|at|in|on|to|for|that|representing|(?<=\w\s)(?:from|with|by))\W*$")
 _DESCRIBES_NAME = regex.compile(r"(?:^|[wRPQB)(./]|(?P<plural>[CK]))$")  # the class of the last word before a name
 _NICKNAME = regex.compile(r"""\s[("“](?P<nickname>\p{Lu}\p{Ll}+)[)"”]\s(?P<surname>\p{Lu}[\p{L}'’\-]+)(?=\.?$|\s\()""")
+_AS_POST = regex.compile(r"(?:acting\s)?as\s(?:the\s)?(?P<post>.{3,30})")  # "Ann Ash as clerk"
 _OPEN_BRACKET = regex.compile(r"[(\[{][^()\[\]{}]*$")
 _SHORT_NOTE = 4  # words after a dash
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
@@ -316,9 +318,9 @@ def with_remark(text: str, person: PersonText, end: int) -> PersonText:
         person = read_trailing(person, text[nickname.end() : end])[0]
         return _with_raw(person, text, person.start, end)
     words = " ".join(text[person.end : end].split()).strip(" .:)]")
-    key, _, rest = words.partition(" ")
-    if is_key(key, person.name) or (len(key) == 2 and key.isupper() and key[0] == person.name[0]):
-        person, words = replace(person, notes=(*person.notes, key)), rest
+    person, words = _without_key(person, words)
+    if (post := _AS_POST.fullmatch(words)) is not None and post_kind(post["post"]):
+        words = post["post"][0].upper() + post["post"][1:]
     is_apart = text[person.end - 1 : person.end + 1].strip(")").startswith(".") or text[person.end] in ".\n"
     if words[:1].isupper() and (is_job_title(words) or not (is_apart or words.split()[-1].islower())):
         return _with_raw(apply_post(person, words), text, person.start, end)
@@ -477,9 +479,17 @@ def apply_post(person: PersonText, post: str) -> PersonText:
         "vice_chair",
     ):
         person, post = replace(person, role=role), post[: role_match.start()]  # "Leader of the Council (Chair)"
+    person, post = _without_key(person, post)
     own = person.position
-    person, _ = apply_qualifier(person, _BODY_LETTERS.sub("", post), post=True)
+    person, _ = apply_qualifier(person, _BODY_LETTERS.sub("", post), post=True) if post else (person, False)
     return replace(person, position=own or (post if person.position or person.role == "member" else None))
+
+
+def _without_key(person: PersonText, words: str) -> tuple[PersonText, str]:
+    """Move a person's initials from the start of the words after their name to their notes: "AA Chair"."""
+    key, _, rest = words.partition(" ")
+    is_own = is_key(key, person.name) or (len(key) == 2 and key.isupper() and key[0] == person.name[0] and key != "VC")
+    return (replace(person, notes=(*person.notes, key)), rest) if is_own else (person, words)
 
 
 def is_key(words: str, name: str) -> bool:

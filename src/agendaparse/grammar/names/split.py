@@ -100,7 +100,9 @@ def _run_on_lines(last: str, part: str, following: str, style: ListStyle) -> Bou
         found = _POST_AND_NAME.fullmatch(classes)
         is_post = found is not None and (is_job_title(following) or post_kind(following))
         found = found if is_post and (name_shaped(last) or TITLED_NAME.fullmatch(last)) else None
-    return found and Boundary(spans[found.start("next") - 1][1], spans[found.start("next")][0], "\n")
+    if found is None:
+        return None
+    return Boundary(spans[found.start("next") - 1][1], spans[found.start("next")][0], "\n")
 
 
 def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:

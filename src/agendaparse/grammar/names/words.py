@@ -7,7 +7,8 @@ from typing import Literal
 OFFICES: dict[str, str] = {
     "cllr": "Cllr", "cllr.": "Cllr.", "clr": "Clr", "cllor": "Cllor",
     "cclr": "CClr", "ccllr": "CCllr", "councillor": "Councillor", "councilor": "Councilor",
-    "coun.": "Coun.", "alderman": "Alderman", "ald.": "Ald.", "alderwoman": "Alderwoman", "mayor": "Mayor",
+    "coun": "Coun", "coun.": "Coun.",
+    "alderman": "Alderman", "ald.": "Ald.", "alderwoman": "Alderwoman", "mayor": "Mayor",
     "deputy mayor": "Deputy Mayor", "lord mayor": "Lord Mayor", "deputy lord mayor": "Deputy Lord Mayor",
     "provost": "Provost", "lord provost": "Lord Provost", "depute provost": "Depute Provost", "bailie": "Bailie",
     "depute lord provost": "Depute Lord Provost", "acting mayor": "Acting Mayor", "vice mayor": "Vice Mayor",
@@ -27,7 +28,7 @@ PLURAL_OFFICES: dict[str, str] = {
     "cllr's": "Cllr", "cllr’s": "Cllr", "cllrs'": "Cllr", "cllrs’": "Cllr", "cllr(s)": "Cllr",
     "councillors.": "Councillor", "councillor(s)": "Councillor",
     "councillors messrs": "Councillor", "councillors mesdames": "Councillor",
-    "messrs": "", "messrs.": "", "mesdames": "", "pcs": "",
+    "messrs": "", "messrs.": "", "mesdames": "", "pcs": "", "couns": "Coun", "couns.": "Coun.", "cllors": "Cllor",
 }  # fmt: skip
 """Offices printed once for many names, and their singular. "Messrs" heads names in the same way, but is no office."""
 
@@ -55,6 +56,7 @@ HONORIFICS: tuple[str, ...] = (
     "very rev", "very rev.", "very revd", "very revd.", "the very rev", "the very rev.", "the very revd",
     "the very revd.", "the very reverend", "the venerable", "pastor",
     "flt lt", "flt sgt", "fg off", "gp capt", "air cdre", "lt cdr", "ssgt", "cpl", "wo", "wo1", "wo2",
+    "admiral", "rear admiral", "lieutenant", "wing commander", "group captain", "squadron leader", "sqn. ldr.",
 )  # fmt: skip
 """Titles that belong to the name."""
 
@@ -103,7 +105,7 @@ PostKind = Literal["elected", "paid", "external"]
 """What a post says of its holder: a member, an officer, or somebody from outside the body."""
 
 _POSTS: dict[PostKind, str] = {
-    "elected": """cabinet, chair, chairman, chairperson, co-chair, co-opted, councillor, governor, leader of the
+    "elected": """cabinet, chair, chairman, chairperson, co-opted, councillor, governor, leader of the
         council, mayor, member, portfolio, president, provost, representative, sheriff, speaker, spokesman,
         spokesperson, spokeswoman, trustee, vice-president, whip""",
     "paid": """accountant, administrator, adviser, advisor, analyst, apprentice, architect, archivist, assessor,
@@ -126,8 +128,9 @@ POST_KINDS: dict[str, PostKind] = {
 }
 """The one list of posts, in lower case. A job title has the kind of its main word."""
 
-_OPEN_POSTS = "chief counsellor deputies deputy leader nurse partner prif proper scrutineer sec tutor"  # of any kind
-_NO_JOB_ALONE = """cabinet chair chairman chairperson co-opted councillor guest observer police portfolio resident"""
+# Words of job titles of any kind, and posts whose word alone does not make a job title.
+_OPEN_POSTS = "chief co-chair counsellor deputies deputy leader nurse partner prif proper scrutineer sec tutor"
+_NO_JOB_ALONE = "cabinet chair chairman chairperson co-opted councillor guest observer police portfolio resident"
 JOB_WORDS: frozenset[str] = frozenset(
     {post for post in POST_KINDS if " " not in post}.union(_OPEN_POSTS.split()).difference(_NO_JOB_ALONE.split())
 )

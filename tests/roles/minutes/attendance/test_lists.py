@@ -520,6 +520,10 @@ def test_not_everyone_named_under_apologies_is_absent(text: str) -> None:
             "Present: Councillors Dean Lord, Tom Mayor, Major Singh and Carol Warden",
             {"present": ["Dean Lord", "Tom Mayor", "Major Singh", "Carol Warden"]},
         ),
+        ("Present: Ann Ash (Chair) – Bo Elm – Cy Oak", {"present": ["Ann Ash", "Bo Elm", "Cy Oak"]}),
+        ("Present: Cllrs Ash, Elm and Oak; apologies from Cllr Fir", {"present": ["Ash", "Elm", "Oak"], "apologies": ["Fir"]}),
+        ("Present: Cllrs Ash, Elm Apologies Cllr Fir In attendance Ida Yew (Clerk)", {"present": ["Ash", "Elm"], "apologies": ["Fir"], "officer": ["Ida Yew"]}),
+        ("Present were Ann Ash, Bo Elm and Cy Oak, with Ida Yew as clerk. Ann Ash was in the chair.", {"present": ["Ann Ash", "Bo Elm", "Cy Oak"], "officer": ["Ida Yew"]}),
         ("Present: Councillors Bishop, Lord, Mayor and Warden", {"present": ["Bishop", "Lord", "Mayor", "Warden"]}),
         ("Present: Ann Ash, Bo Elm, Carol Warden, Cy Oak", {"present": ["Ann Ash", "Bo Elm", "Carol Warden", "Cy Oak"]}),
     ],
@@ -549,6 +553,8 @@ def test_the_kind_of_a_post_decides_the_status_among_councillors(post: str, stat
         ("Cllr Ash apologised for the absence of Cllr Yew.", ["Yew"]),
         ("Apologies were received from Cllrs Yew, Ash who would be late, and Fir.", ["Yew", "Fir"]),
         ("Apologies were received from: Members Ida Yew and Hal Box and Councillor Di Fir.", ["Ida Yew", "Hal Box", "Di Fir"]),
+        ("It was resolved to approve the absence of Cllr Yew.", ["Yew"]),
+        ("Apologies were received fromCllr Yew and Cllr Fir.", ["Yew", "Fir"]),
         ("Cllr Ash was pleased that everybody had come.", []),
     ],
 )  # fmt: skip
@@ -561,3 +567,23 @@ def test_lists_that_were_taken_for_titles() -> None:
     text = "**1. Present:A. Ash Chairman, B. Elm, C. Oak**\n**2. Apologies: D. Fir**\n**3. Roads**\nNoted.\n"
     found = [(one.person.name, one.status) for one in minutes_of(HEAD + text).attendance]
     assert found == [("A. Ash", "present"), ("B. Elm", "present"), ("C. Oak", "present"), ("D. Fir", "apologies")]
+
+
+def test_the_subject_of_a_later_clause_is_not_absent() -> None:
+    found = attendance(
+        "Present: Cllrs Ash and Elm", "As the Chairman was absent it was agreed that Cllr Elm would preside."
+    )
+    assert [status for _, status, _ in found] == ["present", "present"]
+
+
+def test_apologies_to_a_committee_whose_minutes_are_printed_later() -> None:
+    business = "".join(f"**{number}. Roads**\nNoted.\n" for number in range(3, 8))
+    items = ITEMS.format(apologies="Cllr Yew.") + business + "**8. Apologies**\nCllr Elm had sent an apology.\n"
+    found = minutes_of(f"{HEAD}Present: Cllrs Ash and Elm\n{items}").attendance
+    assert [one.person.name for one in found if one.status == "apologies"] == ["Yew"]
+
+
+def test_a_list_under_any_last_heading_that_starts_with_the_chair() -> None:
+    names = "- Ann Ash (Chair)\n- Bo Elm\n- Cy Fir\n- Di Oak\n- Eve Yew\n"
+    minutes = minutes_of(f"{HEAD}**1. Roads**\nNoted.\n**2. Trees**\nNoted.\n**3. Around the table**\n{names}")
+    assert [one.status for one in minutes.attendance] == ["present"] * 5

@@ -21,22 +21,25 @@ from agendaparse.grammar.attendance.labels import (
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
+from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import is_group_heading, is_titled
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.chair import (
+    Election,
     apply_chair_from_welcome,
     apply_chair_label,
     apply_civic_office,
     apply_elections,
+    elections_in,
 )
-from agendaparse.roles.minutes.attendance.elections import Election, elections_in
 from agendaparse.roles.minutes.attendance.list_lines import classify_lines, has_verb
-from agendaparse.roles.minutes.attendance.lists import read_lists
+from agendaparse.roles.minutes.attendance.lists import MIN_COLUMN, read_lists
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.readings import choose_attendance
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
+from agendaparse.roles.minutes.attendance.score import unaccounted_names
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.status import status_of
 from agendaparse.roles.minutes.attendance.substitute_table import read_substitute_table
@@ -46,11 +49,12 @@ if TYPE_CHECKING:
 
 OPENING_ITEMS = 3  # the first items, in which the chair is named
 UNTITLED_ITEMS = 6  # the first items, which may record attendance if they have no title
+LATE_ITEM = 5  # the index from which an item is after the opening business
 LABEL_BLOCKS = 3  # at the end of the preamble, in which a label may still wait for its names
 TITLE_BLOCKS = 4  # the first blocks, which name the body that met
 MAX_TITLE_LENGTH = 120  # characters in the title of an item on attendance
 _LISTS = ("present", "apologies", "attending")
-_ABSENCE = regex.compile(r"apolog|ymddiheur|absence|regrets", regex.IGNORECASE)
+_ABSENCE = regex.compile(r"app?oll?og|ymddiheur|absence|regrets", regex.IGNORECASE)
 _PRESENCE = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|\broll\b", regex.IGNORECASE)
 _SUBSTITUTES = regex.compile(r"\breserves?\b|substitut|alternate|eilydd|membership|temporary\s+appoint", regex.I)
 _MINUTES = regex.compile(r"\bminutes\b|\bcofnodion\b", regex.IGNORECASE)
@@ -97,7 +101,8 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     elections: list[Election] = []
     for index, heading in enumerate(outline.items[len(misread) :]):
         is_opening = _OPENING.search(heading.title) is not None if heading.title else index < UNTITLED_ITEMS
-        _read_item(heading, tables, roster, is_opening=is_opening)
+        if index < LATE_ITEM or not _is_of_another_meeting(heading, roster):
+            _read_item(heading, tables, roster, is_opening=is_opening)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
         elections.extend(elections_in(heading, roster.people))
     if not any(one.status == "present" for one in roster.entries):
@@ -120,6 +125,13 @@ def _is_attendance_label(heading: OutlineItem) -> bool:
     return is_own_line and is_heading and not any(has_verb(one.text) for one in heading.body[:1])
 
 
+def _is_of_another_meeting(heading: OutlineItem, roster: Roster) -> bool:
+    """Whether a late item gives apologies for a second time, as a committee's minutes do that are printed in these."""
+    title = heading.title or ""
+    is_repeated = any(one.status in ("apologies", "absent") for one in roster.entries)
+    return is_repeated and _ABSENCE.search(title) is not None and not _SUBSTITUTES.search(title)
+
+
 def _is_attendee(heading: OutlineItem) -> bool:
     """Whether an unnumbered first item is really a name under the label above it, emphasised for its role."""
     people = people_listed(heading.title) if heading.title and heading.number is None else []
@@ -134,6 +146,15 @@ def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster)
     )
     if start is not None:
         read_lists(choose_attendance(ending[start:], _tables_of(ending[start:], tables)).best.value.lines, roster)
+    elif outline.items and _is_column_with_chair(outline.items[-1].body):
+        _read_lists_in_item(outline.items[-1], outline.items[-1].body, tables, roster, "present")
+
+
+def _is_column_with_chair(blocks: Sequence[Block]) -> bool:
+    """Whether some blocks start with a name on each line, the first marked as the chair."""
+    first = people_listed(blocks[0].text) if len(blocks) >= MIN_COLUMN and starts_with_name(blocks[0].text) else []
+    is_column = all(starts_with_name(one.text) and not has_verb(one.text) for one in blocks[:MIN_COLUMN])
+    return is_column and any(one.role == "chair" for one in first)
 
 
 def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
@@ -180,7 +201,7 @@ def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *,
         if _SUBSTITUTES.search(title) and (APOLOGIES_TITLE.search(title) or "member" in title.lower()):
             _read_substitutes(heading, _tables_of(heading.body, tables), roster)
             return
-        if APOLOGIES_TITLE.search(title) or any(map(_starts_list, heading.sources)):
+        if APOLOGIES_TITLE.search(title) or _ABSENCE.search(title) or any(map(_starts_list, heading.sources)):
             _read_attendance_item(heading, tables, roster)
             return
     if not is_opening:
@@ -224,6 +245,8 @@ def _read_lists_in_item(
     else:
         lines = classify_lines(paragraph_lines(body))
     read_lists(lines, roster, kind)
+    listing = [line for line in lines if line.is_names or line.label is not None]
+    roster.unaccounted += unaccounted_names(listing, roster, set(), started=kind is not None)
 
 
 def _is_as_printed(body: Sequence[Block], heading: OutlineItem) -> bool:

@@ -33,6 +33,7 @@ MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
 MIN_FULL_NAMES = 5  # from which a text without a verb is a list, whatever else it has
 OFFICE_LABEL_CHARS = 16  # within which "Councillors:" ends
+MAX_LABEL_AND_NAME = 120  # characters
 MAX_SURNAME_LINE = 60  # characters
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _PUBLIC_COUNT = regex.compile(
@@ -73,6 +74,13 @@ _AND_THE_FOLLOWING = regex.compile(
 _BEFORE_LAST_LABEL = regex.compile(  # "Cllrs Ash, Elm and Fir In Attendance"
     r"\s(?=(?:In|IN|Also|ALSO)\s(?i:(?:in\s)?attendance|present)$)(?<=\s(?:and|&)(?:\s\p{Lu}[\p{L}'’.\-]*){1,4}\s)"
 )
+_STATUS_IN_LIST = regex.compile(
+    r"""(?x) (?: [,;] \s (?=(?i:apologies|absent|in\sattendance)\b)
+    | \s (?<=\p{Lu}[\p{L}'’-]+\)?\s|\)\s) (?<!Also\s|ALSO\s)
+      (?=(?:Apologies|APOLOGIES|Absent|ABSENT|In\s[Aa]ttendance)\b)
+    ) (?![^()]{0,200}+\))"""
+)
+_TITLE_WITHOUT_SPACE = regex.compile(r"(?=Cllr|Councillor|Mrs?\b)(?<=\p{Ll}{3})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
 _CLOSED_LIST = regex.compile(r"\s(?:and|&)\s[^,;]*$")
@@ -269,7 +277,7 @@ def is_list(text: str) -> bool:
 
 def _split_line(line: Block) -> Iterator[Block]:
     """Split a line before each label and each sentence that follows a list, and drop contact details."""
-    for text in _labelled_parts(line.text):
+    for text in _labelled_parts(_TITLE_WITHOUT_SPACE.sub(" ", line.text)):
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
@@ -283,18 +291,32 @@ def _split_line(line: Block) -> Iterator[Block]:
 def _labelled_parts(text: str) -> list[str]:
     parts = _AND_THE_FOLLOWING.split(join_scattered_label(text)) if ":" in text else []
     *first, last = [part for one in parts for part in split_at_labels(one)] or [text]
-    return [*first, *_BEFORE_LAST_LABEL.split(last)]
+    return [one for part in (*first, *_BEFORE_LAST_LABEL.split(last)) for one in _split_at_statuses(part)]
+
+
+def _split_at_statuses(text: str) -> Iterator[str]:
+    """Split a labelled list before further labels without a colon: "Present: Cllr Ash; apologies from Cllr Elm"."""
+    start = 0
+    for status in _STATUS_IN_LIST.finditer(text) if attendance_label(text) or label_before_names(text) else ():
+        rest = text[status.end() : status.end() + MAX_LABEL_AND_NAME]
+        label = label_before_names(rest)
+        is_in_list = status.start() > start and people_listed(text[start : status.start()])
+        if label is not None and starts_with_name(rest[label[1] :]) and is_in_list:
+            yield text[start : status.start()]
+            start = status.end()
+    yield text[start:]
 
 
 def _split_sentences(text: str) -> Iterator[str]:
     while (end := sentence_end(text)) < len(text) - 1:
         rest = text[end:].strip()
-        if _is_stop_in_list(text, end):
+        while end < len(text) and _is_stop_in_list(text, end):
             end = sentence_end(text, end)
             rest = text[end:].strip()
         if not rest:
             break
-        if not is_list(text[:end]) and not (_COUNCILLORS.match(rest) and len(people_listed(rest)) >= MIN_COUNCILLORS):
+        starts_list = _COUNCILLORS.match(rest) and len(people_listed(rest)) >= MIN_COUNCILLORS
+        if not (is_list(text[:end]) or _lists_those_present(text[:end]) or starts_list):
             break
         yield text[:end]
         text = rest
@@ -302,6 +324,12 @@ def _split_sentences(text: str) -> Iterator[str]:
         yield from (text[:end], text[end:].strip())
     else:
         yield text
+
+
+def _lists_those_present(sentence: str) -> bool:
+    """Whether a sentence is like "Present were Ann Ash and Bo Elm."."""
+    label = label_before_names(sentence)
+    return label is not None and label[0] != "apologies" and is_list(sentence[label[1] :].strip())
 
 
 def _is_stop_in_list(text: str, end: int) -> bool:

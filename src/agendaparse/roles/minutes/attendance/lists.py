@@ -12,11 +12,12 @@ from dataclasses import replace
 from agendaparse.document import RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
-from agendaparse.grammar.names.attendees import is_confirmed, people_listed
+from agendaparse.grammar.names.attendees import is_confirmed, is_formal, people_listed
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import (
     PersonText,
+    find_people,
     is_job_title,
     names_somebody,
     parse_people,
@@ -43,6 +44,7 @@ from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, 
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
 MAX_SKIPPED = 3  # consecutive lines without a name, after which only a name with a title continues a list
+MIN_COLUMN = 5  # consecutive lines, each a name with a title or initial, that are a list without a label
 MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
@@ -172,7 +174,8 @@ class _ListReader:
     def _read_line(self, at: int) -> None:
         """Read a line without a label: more names, a sentence, or neither."""
         line = self._lines[at]
-        if (NOBODY.match(line.text) and not line.is_entry) or self._names_movers(at):  # "None." under "Apologies"
+        is_nobody = NOBODY.match(line.text) and not line.is_entry and not find_people(line.text)  # "None."
+        if is_nobody or self._names_movers(at):
             self._close()
             return
         if self._list is None and line.is_names and self._starts_unlabelled_list(at):
@@ -258,6 +261,9 @@ class _ListReader:
         line = self._lines[at]
         if line.status == "present" or names_chair_and_members(line.text) or self._is_chair_above_list(at):
             return True
+        column = self._lines[at : at + MIN_COLUMN]
+        if not self._has_present_label and len(column) == MIN_COLUMN and all(map(_is_formal_entry, column)):
+            return True
         lines = self._lines[at : at + MIN_COUNCILLORS]
         one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
         return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
@@ -268,11 +274,6 @@ class _ListReader:
         if not people or not all(map(_holds_office, people)):
             return False
         below = self._lines[at + 1 : at + 1 + MAX_CHAIR_LINES]
-        if (
-            people[0].role == "chair"
-            and sum(one.is_names and _is_confirmed(one.text) for one in below) == MAX_CHAIR_LINES
-        ):
-            return True
         labels = (one.label[0] for one in below if one.label and not _STATES_PRESENCE.search(one.text[: one.label[1]]))
         return "present" in labels or names_councillors(", ".join(one.text.partition("\t")[0] for one in below))
 
@@ -293,8 +294,9 @@ class _ListReader:
         self._list = None
 
 
-def _is_confirmed(text: str) -> bool:
-    return any(map(is_confirmed, people_listed(text)))
+def _is_formal_entry(line: ListLine) -> bool:
+    people = people_listed(line.text) if line.is_names else []
+    return len(people) == 1 and (people[0].office is not None or is_formal(people[0]))
 
 
 def _holds_office(person: PersonText) -> bool:
@@ -319,7 +321,7 @@ def _is_new_heading(line: ListLine, above: ListLine) -> bool:
     """Whether a line of several phrases is emphasised, unlike the names above it, and has no title or post."""
     if not line.block.emphasised or above.block.emphasised or "," in line.text:
         return False
-    return not _is_confirmed(line.text)
+    return not any(map(is_confirmed, people_listed(line.text)))
 
 
 def _is_untitled_name(text: str) -> bool:

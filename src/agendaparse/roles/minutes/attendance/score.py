@@ -125,13 +125,17 @@ def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float
     )
 
 
-def unaccounted_names(lines: Iterable[ListLine], roster: Roster, non_names: Set[str]) -> list[str]:
-    """Find the name-like words below the first label that are no attendee's name, post or note."""
+def unaccounted_names(
+    lines: Iterable[ListLine], roster: Roster, non_names: Set[str], *, started: bool = False
+) -> list[str]:
+    """Find the name-like words below the first label that are no attendee's name, post or note.
+
+    `started` says that a heading above the lines is their label.
+    """
     known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
     known_words = {word.strip("(),;.*") for word in known.split()}
     attendees = {one.person.name for one in roster.entries}
     found: list[str] = []
-    started = False
     for line in lines:
         started = started or (line.label is not None and not line.text[line.label[1] - 1].isdigit())  # a page number
         if started and (line.label is not None or line.is_names or not has_verb(line.text)):

@@ -20,9 +20,9 @@ from agendaparse.roles.minutes.attendance.status import status_by_note, status_o
 
 MENTIONS_ATTENDANCE = regex.compile(
     rf"""(?ix) apolog | regrets | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone
-    | \balso\b | attend | absent | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair
+    | \balso\b | attend | absen | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair
     | observer | \breserve | \balternate | \b(?:was|were)\s+(?:not\s+)?present\b | \bjoined\s+the\s+meeting\b
-    | leave\s+of\s+absence | \sfor\s+{CLLR}"""
+    | \sfor\s+{CLLR}"""
 )
 NOBODY = regex.compile(r"\b(?:none|no\s+apologies|there\s+were\s+no|nil|dim)\b", regex.IGNORECASE)
 _REMOTE = regex.compile(
@@ -40,6 +40,7 @@ _ABSENT = regex.compile(
 )
 _APOLOGY = regex.compile(
     r"""(?ix) \b (?: apolog(?:y|ies|i[sz]ed\s+for) | ymddiheuriad(?:au)? | unable\s+to\s+attend | leave\s+of\s+absence
+                   | (?:approv|accept|authoris|sanction)\w* \s+ the \s+ absences? \s+ of
                    | regrets (?=\s+(?:from|were)\b|\W*$) ) \b"""
 )
 _LEAVE = regex.compile(r"\bleave\s+of\s+absence\b", regex.IGNORECASE)
@@ -63,7 +64,7 @@ _CLAUSE_BREAK = regex.compile(
 _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
     r"(?:;|,\s+and)\s+(?<=(?i:apolog).*)"
     rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
-    r"|(?:,|,?\sand)\s(?<=apologi[sz]ed.*)(?=(?:\p{Lu}\S+\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)"
+    r"|(?:,|,?\sand)\s(?=(?:\p{Lu}\S{1,30}\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)(?<=apologi[sz]ed.{0,300})"
 )
 _FROM = regex.compile(
     r"""(?ix) (?: (?:apolog(?:y|ies)|regrets|ymddiheuriad(?:au)?) \b [^.:]{0,80}?
@@ -71,6 +72,7 @@ _FROM = regex.compile(
     (?: \bfrom\b (?!\s+the\s+meeting) | \bby\b | \bon\s+behalf\s+of\b | \bin\s+respect\s+of\b
       | \bfor\b (?!\s+(?:absence|non|inability|the\s+meeting|this\s+meeting)) | : | \bgan\b | \boddi\s+wrth\b
     ) \s* (?:the\s+absence\s+of\s+)?
+    | \b (?:approv|accept|authoris|sanction)\w* \s+ the \s+ absences? \s+ of \s+
     | \b leave \s+ of \s+ absence \s+ (?:(?:was|be)\s+)? granted \s+ to \s+"""
 )
 _REASON = regex.compile(
@@ -84,9 +86,8 @@ _OWN_VERB = regex.compile(  # of a person who is the subject of a new clause
 _SENT_APOLOGIES = regex.compile(
     r"\s(?:had\s+)?(?:also\s+)?(?:sent|gave|given|tendered|submitted)\s+(?:his|her|their)\s+(?:apologies|regrets)\b"
 )
-_REASON_GIVEN = regex.compile(  # the first verb of a sentence
-    r"\s(?<!\s(?!and\s)\p{Ll}{3,}\s.*)(?:who|was|were|is|are|had|has|could|apologi[sz]ed)\s"
-)
+_FIRST_VERB = regex.compile(r"\s(?!(?:and|van|von|der)\s)(?P<verb>\p{Ll}{2,})\b(?![^()]{0,80}+\))")
+_GIVES_REASON = frozenset("who was were is are had has could apologised apologized".split())
 _CAME = regex.compile(
     r"\b(?:late|delay|early|arriv|join|welcom|elect|co-?opt|appoint|chair|next|error|mistake)", regex.I
 )
@@ -191,8 +192,10 @@ def _read_attendance(sentence: str, sources: list[Block], absent: list[PersonTex
 
 def _excused(sentence: str, roster: Roster) -> list[PersonText]:
     """The subject of a sentence such as "Cllr Ash was on holiday", unless the list of those present has them."""
-    verb = _REASON_GIVEN.search(sentence) if starts_with_name(sentence) else None
-    if verb is None or _CAME.search(sentence) or not any(one.status == "present" for one in roster.entries):
+    verb = _FIRST_VERB.search(sentence) if starts_with_name(sentence) else None
+    if verb is None or verb["verb"] not in _GIVES_REASON or _CAME.search(sentence):
+        return []
+    if not any(one.status == "present" for one in roster.entries):
         return []
     listed = {surname(one.person.name) for one in roster.entries}
     people = people_listed(sentence[: verb.start()])
@@ -229,7 +232,11 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
         verb = _ALSO_PRESENT.search(sentence)
         members_known = any(one.status == "present" for one in roster.entries)
         kind = "also_present" if verb is None or verb["plain"] is None or members_known else "present"
-    return (kind, people_listed(sentence[: verb.start()]) or find_people(sentence)) if verb is not None else None
+    if verb is None:
+        return None
+    subject = sentence[: verb.start()]
+    is_subject = kind == "absent" and not verb.group().endswith("from")  # "As the Chair was absent, Cllr Ash presided"
+    return kind, people_listed(subject) or find_people(subject if is_subject else sentence)
 
 
 def _apologies_from(sentence: str) -> Iterator[PersonText]:

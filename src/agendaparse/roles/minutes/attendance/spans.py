@@ -30,7 +30,7 @@ JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line m
 DASH_WIDTH = 10.0  # points taken by a dash and the space after it
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
 _INITIAL = regex.compile(r"\p{Lu}\.")
-_SURNAME_IN_LIST = regex.compile(r"\p{Lu}[\p{L}'’-]+(?:,|\s[-–(]|\sand\s)")
+_SURNAME_IN_LIST = regex.compile(r"\p{Lu}[\p{L}'’-]+(?:,|\s[-–(]|\s(?:and|together|with)\s)")
 _ROW_NUMBER = regex.compile(r"^\d{1,2}[.)]\s*(?=\p{Lu})")  # "1.Ann Ash"
 _FILLER = regex.compile(
     r"""(?x) [-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+     # rules, bullets and braces

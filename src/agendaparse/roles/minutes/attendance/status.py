@@ -66,7 +66,9 @@ def statuses_of(entries: Sequence[Listed], *, all_members: bool) -> Iterator[Att
 
 
 def _is_from_other_council(person: PersonText) -> bool:
-    """Whether the initials of a principal council follow a name, and are not the person's own: "Cllr Ash (HDC)"."""
+    """Whether another council is named after a person, by initials that are not their own: "Cllr Ash (HDC)"."""
+    if not person.office and any(note.endswith(" Council") for note in person.notes):
+        return True
     initials = {word[0] for word in person.name.split()}
     return any(_COUNCIL.fullmatch(note) and not {note[0], note[-1]} <= initials for note in person.notes)
 
