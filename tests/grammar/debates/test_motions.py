@@ -45,6 +45,7 @@ def test_movers_in_welsh():
         "Cynigiwyd gan y Cynghorydd Dewi Onnen ac eiliwyd gan y Cynghorydd Mair Llwyfen fod y cyngor yn talu."
     )
     assert (move.proposer.name, move.seconder.name) == ("Dewi Onnen", "Mair Llwyfen")
+    assert move.proposer.office == move.seconder.office == "Cynghorydd"
     assert move.text == "fod y cyngor yn talu."
 
 

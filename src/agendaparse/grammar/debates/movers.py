@@ -299,7 +299,7 @@ class _Paragraph:
 
     def _name_from(self, start: int) -> _Name | None:
         """Return the free name that starts at an offset."""
-        person = next((one for one in self._people if one.start == start), None)
+        person = next((one for one in self._people if one.start <= start < one.end), None)
         if person is None and (office := _OFFICE.match(self._text, start)) is not None:
             titled = (one for one in self._people if office.end() < one.start <= office.end() + len(", "))
             person = next(titled, None) or holder_of(office, self._attending)
