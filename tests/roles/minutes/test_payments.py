@@ -101,6 +101,7 @@ def table(*rows):
         ("Payments\nApproved the scheme in paragraph 2.14", []),
         ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nMarlbeck Bank £900.00", [1, 2]),
         ("Payments\nOak Ltd £1.00\nReceipts in May £2.00\nInterest £3.00", [1]),
+        ("Payments\nOak Ltd £1.00\nLeaving £900.00", [1]),
         ("Fees\nBurial £200.00\nPlot £30.00", []),
     ],
 )

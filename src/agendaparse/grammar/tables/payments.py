@@ -62,7 +62,7 @@ _BALANCE = regex.compile(
     r"""(?ix)
       ^balances? (?: \W*$ | \W+ (?: at | as | on | in | per | after | [bc] \W? f (?:wd)? | \d+ )\b )
     | \b(?: opening | closing | bank | cash | account | cashbook | current ) \s+ balances?\b
-    | \b(?: brought | carried ) \s+ (?: forward | fwd | down )\b | ^[bc]/f(?:wd)?\b
+    | \b(?: brought | carried ) \s+ (?: forward | fwd | down )\b | ^[bc]/f(?:wd)?\b | ^leaving \W* $
     | \b(?: current | deposit | savings | reserve | business | community | premium | treasurer\W?s? ) \s+
         (?: account | a/c ) \W* (?: \w+ \W* )?$ | \bas \s+ at \s+ \d
     | ^(?: less \W+ )? payments \W*$                                            # a line of a bank reconciliation
