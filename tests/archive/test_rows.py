@@ -13,6 +13,7 @@ from agendaparse.archive.names import meeting_key, person_key
 from tests.models.example import pack as example_pack
 
 LINKED = {"item_id", "item_evidence", "matter_id", "person_id", "proposer_id", "seconder_id", "substituting_for_id"}
+LINKED |= {"not_held", "moved_to"}
 POLYMORPHIC = "record"
 
 

@@ -19,11 +19,11 @@ from itertools import combinations, pairwise, product
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sums import sums_in
-from agendaparse.matching.editions import Edition, fuller_first, in_order, why_preferred
+from agendaparse.matching.editions import Edition, Record, fuller_first, in_order, why_preferred
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
 from agendaparse.matching.titles import Terms, same_body, terms_of
-from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, WorkPlan
+from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.texts import texts_in
 
 MIN_OVERLAP = 0.5  # share of the shorter record's minutes, or of its pairs of words, that the other has
@@ -77,7 +77,7 @@ def describe(edition: Edition) -> str:
     record = edition.record
     if isinstance(record, Minutes):
         return f"The set of minutes of {record.date or 'an unknown date'}"
-    kind = "report" if isinstance(record, Report) else "table" if isinstance(record, RagTable) else "work plan"
+    kind = {Report: "report", RagTable: "table", WorkPlan: "work plan"}.get(type(record), "paper")
     return f"The {kind} {record.title!r}"
 
 
@@ -105,11 +105,11 @@ class _Part:
 
     path: str
     label: str
-    record: MinuteItem | Report | RagTable | WorkPlan
+    record: MinuteItem | Report | RagTable | WorkPlan | Section
 
     @cached_property
     def text(self) -> str:
-        return "\n".join(texts_in(self.record))
+        return self.record.text if isinstance(self.record, Section) else "\n".join(texts_in(self.record))
 
     @cached_property
     def letters(self) -> str:
@@ -135,7 +135,8 @@ class _Part:
 
     @cached_property
     def sums(self) -> set[float]:
-        cells = texts_in(getattr(self.record, "tables", ()))
+        in_blocks = tuple(block.table for block in getattr(self.record, "blocks", ()))
+        cells = texts_in((*getattr(self.record, "tables", ()), *in_blocks))
         amounts = (float(cell.replace(",", "")) for cell in cells if _POUNDS_AND_PENCE.fullmatch(cell))
         return {*sums_in(self.text), *amounts}
 
@@ -264,6 +265,8 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
     first, second = a.edition.record, b.edition.record
     if a.edition.file is b.edition.file:
         return True
+    if isinstance(first, Section) and a.edition.file.is_supplement != b.edition.file.is_supplement:
+        return True  # a supplement's list adds to that of the agenda
     fields = ["period", "as_at", "reference"] + ["date"] * (a.edition.file.for_old_date == b.edition.file.for_old_date)
     values = ((getattr(first, name, None), getattr(second, name, None)) for name in fields)
     if any(x and y and _letters(str(x)) != _letters(str(y)) for x, y in values):
@@ -291,13 +294,21 @@ def _overlap(a: _Content, b: _Content) -> float:
     """How much two records have in common; 0 if that is too little for editions of one paper."""
     overlap = max(a.share_in(b), b.share_in(a))
     records = (a.edition.record, b.edition.record)
-    if not all(one.date if isinstance(one, Minutes) else name_of(one.title) for one in records):
+    is_replaced = a.edition.replaces(b.edition) or b.edition.replaces(a.edition)
+    if not all(map(_is_identified, records)) and not (is_replaced and a.edition.kind == "sections"):
         return overlap if overlap >= MIN_SAME_TEXT and not _particulars(a, b) else 0.0
     for new, old in ((a.edition, b.edition), (b.edition, a.edition)):
         is_revision = new.item is not None and new.item == old.item and new.marks.version > old.marks.version
-        if a.edition.kind == "reports" and (is_revision or old.file.pack.source.sha256 in new.file.replaces):
+        if a.edition.kind == "reports" and (is_revision or is_replaced):
             return max(overlap, MIN_OVERLAP)  # however much was rewritten
     return overlap if overlap >= MIN_OVERLAP else 0.0
+
+
+def _is_identified(record: Record) -> bool:
+    """Whether a record says which paper of its meeting it is."""
+    if isinstance(record, Minutes):
+        return record.date is not None
+    return bool(name_of(record.title)) or (isinstance(record, Section) and record.kind == "front_sheet")
 
 
 def _particulars(a: _Content, b: _Content) -> list[str]:

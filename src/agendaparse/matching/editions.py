@@ -21,8 +21,8 @@ MAX_NOTICE_BLOCKS = 20  # of a paper that only says that a meeting is cancelled 
 LANGUAGE_CHARS = 3000  # of a record, which show its language
 _CHANGE_STEMS = ("cancel", "postpon", "reschedul", "arranged", "moved", "originally", "previously", "will now")
 
-Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans"]
-Record = Minutes | Report | RagTable | WorkPlan
+Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
+Record = Minutes | Report | RagTable | WorkPlan | Section
 
 
 @dataclass(frozen=True, eq=False)
@@ -55,7 +55,7 @@ class MeetingFile:
 
 @dataclass(frozen=True, eq=False)
 class Edition:
-    """The agenda of a file, or one of its sets of minutes, reports, RAG tables or work plans.
+    """The agenda of a file, or one of its sets of minutes, reports, RAG tables, work plans or sections.
 
     Attributes:
         file: The file.
@@ -80,15 +80,22 @@ class Edition:
         record: Record = getattr(self.file.pack, self.kind)[self.index]
         return record
 
+    def replaces(self, other: Edition) -> bool:
+        """Whether its file was saved over that of another."""
+        return other.file.pack.source.sha256 in self.file.replaces
+
     @cached_property
     def section(self) -> Section | None:
         """The section that the record was read from."""
-        return None if self.kind == "agenda" else self.file.pack.section_of(self.record)
+        record = None if self.kind == "agenda" else self.record
+        return record if record is None or isinstance(record, Section) else self.file.pack.section_of(record)
 
     @cached_property
     def text(self) -> str:
         """The text of the record, or of the agenda's items."""
         record = self.file.pack.agenda if self.kind == "agenda" else self.record
+        if isinstance(record, Section):
+            return record.text
         if not isinstance(record, Minutes):
             return "\n".join(texts_in(record))
         return "\n".join((*texts_in(record.items), *(f"{one.person.name} {one.status}" for one in record.attendance)))
@@ -103,7 +110,7 @@ class Edition:
         """What it prints about its edition. The date and version of its pack count if it has none of its own."""
         pack = self.file.pack
         is_first = self.section is not None and self.section is pack.sections[0]
-        outer = EditionMarks() if is_first else edition_marks(opening_lines(pack))
+        outer = EditionMarks() if is_first and not pack.meeting else edition_marks(opening_lines(pack))
         issued = outer.issued or (pack.meeting.published if pack.meeting else None)
         if self.kind == "agenda":
             return outer._replace(issued=issued)
@@ -135,13 +142,9 @@ def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     yield "it says that it is revised", a.marks.version, b.marks.version
     if a.file.pack.meeting and b.file.pack.meeting:
         yield "it is in a supplement", a.file.is_supplement, b.file.is_supplement
-    yield "its file replaced the other", _replaces(a, b), _replaces(b, a)
+    yield "its file replaced the other", a.replaces(b), b.replaces(a)
     yield "the names of the files say so", a.name_marks.status, b.name_marks.status
     yield "the names of the files say so", a.name_marks.version, b.name_marks.version
-
-
-def _replaces(a: Edition, b: Edition) -> bool:
-    return b.file.pack.source.sha256 in a.file.replaces
 
 
 def in_order(editions: Sequence[Edition]) -> list[Edition]:

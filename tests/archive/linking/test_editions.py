@@ -102,6 +102,15 @@ def test_a_revised_report_hides_the_first(query):
     assert rows("select text from recommendations") == ["That £310 be spent."]
 
 
+@pytest.mark.parametrize(("top", "paid"), [("REVISED AGENDA", [90.0, 410.0]), ("", [90.0, 90.0, 140.0, 410.0])])
+def test_the_payments_on_two_editions_of_an_agenda(query, top, paid):
+    table = "\n| Payee | For | Amount (£) |\n| --- | --- | --- |\n| Ash | Fence | {} |\n| Elm | Paint | 90.00 |\n"
+    old, new = agenda("Payments") + table.format("140.00"), agenda("Payments", top=top) + table.format("410.00")
+    rows = query({"/a.md": old, "/b.md": new})
+    assert rows("select pounds from table_cells where pounds is not null") == paid
+    assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [0 if top else 2]
+
+
 DECIDED = minutes({"Pier Lease": "it be let"}, day=11)
 NOTICE = "# Elmbury District Council\n\n## {}\n\nThe meeting due to be held on 4 June 2030 has been {}.\n"
 

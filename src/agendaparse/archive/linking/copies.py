@@ -35,8 +35,9 @@ _TITLES: Final[dict[Kind, tuple[str, str]]] = {
     "reports": ("reports", "title"),
     "rag_tables": ("rag_rows", "table_title"),
     "work_plans": ("work_plan_entries", "plan_title"),
+    "sections": ("table_cells", "table_title"),
 }
-"""Kind of record → its table, and the column with its title."""
+"""Kind of record → its table, and the column with its title. Only sections with a table of money are compared."""
 _FOLLOW_UPS: Final = {"minutes": "It holds minutes of this meeting.", "report": "It was written for this meeting."}
 """Kinds of document without an agenda, and the evidence for linking them to one."""
 _EDITIONS: Final = "/editions/"
@@ -74,7 +75,9 @@ class Comparison:
         documents = {key: rows for key, rows in documents.items() if _in_several_packs(rows)}
         shared = {row["meeting_key"] for rows in documents.values() for row in rows}
         records = {
-            kind: self._rows_by_key(catalogue, table, ("id", "pack", *_MEETING_COLUMNS, title, "item_id"), shared)
+            kind: self._rows_by_key(
+                catalogue, table, ("id", "pack", *_MEETING_COLUMNS, title, "item_id"), shared, f"/{kind}/"
+            )
             for kind, (table, title) in _TITLES.items()
         }
         agendas = {key: self._agendas(rows) for key, rows in documents.items()}
@@ -93,10 +96,11 @@ class Comparison:
             self._loaded.clear()
 
     def _rows_by_key(
-        self, catalogue: Catalogue, table: str, columns: Sequence[str], keys: Collection[str | None]
+        self, catalogue: Catalogue, table: str, columns: Sequence[str], keys: Collection[str | None], under: str = "/"
     ) -> dict[str | None, list[Row]]:
-        """Read a row for each top-level record that a table has for some meetings."""
+        """Read a row for each top-level record that a table has for some meetings, if its id has the text `under`."""
         wanted = pc.field("meeting_key").isin(pa.array(list(keys), pa.string()))
+        wanted &= pc.match_substring(pc.field("id"), under)
         records: dict[str, Row] = {}
         for part in read_parts(catalogue, table, columns) if keys else ():
             for row in part.filter(wanted).to_pylist():
