@@ -101,13 +101,19 @@ def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
             for row in [line] if is_row else [*like, line] if like else []:
                 yield from (one for one in row.blocks if one is not heading.blocks[0])
             rows, gap = [line], 0
-        elif _is_header(line.text) or subject_of(line.text) == "payments":
+        elif _is_header(line.text) or _leads_into_payments(line.text):
             heading, rows, gap = line, [], 0
             yield from line.blocks if _is_header(line.text) else ()
         else:
             rows, gap = [], gap + (" " in line.text)  # a single word may be a note in the margin
             if gap > MAX_LINES_BETWEEN_ROWS or line.text.count(" ") >= MAX_HEADING_WORDS:
                 heading = None
+
+
+def _leads_into_payments(text: str) -> bool:
+    sentence = sentence_on_money(text)
+    leads_in = _is_short(sentence) or introduces_list(sentence) or may_introduce_payments(sentence)
+    return leads_in and subject_of(sentence) == "payments"
 
 
 def _list_style(block: Block) -> object:
