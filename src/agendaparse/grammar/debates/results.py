@@ -34,7 +34,7 @@ _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all", "in agreement", "full agreement", "in favor", "majority",
-    "successful", " won", "seconder", "seconded", "died", "resolved (",
+    "successful", " won", "seconder", "not seconded", "nobody seconded", "one seconded", "died", "resolved (",
     "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
@@ -320,7 +320,11 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
         return VoteResult(start, end, reference_in(clause), unseconded=True)
     vote, put = _vote_in(clause), contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
     voted = put or (contains_any(lower, ("vot", "division", "hands")) and _VOTE_TAKEN.search(clause) is not None)
-    if vote is None and (body := _BODY_VOTED.match(clause)):
+    if (
+        vote is None
+        and contains_any(lower, ("voted", "agree", "favo", "against"))
+        and (body := _BODY_VOTED.match(clause))
+    ):
         return VoteResult(start, end, reference_in(clause), outcome="lost" if body["lost"] else "carried")
     if misses_majority(clause) and not _CONDITIONAL.search(clause):
         return VoteResult(start, end, reference_in(clause), "lost", vote, put)

@@ -108,7 +108,7 @@ _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the
             | favou?r | support | blaid | against | oppos | dissent | erbyn | abs | ymatal | vot | conflict )""",
     regex.VERBOSE,
 )
-_SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against", "aye", "yes", "yea")
+_SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against", "aye", "yes", "yeas", "yea,", "yea;")
 _MARKED_SIDE = regex.compile(  # a cheap test, on lower case, for a heading that does not start its paragraph
     r"\b(?:vot|abst|opposed\W*$|(?:aye|yes|yea)s?[:;,]|w(?:as|ere)\sin\sfavo"
     r"|(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
@@ -260,7 +260,9 @@ def _side_text(match: regex.Match[str], names: str) -> SideText:
 
 def _names_first(text: str) -> RollText | None:
     """Find sides whose names come first: "Councillors Ash and Elm voted in favour and Councillor Fir abstained"."""
-    if not contains_any(text, (" vot", " abstain", "opposed", "in favo", " aye", " Aye", " yes", " Yes", " yea")):
+    if not contains_any(
+        text, (" vot", " abstain", "opposed", "in favo", " aye", " Aye", " yes", " Yes", " yea,", " yea;")
+    ):
         return None
     found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:
