@@ -84,7 +84,8 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
         if remaining <= 0 and not (may_be_heading and any(priced[index : index + MAX_BLOCKS_TO_AMOUNT])):
             continue
         is_numbered = any(map(str.isalnum, block.label or ""))
-        if block.text in titles or (is_numbered and not read_entries(block.text)):
+        has_words = any(map(str.isalpha, block.text))  # a stray number from the margin starts no section
+        if has_words and (block.text in titles or (is_numbered and not read_entries(block.text))):
             remaining = 0
         for text, is_row in _texts(block):
             subject = subject_of(text) if remaining > 0 or not is_row else None
