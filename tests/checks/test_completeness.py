@@ -340,6 +340,7 @@ def test_a_sub_heading_between_clauses_is_part_of_the_resolution(after, reported
     ("printed", "instead"),
     [
         ("seconded by Councillor Dunn", "seconded by Councillor Dun"),
+        ("from Councillor Frost", "from Councillor Frost and Ms Eames"),
         ("A Birch (Chair), B Cole", "A Birch, B Cole"),  # only the vice-chair is marked
         ("Ida Voss (Planning Manager)", "Ida Voss (Planning Manager), Chief Inspector Gale"),
     ],

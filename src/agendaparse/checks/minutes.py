@@ -139,7 +139,11 @@ def _same(a: Attendance, b: Attendance) -> bool:
     """Whether two entries can be one person. A shared surname is not enough under different honorifics."""
     evidence = same_person(a.person.name, b.person.name)
     titles = {one.person.name.partition(" ")[0].lower().rstrip(".") for one in (a, b)}
-    return evidence is not None and not (evidence == "surname" and len(titles.intersection(HONORIFICS)) > 1)
+    honorifics = titles.intersection(HONORIFICS)
+    is_other_style = len(honorifics) > 1 or (
+        honorifics and any(len(title) == 1 for title in titles)
+    )  # "P. Ash", "Ms Ash"
+    return evidence is not None and not (evidence == "surname" and is_other_style)
 
 
 def _name(entry: Attendance) -> str:

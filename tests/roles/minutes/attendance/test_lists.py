@@ -587,3 +587,11 @@ def test_a_list_under_any_last_heading_that_starts_with_the_chair() -> None:
     names = "- Ann Ash (Chair)\n- Bo Elm\n- Cy Fir\n- Di Oak\n- Eve Yew\n"
     minutes = minutes_of(f"{HEAD}**1. Roads**\nNoted.\n**2. Trees**\nNoted.\n**3. Around the table**\n{names}")
     assert [one.status for one in minutes.attendance] == ["present"] * 5
+
+
+def test_lists_under_a_title_that_does_not_announce_them() -> None:
+    text = (
+        "**1. Report of the Warden**\nPresent: Cllrs Ash, Elm and Oak\n"
+        "**2. To receive apologies for absence Apologies were accepted from Cllr Yew**\n**3. Roads**\nNoted.\n"
+    )
+    assert [one.status for one in minutes_of(HEAD + text).attendance] == ["present", "present", "present", "apologies"]

@@ -102,7 +102,8 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     for index, heading in enumerate(outline.items[len(misread) :]):
         is_opening = _OPENING.search(heading.title) is not None if heading.title else index < UNTITLED_ITEMS
         if index < LATE_ITEM or not _is_of_another_meeting(heading, roster):
-            _read_item(heading, tables, roster, is_opening=is_opening)
+            has_list = index < UNTITLED_ITEMS and _has_missing_list(heading, roster)
+            _read_item(heading, tables, roster, is_opening=is_opening or has_list)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
         elections.extend(elections_in(heading, roster.people))
     if not any(one.status == "present" for one in roster.entries):
@@ -123,6 +124,16 @@ def _is_attendance_label(heading: OutlineItem) -> bool:
     is_own_line = [one.text.strip(" :") for one in heading.sources] == [heading.title]
     is_heading = is_label(f"{heading.title}:") or is_group_heading(heading.title) or is_titled(heading.title)
     return is_own_line and is_heading and not any(has_verb(one.text) for one in heading.body[:1])
+
+
+def _has_missing_list(heading: OutlineItem, roster: Roster) -> bool:
+    """Whether an item of any title holds the list of those present, or the apologies, that no earlier text gave."""
+    given = {one.listed_as for one in roster.entries} | {one.status for one in roster.entries if one.role is None}
+    labels = (attendance_label(block.text) or label_before_names(block.text) for block in heading.body)
+    missing = {label[0] for label in labels if label is not None} - given
+    title = heading.title or ""
+    has_apologies = "apologies" in missing or _ABSENCE.search(title) is not None
+    return "present" in missing or (has_apologies and _MINUTES.search(title) is None)
 
 
 def _is_of_another_meeting(heading: OutlineItem, roster: Roster) -> bool:
@@ -194,6 +205,8 @@ def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *,
         whole = Block(text=title, sources=sources_of(heading.sources))
         read_lists(classify_lines(paragraph_lines([whole, *heading.body])), roster)
         return
+    if _RECORDS_ABSENCE.search(title):  # a sentence that was taken for a title
+        read_sentences(Block(text=title, sources=sources_of(heading.sources)), roster)
     if LABEL_WORDS.is_added(title.rstrip(" :.")):
         _read_lists_in_item(heading, heading.body, tables, roster, LABEL_WORDS.get(title.rstrip(" :.")))
         return

@@ -300,8 +300,8 @@ def _split_at_statuses(text: str) -> Iterator[str]:
     for status in _STATUS_IN_LIST.finditer(text) if attendance_label(text) or label_before_names(text) else ():
         rest = text[status.end() : status.end() + MAX_LABEL_AND_NAME]
         label = label_before_names(rest)
-        is_in_list = status.start() > start and people_listed(text[start : status.start()])
-        if label is not None and starts_with_name(rest[label[1] :]) and is_in_list:
+        before = text[max(start, status.start() - MAX_LABEL_AND_NAME) : status.start()]
+        if label is not None and starts_with_name(rest[label[1] :]) and people_listed(before):
             yield text[start : status.start()]
             start = status.end()
     yield text[start:]
