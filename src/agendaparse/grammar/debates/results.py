@@ -378,6 +378,7 @@ def _is_result_without_vote(result: VoteResult, clause: str) -> bool:
         return abstained or (result.vote is not None and result.reference.kind is not None)
     if not (_DECLARED.search(clause) or _BECAME_SUBSTANTIVE.search(clause) or result.vote):
         return False
-    if result.reference.kind is not None or len(clause.split()) <= MAX_SHORT_OUTCOME_WORDS:
+    names_question = result.reference.kind is not None and not clause.startswith("Proposal:")  # a planning field
+    if names_question or len(clause.split()) <= MAX_SHORT_OUTCOME_WORDS:
         return True
     return result.vote is not None or _OUTCOME_WITHOUT_QUESTION.match(clause) is not None

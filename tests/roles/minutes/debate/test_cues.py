@@ -135,6 +135,7 @@ def motions_in(text):
             "Cllr Elm moved it, seconded by Cllr Oak. Carried. Cllrs Ash, Fir, Box and Yew were away, two were in favour.",
             "Elm/Oak carried",
         ),
+        ("Cllr Elm moved it, seconded by Cllr Oak. | Proposal: Birch in the garden - fell", "Elm/Oak"),
         ("BE approved the minutes; DO seconded.", "Elm/Oak carried"),
         ("Board Member Elm motioned to let it. Vice President Oak seconded. Approved 3-0.", "Elm/Oak carried 3-0"),
     ],
