@@ -81,7 +81,8 @@ def _facts(gold: Gold) -> Iterator[Fact]:
     """Yield a question, the part of a meeting that the gold covers, and the expected rows there."""
     meetings = [gold.get("meeting") or {}, *(gold.get("minutes") or ())]
     for date in {one["date"] for one in meetings if one.get("date")}:
-        yield "meetings", (date,), [()]
+        starts = {one.get("commenced") for one in meetings if one.get("date") == date} - {None}
+        yield "meetings", (date,), [()] * max(len(starts), 1)  # an annual meeting, and then an ordinary one
     for minutes in gold.get("minutes", ()):
         yield from _minuted(minutes)
     for report in gold.get("reports", ()):

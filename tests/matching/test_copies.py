@@ -56,6 +56,8 @@ def test_the_current_edition_of_a_report_is_kept(old, new, names):
         ("£5 go to one and £9 to the other", "£9 go to one and £5 to the other", 2),
         ("the lease be granted", "the lease be grantted", 1),
         ("the lease be granted", "a lease be granted", 1),
+        ("the lease be granted", "the lease be granted (carried unanimously)", 1),
+        ("the lease be approved", "the lease be noted", 2),
     ],
 )
 def test_editions_that_differ_in_substance_are_both_kept_with_a_warning(first, second, kept):
@@ -63,6 +65,13 @@ def test_editions_that_differ_in_substance_are_both_kept_with_a_warning(first, s
     sets = merged(minutes({"Pier": first}), minutes({"Pier": second}))
     assert (len(reports.reports), len(sets.minutes)) == (kept, kept)
     assert has_conflict(reports) == has_conflict(sets) == (kept == 2)
+
+
+def test_minutes_are_preferred_to_a_notice_of_decisions():
+    pack = merged(
+        minutes({"Pier": "the pier be let for a year"}, top="Decision Notice"), minutes({"Pier": "it be let"})
+    )
+    assert [one.text for found in pack.minutes for one in found.decisions()] == ["that it be let."]
 
 
 def test_the_record_of_a_decision_is_not_an_edition_of_its_report():

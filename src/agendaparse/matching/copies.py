@@ -33,7 +33,8 @@ MAX_MISPRINTS = 20
 MAX_QUOTE_CHARS = 80
 
 _WORD = re.compile(r"[^\W\d_]+|\d+")
-_ARTICLES = frozenset({"a", "an", "the", "that"})
+_FORMAL_WORDS = frozenset("a an the that agreed approved carried resolved unanimous unanimously".split())
+"""Words that one edition of a decision may add without changing it."""
 _PARTICULAR = regex.compile(r"(?<=[\p{Ll},] )\p{Lu}\p{Ll}\p{L}*|\d+")  # a name within a sentence, or a number
 _POUNDS_AND_PENCE = regex.compile(r"\d[\d,]{0,14}\.\d\d")
 
@@ -410,7 +411,7 @@ def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _C
 
 def _has_other_words(text: str, other: str) -> bool:
     known = set(_words(other))
-    words = set(_words(text)) - known - _ARTICLES
+    words = set(_words(text)) - known - _FORMAL_WORDS
     if len(words) > MAX_MISPRINTS or not all(word.isalpha() for word in words):
         return True
     similar = ((word, [one for one in known if abs(len(one) - len(word)) < 2]) for word in words)

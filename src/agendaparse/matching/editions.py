@@ -9,7 +9,14 @@ from functools import cached_property
 from itertools import takewhile
 from typing import Literal
 
-from agendaparse.grammar.meetings.editions import DateChange, EditionMarks, date_change, edition_marks, marks_in_name
+from agendaparse.grammar.meetings.editions import (
+    DateChange,
+    EditionMarks,
+    date_change,
+    edition_marks,
+    is_decision_notice,
+    marks_in_name,
+)
 from agendaparse.grammar.text import contains_any, welsh_words
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
@@ -114,8 +121,11 @@ class Edition:
         issued = outer.issued or (pack.meeting.published if pack.meeting else None)
         if self.kind == "agenda":
             return outer._replace(issued=issued)
-        own = edition_marks(_lines(self.section, OPENING_BLOCKS))
-        is_draft = isinstance(self.record, Minutes) and self.record.draft and own.status < 1
+        lines = _lines(self.section, OPENING_BLOCKS)
+        own = edition_marks(lines)
+        is_draft = (
+            isinstance(self.record, Minutes) and (self.record.draft or is_decision_notice(lines)) and own.status < 1
+        )
         return EditionMarks(-1 if is_draft else own.status, own.issued or issued, max(own.version, outer.version))
 
     @cached_property
@@ -136,7 +146,7 @@ def why_preferred(edition: Edition, other: Edition) -> str | None:
 
 def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     yield "it is for the new date of the meeting", not a.file.for_old_date, not b.file.for_old_date
-    yield "it is approved" if a.marks.status > 0 else "the other is a draft", a.marks.status, b.marks.status
+    yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
     if a.marks.issued and b.marks.issued:
         yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
     yield "it says that it is revised", a.marks.version, b.marks.version

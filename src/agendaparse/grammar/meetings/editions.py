@@ -30,6 +30,12 @@ _MARK = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_DECISION_NOTICE = regex.compile(
+    r"(?:(?:notice|record|summary|list|statement)\sof\s(?:the\s)?decisions"
+    r"|decisions?\s(?:notice|list|sheet|summary|record(?:ing)?))\b"
+    r"|decisions(?:$|\s(?:of|taken|made)\b)",
+    regex.IGNORECASE,
+)
 _REPLACES = regex.compile(
     r"\b(?:replaces|supersedes)\s(?:\w+\s){0,3}?(?:version|edition|report|agenda|minutes|paper)\b", regex.IGNORECASE
 )
@@ -118,6 +124,11 @@ def edition_marks(lines: Iterable[str]) -> EditionMarks:
             )
             dates += [date.date] if follows_mark or _follows(_ISSUED, line, date) else []
     return _marks(words, versions)._replace(issued=max(dates, default=None))
+
+
+def is_decision_notice(lines: Iterable[str]) -> bool:
+    """Whether the top of a paper calls it a list of decisions, which is published before the minutes."""
+    return any(_DECISION_NOTICE.match(line) for line in lines)
 
 
 def marks_in_name(name: str, title: str | None) -> EditionMarks:
