@@ -225,6 +225,8 @@ def _entry_start(text: str, tokens: Tokens, before: tuple[int, int], name: tuple
         title = text[slice(*tokens.spans[name[0]])]
         if gap in ("-", ":"):  # "Hazel Moor - Mr Ash", "Mr Ash - County Councillor Hazel Moor"
             return name[0] if title == text[slice(*tokens.spans[before[0]])] else None
+        if title.lower() in SURNAMES_TOO and gap[-1:] in set("PQC"):  # "Team Leader Major Sites"
+            return None
         if gap or not title.lower().startswith(PRINCIPAL_COUNCILS):
             return name[0]
         has_place = len(classes[slice(*before)].lstrip("T")) > 2 and classes[name[0] - 2] != "I"

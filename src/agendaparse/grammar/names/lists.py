@@ -15,6 +15,7 @@ from agendaparse.grammar.names.person import (
     HONORARY_POST,
     PersonText,
     build_person,
+    is_clerk,
     is_job_title,
     is_plural_office,
     name_shaped,
@@ -253,7 +254,8 @@ class _ListParser:
             return None
         neighbours = (*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3])
         among_names = sum(one.person is not None or starts_with_name(one.value) for one in neighbours)
-        if among_names > 1 and _is_everyday_name(segment.value) and not (self.found and self.found[-1].position):
+        among_people = sum(one.person is not None for one in neighbours) > 1
+        if among_people and _is_everyday_name(segment.value) and not (self.found and self.found[-1].position):
             return _as_person(self.text, segment)
         found = read_among_words(self.text, segment)
         if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):
@@ -274,9 +276,12 @@ class _ListParser:
             return False  # "Hazel Moor School"
         if len(self.found) == self.clause:
             return True
-        is_own_post = " " in rest or HONORARY_POST.fullmatch(rest) or rest.lower() in SURNAMES_TOO or rest.isupper()
         last = self.found[-1]
-        return bool(is_own_post and (among_names > 1 or last.role or last.position))  # not "Grant Funding Officer"
+        is_complete = is_clerk(rest) or HONORARY_POST.fullmatch(rest) or rest.lower() in SURNAMES_TOO or rest.isupper()
+        if is_complete:
+            return bool(among_names > 1 or last.role or last.position)
+        follows_names = len(self.found) > self.clause + 1 and not any(one.position for one in self.found[-2:])
+        return " " in rest and follows_names  # not "Ann Ash, Grant Funding Project Officer"
 
     def _may_be_surname(self, index: int, segment: NameSegment) -> bool:
         """Whether words under an office can be a name. Some posts can: "Councillors Ash, Mayor and Tom Warden"."""
@@ -286,9 +291,10 @@ class _ListParser:
             return True
         words = segment.value.lower().split()
         following = self.segments[index + 1] if self._has_next(index) else None
-        leads = following is not None and following.person is not None and following.separator == ","
-        if len(words) == 1 and (leads or words[0] == "clerk" or not self._takes_surnames()):
-            return False  # "Councillors Ash and Elm, Mayor, Ann Fir"
+        is_of_first = self.office.spread == 1 and _CIVIC_OFFICE.match(segment.value) is not None
+        is_post = following is not None and following.separator == "," and (is_of_first or following.person is not None)
+        if len(words) == 1 and (is_post or words[0] == "clerk" or not self._takes_surnames()):
+            return False  # "Councillors Ash, Mayor, Elm and Fir"
         return words[-1] in SURNAMES_TOO and (len(words) == 1 or name_shaped(segment.value))
 
     def _takes_surnames(self) -> bool:
@@ -303,7 +309,9 @@ class _ListParser:
         if not _SURNAME.fullmatch(segment.value) or not self._takes_surnames():
             return False
         more = self._has_next(index) and _SURNAME.fullmatch(self.segments[index + 1].value) is not None
-        return self.office.plural or self.office.spread > 1 or (more and not self.found[-1].position)
+        last = self.found[-1]
+        is_inherited = last.office is not None and not last.raw.lower().startswith(last.office.lower())
+        return self.office.plural or is_inherited or (more and not last.position)
 
     def _process_words(self, segment: NameSegment) -> None:
         """Process words that are no name: they continue the last post or end the list of an office."""

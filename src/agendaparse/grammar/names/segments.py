@@ -91,6 +91,7 @@ _OBJECT_OF = regex.compile(r"\b(?:of|the|an?|at|in|on|to|for|that|representing|(
 _DESCRIBES_NAME = regex.compile(r"(?:^|[wRPQB)(./]|(?P<plural>[CK]))$")  # the class of the last word before a name
 _NICKNAME = regex.compile(r"""\s[("“](?P<nickname>\p{Lu}\p{Ll}+)[)"”]\s(?P<surname>\p{Lu}[\p{L}'’\-]+)(?=\.?$|\s\()""")
 _AS_POST = regex.compile(r"(?:acting\s)?as\s(?:the\s)?(?P<post>.{3,30})")  # "Ann Ash as clerk"
+_NAME_DASH_POST = regex.compile(r"[NSI]{1,2}[NS]-C*P")
 _OPEN_BRACKET = regex.compile(r"[(\[{][^()\[\]{}]*$")
 _SHORT_NOTE = 4  # words after a dash
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
@@ -246,6 +247,8 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
 
 def _find_name(part: str) -> tuple[regex.Match[str] | None, bool, str | None, str | None]:
     """Find a titled name, or else an untitled one. Also return whether it is titled, and a role or post before it."""
+    if "-" in (classes := tokenise(part).classes) and _NAME_DASH_POST.match(classes):
+        return ANY_NAME.match(part), False, None, None  # "Ann Ash - Team Leader Major Sites"
     titled, role, position = _titled_name(part)
     if titled is not None:
         return titled, True, role, position

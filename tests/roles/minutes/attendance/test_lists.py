@@ -524,6 +524,10 @@ def test_not_everyone_named_under_apologies_is_absent(text: str) -> None:
         ("Present: Cllrs Ash, Elm and Oak; apologies from Cllr Fir", {"present": ["Ash", "Elm", "Oak"], "apologies": ["Fir"]}),
         ("Present: Cllrs Ash, Elm Apologies Cllr Fir In attendance Ida Yew (Clerk)", {"present": ["Ash", "Elm"], "apologies": ["Fir"], "officer": ["Ida Yew"]}),
         ("Present were Ann Ash, Bo Elm and Cy Oak, with Ida Yew as clerk. Ann Ash was in the chair.", {"present": ["Ann Ash", "Bo Elm", "Cy Oak"], "officer": ["Ida Yew"]}),
+        ("Present: Cllr Ash, Northfield; Cllr Elm, Southfield; Cllr Oak, Eastfield", {"present": ["Ash", "Elm", "Oak"]}),
+        ("Present: Councillors Ash, Mayor, Elm and Oak", {"present": ["Ash", "Elm", "Oak"]}),
+        ("Officers: Ida Yew, Solicitor, Hal Box, Grant Funding Project Officer, Eve Pine", {"officer": ["Ida Yew", "Hal Box", "Eve Pine"]}),
+        ("Officers: Ida Yew – Director Place Shaping, Hal Box – Team Leader Major Sites", {"officer": ["Ida Yew", "Hal Box"]}),
         ("Present: Councillors Bishop, Lord, Mayor and Warden", {"present": ["Bishop", "Lord", "Mayor", "Warden"]}),
         ("Present: Ann Ash, Bo Elm, Carol Warden, Cy Oak", {"present": ["Ann Ash", "Bo Elm", "Carol Warden", "Cy Oak"]}),
     ],
@@ -555,6 +559,7 @@ def test_the_kind_of_a_post_decides_the_status_among_councillors(post: str, stat
         ("Apologies were received from: Members Ida Yew and Hal Box and Councillor Di Fir.", ["Ida Yew", "Hal Box", "Di Fir"]),
         ("It was resolved to approve the absence of Cllr Yew.", ["Yew"]),
         ("Apologies were received fromCllr Yew and Cllr Fir.", ["Yew", "Fir"]),
+        ("Cllr Yew has resigned. Mr Hal Box is the new auditor.", []),
         ("Cllr Ash was pleased that everybody had come.", []),
     ],
 )  # fmt: skip

@@ -86,8 +86,12 @@ _OWN_VERB = regex.compile(  # of a person who is the subject of a new clause
 _SENT_APOLOGIES = regex.compile(
     r"\s(?:had\s+)?(?:also\s+)?(?:sent|gave|given|tendered|submitted)\s+(?:his|her|their)\s+(?:apologies|regrets)\b"
 )
-_FIRST_VERB = regex.compile(r"\s(?!(?:and|van|von|der)\s)(?P<verb>\p{Ll}{2,})\b(?![^()]{0,80}+\))")
-_GIVES_REASON = frozenset("who was were is are had has could apologised apologized".split())
+_FIRST_VERB = regex.compile(r"\s(?!(?:and|van|von|der)\s)\p{Ll}{2,}\b(?![^()]{0,80}+\))")
+_REASON_FOR_ABSENCE = regex.compile(
+    r"""(?x) \s (?: who | apologi[sz]ed | (?:was|were|is|are|had|has|could) \b .{0,80}? \b
+    (?: ill | unwell | sick | hospital | holiday | vacation | away | abroad | work(?:ing)? | business | engage\w+
+      | commit(?:ments?|ted) | unavailable | attend(?:ing)? ) ) \b"""
+)
 _CAME = regex.compile(
     r"\b(?:late|delay|early|arriv|join|welcom|elect|co-?opt|appoint|chair|next|error|mistake)", regex.I
 )
@@ -193,7 +197,7 @@ def _read_attendance(sentence: str, sources: list[Block], absent: list[PersonTex
 def _excused(sentence: str, roster: Roster) -> list[PersonText]:
     """The subject of a sentence such as "Cllr Ash was on holiday", unless the list of those present has them."""
     verb = _FIRST_VERB.search(sentence) if starts_with_name(sentence) else None
-    if verb is None or verb["verb"] not in _GIVES_REASON or _CAME.search(sentence):
+    if verb is None or not _REASON_FOR_ABSENCE.match(sentence, verb.start()) or _CAME.search(sentence):
         return []
     if not any(one.status == "present" for one in roster.entries):
         return []
