@@ -49,7 +49,7 @@ def rows_of(folder, sql):
         return [row if len(row) > 1 else row[0] for row in archive.sql(f"{sql} order by all").fetchall()]
 
 
-def test_a_committee_that_meets_twice_on_one_day(query):
+def test_a_committee_that_meets_twice_on_one_day(query, tmp_path):
     rows = query({
         "/1.md": agenda("Licence for the Crown", time="2 pm"), "/2.md": agenda("Licence for the Swan", time="10 am"),
         "/3.md": minutes({"Licence for the Crown": "it be refused"}, time="2.05 pm"),
@@ -64,6 +64,12 @@ def test_a_committee_that_meets_twice_on_one_day(query):
     assert rows("select meeting, item_id from reports") == [(second, f"{second}|2")]
     assert rows("select meeting, count(*) from attendance group by all") == [(JUNE_4, 2), (second, 2)]
     assert rows("select count(*) from copies") == [0]
+    with agendaparse.open_archive(tmp_path / "together") as archive:
+        found = [
+            archive.meeting("Elmbury", "Cabinet", "2030-06-04T14:00"),
+            archive.meeting(small.ELMBURY, "Cabinet", "2030-06-04"),
+        ]
+        assert [len(meeting.documents) for meeting in found] == [3, 2]
 
 
 def test_an_agenda_that_is_revised_with_another_time_is_one_meeting(query):

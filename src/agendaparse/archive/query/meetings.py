@@ -9,7 +9,7 @@ from typing import Any
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.names import canonical_name, check_name, committee_name, is_whole_council, meeting_key
+from agendaparse.archive.names import SITTING, canonical_name, check_name, committee_name, is_whole_council, meeting_key
 from agendaparse.archive.query.citations import Citation, citation, cited_files, load_pack
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.tables import Tables
@@ -71,10 +71,12 @@ def find_meeting(
     """Find one meeting; see `Archive.meeting`."""
     check_name(council)
     check_name(committee)
-    wanted_date, candidates = to_date(date), tables["all_meetings"].filter(pc.field("meeting_key").is_valid())
+    day, sign, time = date.partition(SITTING) if isinstance(date, str) and date[:1].isdecimal() else (date, "", "")
+    candidates = tables["all_meetings"].filter(pc.ends_with(pc.field("meeting_key"), f"{sign}{time}"))
+    wanted_date = to_date(day)
     body = canonical_name(council)
     exact = meeting_key(body, committee_name(committee, body), wanted_date)
-    rows = candidates.where(meeting_key=exact).rows() if exact else []
+    rows = candidates.where(meeting_key=f"{exact}{sign}{time}").rows() if exact else []
     if not rows:
         whole_council = committee is not None and is_whole_council(committee)
         candidates = candidates.named("council", council).named("committee", None if whole_council else committee)
