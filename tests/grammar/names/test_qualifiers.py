@@ -78,3 +78,7 @@ def test_a_post_with_an_area_after_a_dash():
 def test_a_word_before_an_office_is_not_part_of_a_name():
     assert not any(one.name.startswith("As") for one in parse_people("As Cllr Bo Elm", listed=True))
     assert [one.name for one in parse_people("Councillors AS Elm and IF Oak")] == ["AS Elm", "IF Oak"]
+
+
+def test_a_colon_after_a_name_is_not_part_of_it():
+    assert [one.raw for one in parse_people("Councillor Ash:", listed=True)] == ["Councillor Ash"]

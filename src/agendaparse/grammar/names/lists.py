@@ -248,7 +248,7 @@ class _ListParser:
             person = _surname(self.text, segment) if self._may_be_surname(index, segment) else None
             if person is not None and not (in_post and self.office.spread < 2):
                 self.office.title = self.office.title if is_open else self.found[-1].office or self.office.last
-                prose_follows = self.text[person.end : segment.end].strip(" .") != ""
+                prose_follows = self.text[person.end : segment.end].strip(" .:") != ""
                 return segment._replace(kind="person", person=person, evident=True, prose_follows=prose_follows)
         if not self.listed or segment.kind == "office" or in_post:
             return None

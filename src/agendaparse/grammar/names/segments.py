@@ -376,7 +376,7 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
             return person, position, True, confirmed
         person, confirmed = qualified, confirmed or known
         position += tail.index(head) + len(head)
-    return person, len(rest.rstrip()), False, confirmed
+    return person, len(rest.rstrip().removesuffix(":")), False, confirmed
 
 
 def _with_initials(person: PersonText, rest: str) -> tuple[PersonText, int]:
