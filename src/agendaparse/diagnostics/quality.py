@@ -97,7 +97,7 @@ ENTRIES = (
         "heading-unclaimed",
         "warning",
         "A line is printed like the heading of an agenda item or minute, but did not become an item; or an "
-        "unnumbered minute holds most of the text or many decisions.",
+        "unnumbered minute holds most of the text or of the decisions.",
         "Compare the items with the headings on the page. If some are missed, give an example in a profile.",
         parts=("agenda", "items"),
     ),

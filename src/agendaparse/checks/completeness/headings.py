@@ -10,6 +10,7 @@ from typing import NamedTuple
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import AgendaItem, Diagnostic, MinuteItem, SectionBlock
 
@@ -83,6 +84,7 @@ def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -
     positions = _item_positions(items, short, keys)
     usual = mode(_HeadingStyle.of(short[index]) for index in positions) if positions else None
     others = _unclaimed_blocks(items, short, keys, positions)
+    others = {index: block for index, block in others.items() if not _starts_with_case(block)}
     numbered = _in_sequence([block for block in others.values() if _is_numbered_heading(block, usual)], items)
     if missed := numbered or list(filter(_is_standing_title, others.values())):
         return missed
@@ -161,6 +163,11 @@ def _is_numbered_heading(block: SectionBlock, usual: _HeadingStyle | None) -> bo
     if usual is None or not usual.number:
         return style.upper_case
     return style == usual or (style.upper_case and usual.upper_case and style.number == usual.number)
+
+
+def _starts_with_case(block: SectionBlock) -> bool:
+    """Whether a block starts with the reference of a planning application, as the entries of a parish's list do."""
+    return find_reference(block.label or block.text.partition(" ")[0]) is not None
 
 
 def _is_standing_title(block: SectionBlock) -> bool:

@@ -53,10 +53,11 @@ def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
         return
     lengths = [sum(paragraph.text.count(" ") + 1 for paragraph in item.paragraphs) for item in minutes.items]
     total = sum(lengths)
-    for item, words in zip(minutes.items, lengths, strict=True):
-        decisions = max(len(item.resolutions), sum(motion.kind == "original" for motion in item.motions))
-        if decisions >= MANY_DECISIONS or 2 * words > total > MIN_WORDS:
-            holds = f"{decisions} decisions" if decisions >= MANY_DECISIONS else "most of the text"
+    counts = [max(len(item.resolutions), sum(one.kind == "original" for one in item.motions)) for item in minutes.items]
+    for item, words, decisions in zip(minutes.items, lengths, counts, strict=True):
+        has_most = decisions >= MANY_DECISIONS and 2 * decisions > sum(counts)
+        if has_most or 2 * words > total > MIN_WORDS:
+            holds = f"{decisions} decisions" if has_most else "most of the text"
             message = f"The minute {quoted(item.title or '')} holds {holds}, so headings in it may have been missed."
             yield Diagnostic(code="heading-unclaimed", message=message, where=item.where[:1])
             return

@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse.roles.minutes import label_minutes
+from agendaparse.roles.minutes.headings import choice
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import ATTENDANCE, FULL_LINE
 from tests.layout.build import layout_pages, page, run, width_of
@@ -137,3 +138,30 @@ def test_times_references_and_subheadings_in_titles(headings, titles):
         item.title
         for item in minutes_of("Planning Committee" if "Appeals" in titles else "Cabinet", ATTENDANCE, *items).items
     ] == titles
+
+
+def with_probabilities(monkeypatch, *lines):
+    """The number and level of each item, if the scorer gives these probabilities to these headings."""
+    given = {2 + 2 * at: probability for at, (_, probability) in enumerate(lines)}
+    monkeypatch.setattr(choice, "score", lambda found: {one.heading.index: 0.0 for one in found} | given)
+    items = minutes_of(PRESENT, *(f"**{line}**\n{TEXT}" for line, _ in lines)).items
+    return [(item.number, item.level) for item in items]
+
+
+@pytest.mark.parametrize(("probability", "numbers"), [(0.2, "123"), (0.05, "13")])
+def test_the_sequence_search_fills_a_gap_but_does_not_extend_the_series(monkeypatch, probability, numbers):
+    found = with_probabilities(
+        monkeypatch, ("1. Pond", 0.9), ("2. Hall", probability), ("3. Pier", 0.9), ("4. Mill", 0.2)
+    )
+    assert found == [(number, 0) for number in numbers]
+
+
+@pytest.mark.parametrize(("numbers", "levels"), [("34135", "00110"), ("121234", "000000")])
+def test_numbers_that_start_again_are_sub_items_if_the_items_resume(monkeypatch, numbers, levels):
+    lines = ((f"{number}. Ward {letter}", 0.9) for number, letter in zip(numbers, "ABCDEF", strict=False))
+    assert with_probabilities(monkeypatch, *lines) == list(zip(numbers, map(int, levels), strict=True))
+
+
+def test_a_count_at_the_start_of_a_line_is_not_a_number():
+    text = f"1. Welcome\n{TEXT}\n2. Public Forum\n3 members of the public\n{TEXT}\n3. Pier\n{TEXT}"
+    assert headings_of(text) == [("1", "Welcome"), ("2", "Public Forum"), ("3", "Pier")]

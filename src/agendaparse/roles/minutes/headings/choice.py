@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.grammar.numbers.heading_numbers import step_between
-from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.headings.features import (
+    LIKELY,
     Candidate,
     add_word_features,
+    best_series,
     context_features,
     find_candidates,
 )
@@ -22,8 +23,9 @@ from agendaparse.roles.minutes.headings.titles import set_heading_number
 from agendaparse.roles.minutes.headings.weights import weights
 from agendaparse.roles.outlines import HeadingCandidate, continuity, describe_heading
 from agendaparse.roles.outlines.examples import propose_by_example
+from agendaparse.roles.outlines.series import NEXT_NUMBER, SMALL_GAP
 
-LIKELY = 0.5  # the probability from which a candidate is a heading
+MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
 
 
 class ScoredBlock(NamedTuple):
@@ -66,11 +68,11 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     is_listed = any(block.role is LISTED_ITEM for block in stated.values())
     candidates = [] if is_listed else find_candidates(blocks)
     chance = _with_examples(blocks, candidates, score(candidates)) | dict.fromkeys(stated, 1.0)
-    found = _with_numbers(blocks, [one.heading for one in candidates if chance[one.heading.index] >= LIKELY])
+    found = _with_numbers(blocks, _choose(candidates, chance))
     chosen = {one.index: one for one in found} | {
         index: replace(describe_heading(blocks, index), number=block.number) for index, block in stated.items()
     }
-    for one in _with_levels(blocks, [chosen[index] for index in sorted(chosen)]):
+    for one in _with_levels([chosen[index] for index in sorted(chosen)]):
         block = blocks[one.index]
         block.level = one.level
         if one.index not in stated:
@@ -90,6 +92,14 @@ def score(candidates: Sequence[Candidate]) -> dict[int, float]:
         one.heading.index: probability and fitted.second_pass.probability(one.features | context)
         for one, probability, context in zip(candidates, first, context_features(candidates, first), strict=True)
     }
+
+
+def _choose(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:
+    """The likely candidates, and those that the sequence search finds in the gaps between their numbers."""
+    series = [one.index for one in best_series(candidates, chance) if chance[one.index] >= MIN_IN_SERIES]
+    likely = [index for index in series if chance[index] >= LIKELY]
+    between = {index for index in series if likely[0] < index < likely[-1]} if likely else set()
+    return [one.heading for one in candidates if chance[one.heading.index] >= LIKELY or one.heading.index in between]
 
 
 def _with_examples(
@@ -127,34 +137,48 @@ def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate])
     return found
 
 
-def _with_levels(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Mark as sub-items the headings whose numbers extend that of the item above them, or count afresh under it."""
     found: list[HeadingCandidate] = []
     parent: HeadingCandidate | None = None
     for at, one in enumerate(headings):
-        is_part = False
-        if parent is not None and parent.number is not None and one.number is not None:
-            if found[-1].level and _step(found[-1], one) == 1 and not _extends(found[-1].number, parent.number):
-                is_part = _step(parent, one) != 1 or (one.column, one.emphasis) != (parent.column, parent.emphasis)
-            else:
-                is_part = _extends(one.number, parent.number) or _counts_afresh(parent, one, headings[at + 1 :])
+        if parent is None or one.number is None:
+            is_part = False
+        elif found[-1].level and _counts_on(found[-1], one) and not _extends(found[-1], parent):
+            is_part = not _is_next(parent, one) or (one.column, one.emphasis) != (parent.column, parent.emphasis)
+        else:
+            is_part = _extends(one, parent) or _counts_afresh(parent, headings[at:])
         found.append(replace(one, level=int(is_part)))
         parent = parent if is_part or one.number is None else one
     return found
 
 
-def _step(before: HeadingCandidate, after: HeadingCandidate) -> int | None:
-    return step_between(before.number, after.number) if before.number and after.number else None
+def _counts_on(before: HeadingCandidate, after: HeadingCandidate) -> bool:
+    return continuity(before.number, after.number) >= SMALL_GAP
 
 
-def _extends(number: Label | None, parent: Label) -> bool:
-    return number is not None and number.is_under(parent) and number.value.startswith(parent.value.removesuffix(".0"))
+def _extends(one: HeadingCandidate, parent: HeadingCandidate) -> bool:
+    """Whether a number is like "6.1" or "6a" under "6"."""
+    is_under = one.number is not None and parent.number is not None and one.number.is_under(parent.number)
+    return is_under and one.value.startswith(parent.value.removesuffix(".0"))
 
 
-def _counts_afresh(parent: HeadingCandidate, one: HeadingCandidate, later: Sequence[HeadingCandidate]) -> bool:
-    """Whether a heading starts a series inside an item, rather than the items of another part of the meeting."""
-    if one.number is None or one.number.kind in ("letter", "roman"):
+def _counts_afresh(parent: HeadingCandidate, following: Sequence[HeadingCandidate]) -> bool:
+    """Whether the next heading starts a series inside an item, rather than the items of another part of the meeting."""
+    one = following[0]
+    if "#" not in one.shape:
         return one.shape != parent.shape
-    if one.number.parts != (1,):
+    if one.value != "1":
         return False
-    return one.shape != parent.shape or one.index == parent.index + 1 or one.emphasis < parent.emphasis
+    if one.shape != parent.shape or one.index == parent.index + 1 or one.emphasis < parent.emphasis:
+        return True
+    for before, after in pairwise(following):  # the list ends where the items resume
+        if _is_next(parent, after) and not _is_next(before, after):
+            return True
+        if not _counts_on(before, after):
+            break
+    return False
+
+
+def _is_next(before: HeadingCandidate, after: HeadingCandidate) -> bool:
+    return continuity(before.number, after.number) == NEXT_NUMBER

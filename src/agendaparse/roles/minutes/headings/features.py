@@ -30,6 +30,7 @@ from agendaparse.roles.minutes.headings.business import Business
 from agendaparse.roles.minutes.headings.subheadings import labels_decision, states_decision
 from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, emphasis_of, set_heading_number, title_end
 from agendaparse.roles.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate, body_style, find_series
+from agendaparse.roles.outlines.proposals import starts_in_lower_case
 
 Features = dict[str, float]
 WordOdds = Mapping[str, float]
@@ -40,7 +41,8 @@ MAX_TITLE_WORDS = 8  # that are looked up
 LOOK_BACK = 40  # numbers of one style that may lie between two of a chain
 MAX_CHAIN_STEP = 3  # by which a number may exceed the one before it in a chain
 FAR = 99  # stands for a distance or a step that does not exist
-UNLIKELY = 0.02  # a candidate with a lower probability after the first pass is not offered to the sequence search
+LIKELY = 0.5  # the probability from which a candidate is taken for a heading
+UNLIKELY = 0.02  # a candidate with a lower probability is not offered to the sequence search
 
 _WORD = regex.compile(r"\p{L}[\p{L}'’]*|\d+|£")
 _NUMBER_KINDS = ("number", "reference", "decimal", "letter", "roman")
@@ -132,7 +134,11 @@ def _may_be_heading(block: Block, heading: HeadingCandidate) -> bool:
         return False
     if block.has_role(RoleName.PARAGRAPH):  # it starts with a name, or is among payments
         return block.number is not None
-    return heading.number is not None or (bool(heading.title) and not heading.title[:2].islower()) or block.emphasised
+    if block.emphasised or (heading.number is not None and (heading.number.style or block.position.hanging)):
+        return True
+    text = block.text[heading.number.end :] if heading.number and not block.label else block.text
+    is_clause = starts_in_lower_case(text)
+    return (heading.number is not None or bool(heading.title)) and not is_clause  # unlike "3 members of the public"
 
 
 def _style_key(block: Block, heading: HeadingCandidate) -> Hashable:
@@ -366,8 +372,8 @@ def _mean(values: Iterable[float]) -> float:
 def context_features(candidates: Sequence[Candidate], probabilities: Sequence[float]) -> list[Features]:
     """Compare each candidate with the outline that the probabilities of the first pass suggest."""
     chance = {one.heading.index: value for one, value in zip(candidates, probabilities, strict=True)}
-    likely = [one for one in candidates if chance[one.heading.index] >= 0.5]
-    series = _best_series(candidates, chance)
+    likely = [one for one in candidates if chance[one.heading.index] >= LIKELY]
+    series = best_series(candidates, chance)
     outline = series if 2 * len(series) > len(likely) else [one.heading for one in likely]
     indices = [one.index for one in outline]
     in_series = {one.index for one in series}
@@ -427,8 +433,8 @@ def context_features(candidates: Sequence[Candidate], probabilities: Sequence[fl
     return list(found.values())
 
 
-def _best_series(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:
-    """The sequence search: the numbers that count up best, each weighted by its probability."""
+def best_series(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:
+    """The sequence search: the numbers that count up best, each with a weight from -2 to 2 by its probability."""
     numbered = [
         replace(one.heading, weight=4 * chance[one.heading.index] - 2)
         for one in candidates
