@@ -72,6 +72,9 @@ def generate(seed: int) -> str:
         titles = [*_some(rng, OPENING, 0.3), *titles, *_some(rng, CLOSING, 0.25)]
     lines = [*rng.choice(HEADS), *rng.choice(ATTENDANCE)]
     cue, labels = rng.choice(CUES), rng.choice(["1. 2. 3.", "(1) (2) (3)", "a) b) c)", "(i) (ii) (iii)"]).split()
+    is_formal = mark != "{}" and not is_run_in and size > 1
+    paragraph = rng.choice(["{}. ", "{}) ", "({}) "]) if is_formal and rng.random() < 0.2 else None
+    label = rng.choice([*OPENING, *SUBHEADINGS]) if is_formal and rng.random() < 0.1 else None  # in every item
     if pattern and size > 2 and not is_run_in and rng.random() < 0.15:  # opening business without numbers
         opening = [title for title in titles if title in OPENING]
         lines += [line for title in opening for line in (f"> {mark.format(case(title))}", rng.choice(NARRATIVE))]
@@ -88,10 +91,14 @@ def generate(seed: int) -> str:
             own_mark = rng.choice([mark, "{}"])
             for part, site in enumerate(rng.sample(SITES, rng.randint(2, 3)), 1):
                 lines += ["> " + own_mark.format(f"{count}.{part} {case(site)}"), *_decision(rng, cue, labels)]
+        elif paragraph and title in SUBJECTS:
+            texts = [*rng.choices(NARRATIVE, k=rng.choice([1, 2, 4, 9, 16])), "RESOLVED that the report be noted."]
+            lines += [paragraph.format(part) + text for part, text in enumerate(texts, 1)]
         elif pattern == "{}. " and rng.random() < 0.1:
             lines += [f"{count}.{part} {text}" for part, text in enumerate(rng.sample(NARRATIVE, 2), 1)]
         else:
             lines += _body(rng, cue, labels, title in SUBJECTS)
+        lines += [label, "None."] if label and title in SUBJECTS else []
         if pattern and title in SUBJECTS and rng.random() < 0.1:
             lines += [line for one in rng.sample(SUBHEADINGS, 2) for line in (f"**{one}**", rng.choice(NARRATIVE))]
     return "\n".join([*lines, *rng.choice([[], [], ["The meeting closed at 8.15 pm.", "CHAIR"]])])

@@ -24,7 +24,8 @@ FALLING = ("quoted in a motion", "decision cue", "decision label", "sentence", "
 """The ends of the names of features that can only make a heading more likely, and less likely."""
 SETTINGS = {
     "objective": "binary", "learning_rate": 0.12, "num_leaves": 24, "min_data_in_leaf": 10, "lambda_l2": 3.0,
-    "feature_fraction": 0.25, "max_bin": 31, "seed": 1, "deterministic": True, "force_col_wise": True,
+    "feature_fraction": 0.25, "bagging_fraction": 0.8, "bagging_freq": 1,
+    "max_bin": 31, "seed": 1, "deterministic": True, "force_col_wise": True,
     "num_threads": 1, "verbosity": -1,
 }  # fmt: skip
 FIRST_TREES, SECOND_TREES = 100, 200

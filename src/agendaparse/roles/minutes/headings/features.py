@@ -58,7 +58,7 @@ _OF_NEIGHBOURS = ("emphasis", "length", "number kind", "ending", "left", "busine
 _OF_GROUPS = ("usual words", "standing title", "sentence", "emphasis", "above same style", "title repeats", "no text")
 
 
-@dataclass(slots=True)
+@dataclass(slots=True, eq=False)
 class Candidate:
     """A block that may head an item.
 
@@ -282,6 +282,7 @@ def _add_positions(candidates: Sequence[Candidate], blocks: Sequence[Block], bus
             "title repeats": titles[one.heading.title.lower()] - 1 if one.heading.title else 0,
             "first word repeats": openings[one.words[0], one.style] - 1,
             "among forms": has_forms,
+            "stated": blocks[index].has_role(RoleName.ITEM),
         }
 
 
@@ -371,7 +372,8 @@ def _mean(values: Iterable[float]) -> float:
 
 def context_features(candidates: Sequence[Candidate], probabilities: Sequence[float]) -> list[Features]:
     """Compare each candidate with the outline that the probabilities of the first pass suggest."""
-    chance = {one.heading.index: value for one, value in zip(candidates, probabilities, strict=True)}
+    pairs = zip(candidates, probabilities, strict=True)
+    chance = {one.heading.index: max(value, one.features["stated"]) for one, value in pairs}
     likely = [one for one in candidates if chance[one.heading.index] >= LIKELY]
     series = best_series(candidates, chance)
     outline = series if 2 * len(series) > len(likely) else [one.heading for one in likely]
