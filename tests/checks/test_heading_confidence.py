@@ -1,10 +1,13 @@
 """Low confidence in the headings of minutes is a warning that cites the doubtful ones."""
 
+from dataclasses import replace
+
 import pytest
 
 from agendaparse.checks.readings import check_minute_headings
 from agendaparse.document import Block, PageLayout
 from agendaparse.extractors.context import Context
+from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.roles.minutes import Outline
 from agendaparse.roles.minutes.headings.choice import HeadingScores, ScoredBlock
 from agendaparse.split import Paper
@@ -12,10 +15,13 @@ from agendaparse.split import Paper
 PAPER = Paper("minutes", None, None, [PageLayout(1, 595, 842)])
 
 
-def diagnostics(*probabilities):
+def diagnostics(*probabilities, number=None):
     """Check candidates with these probabilities, each on a page of its own."""
     blocks = (Block(text=f"Line {page}", pages=(page,)).copy() for page in range(1, 99))
-    scored = (ScoredBlock(block, value, value >= 0.5) for value, block in zip(probabilities, blocks, strict=False))
+    scored = (
+        ScoredBlock(replace(block, number=number), value, value >= 0.5)
+        for value, block in zip(probabilities, blocks, strict=False)
+    )
     return check_minute_headings(Outline([], [], [], scores=HeadingScores(tuple(scored))), PAPER, Context())
 
 
@@ -31,6 +37,10 @@ def diagnostics(*probabilities):
 )
 def test_the_confidence_decides(probabilities, severities):
     assert [one.severity for one in diagnostics(*probabilities)] == severities
+
+
+def test_doubt_about_sub_items_is_no_reason_for_review():
+    assert [one.severity for one in diagnostics(0.99, 0.6, 0.45, 0.7, number=parse_number("5.1"))] == ["info"]
 
 
 def test_the_most_doubtful_headings_are_cited_first():

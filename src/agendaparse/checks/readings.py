@@ -27,27 +27,27 @@ NAMES_SHOWN = 6
 
 
 def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
-    """Report `items-unreadable` if no heading was found, and `outline-uncertain` if the confidence in them is low.
+    """Report `items-unreadable` for business without headings, and `outline-uncertain` for a low confidence.
 
-    One doubtful heading is only `info`, because most of the result then holds either way.
+    Doubt about sub-items and at most one item is only `info`, because most of the result then holds either way.
     """
     candidates, confidence = outline.scores.candidates, outline.scores.confidence
     found = sum(one.chosen for one in candidates)
-    if not found:
-        if sum(len(item.paragraphs) for item in outline.items) < MIN_UNHEADED_PARAGRAPHS:
-            return []
-        message = "No headings of items were found in the minutes, so their business is returned as one item."
+    unheaded = sum(len(item.paragraphs) for item in outline.items if not item.sources)
+    if unheaded >= (1 if found else MIN_UNHEADED_PARAGRAPHS):
+        message = "No headings were found for most of the business of the minutes, so it is returned as one item."
         return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
-    if confidence >= MIN_CONFIDENCE:
+    if not found or confidence >= MIN_CONFIDENCE:
         return []
     by_doubt = sorted(candidates, key=lambda one: -one.doubt)
     doubtful = [one for one in by_doubt if one.doubt >= MIN_DOUBT] or by_doubt[:1]
+    main = sum(one.block.number is None or not one.block.number.depth for one in doubtful)
     shown = doubtful[:HEADINGS_SHOWN]
     named = (f"{quoted(one.block.full_text)} ({'an item' if one.chosen else 'not an item'})" for one in shown)
     return [
         Diagnostic(
             code="outline-uncertain",
-            severity="info" if len(doubtful) == 1 < found else "warning",
+            severity="info" if main <= 1 < found else "warning",
             message=f"The confidence in the items of the minutes is {confidence:.2f}. "
             f"Most doubtful: {', '.join(named)}.",
             where=tuple(dict.fromkeys(where for one in shown for where in ctx.where(one.block.sources))),

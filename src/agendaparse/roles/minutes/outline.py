@@ -30,7 +30,7 @@ from agendaparse.roles.minutes.title_block import MinutesHeading
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
 MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
-MIN_NARRATIVE_BLOCKS = 3  # after the attendance, which are business; fewer may say who chaired and who arrived
+MIN_BUSINESS_BLOCKS = 3  # above the first heading; fewer may say who chaired and who arrived
 MAX_CAPTION_CHARS = 160
 MAX_BLOCKS_BEFORE_REFERENCE = 1  # blocks that may come between a heading and its "(Item 3)"
 MAX_CLOSING_BLOCKS = 14
@@ -107,7 +107,7 @@ def prepare_blocks(items: Sequence[Item]) -> list[Block]:
 def find_outline(items: Sequence[Item]) -> Outline:
     """Give each block of minutes a role, and group the blocks into preamble, items and closing words.
 
-    If no block is likely to be a heading, the business is one item without number and title.
+    If no heading is found above most of the business, that is one item without number and title.
     """
     blocks = prepare_blocks(items)
     scores = mark_headings(blocks)
@@ -116,7 +116,7 @@ def find_outline(items: Sequence[Item]) -> Outline:
     outline = _group_blocks(blocks)
     outline.scores, outline.blocks = scores, blocks
     _move_time_slots(outline.items)
-    if not outline.items:
+    if not outline.items or _is_business_above(outline):
         _add_untitled_item(outline)
     if outline.items:
         _split_off_closing(outline)
@@ -184,8 +184,15 @@ def _move_time_slots(items: Sequence[OutlineItem]) -> None:
             item.body.insert(0, replace(time, role=Role(RoleName.PARAGRAPH, "is printed beside the title")))
 
 
+def _is_business_above(outline: Outline) -> bool:
+    """Whether most motions and decisions are above the first heading, so that other headings were missed."""
+    above = sum(block.has_role(RoleName.DECISION, RoleName.MOTION) for block in outline.preamble)
+    below = sum(block.has_role(RoleName.DECISION, RoleName.MOTION) for item in outline.items for block in item.body)
+    return above >= MIN_BUSINESS_BLOCKS and above > below
+
+
 def _add_untitled_item(outline: Outline) -> None:
-    """In minutes without headings, make the business one untitled item."""
+    """Make the business that has no heading above it one untitled item."""
     business = (
         index
         for index, block in enumerate(outline.preamble)
@@ -197,9 +204,9 @@ def _add_untitled_item(outline: Outline) -> None:
     lists = (RoleName.ATTENDANCE_LABEL, RoleName.ATTENDANCE)
     after = max((at + 1 for at, block in enumerate(outline.preamble[:start]) if block.has_role(*lists)), default=start)
     narrative = [at for at, block in enumerate(outline.preamble[after:], after) if is_narrative(block.text)]
-    start = min(start, narrative[0]) if len(narrative) >= MIN_NARRATIVE_BLOCKS else start
+    start = min(start, narrative[0]) if len(narrative) >= MIN_BUSINESS_BLOCKS else start
     if outline.preamble[start:]:
-        outline.items.append(OutlineItem(None, body=outline.preamble[start:]))
+        outline.items.insert(0, OutlineItem(None, body=outline.preamble[start:]))
         del outline.preamble[start:]
 
 

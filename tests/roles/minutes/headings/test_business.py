@@ -195,6 +195,13 @@ def test_emphasised_lines_that_are_not_a_list_of_items(paragraphs):
     assert "items-unreadable" in pack.quality.reasons
 
 
+def test_business_above_the_only_heading_is_kept():
+    decisions = [f"It was RESOLVED that the {thing} be mended." for thing in ("gate", "wall", "lamp")]
+    pack = parsed_markdown(*decisions, "**9. Finance**", TEXT)
+    assert [(item.title, len(item.resolutions)) for item in pack.minutes[0].items] == [(None, 3), ("Finance", 0)]
+    assert "items-unreadable" in pack.quality.reasons
+
+
 def test_numbered_items_after_a_long_public_session_are_kept():
     pack = parsed_markdown(*[TEXT] * 6, "**1. Mill Pond**", TEXT, "**2. Hall Roof**", TEXT, "**3. Lamps**", TEXT)
     assert [item.number for item in pack.minutes[0].items] == list("123")
