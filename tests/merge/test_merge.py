@@ -12,6 +12,7 @@ from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
+from tests.matching.papers import agenda, report
 
 NAME = "brackenshire-scrutiny"
 SHORT_AGENDA = b"# Elmbury Council\n\n## Cabinet\n\n7 March 2031\n\n## Agenda\n\n1. Apologies\n2. Minutes\n3. Budget\n"
@@ -138,3 +139,25 @@ MINUTES = """# Larkholme Parish Council
 def test_similar_minutes_of_two_dates_are_both_kept() -> None:
     merged = agendaparse.parse([MINUTES.format(day=day).encode() for day in ("4 March", "1 April")])
     assert [minutes.date.month for minutes in merged.minutes if minutes.date] == [3, 4]
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_two_meetings_of_one_day_keep_their_items_and_papers(tmp_path, step):
+    texts = [
+        agenda("Licence for the Crown", "Fees", "Ferry", time="2 pm"),
+        agenda("Licence for the Swan", "Pier", "Quay", "Fees", time="9 am"),
+        agenda("Licence for the Crown", "Fees", "Ferry", "Market", time="2 pm", top="REVISED AGENDA"),
+        report("Licence for the Crown", "it be refused", item=2), report("Licence for the Swan", "it be let", item=2),
+        report("Fees", "they rise", item=3),
+    ]  # fmt: skip
+    paths = [tmp_path / f"{index}.md" for index in range(len(texts))]
+    for path, text in zip(paths, texts, strict=True):
+        path.write_text(text)
+    pack = agendaparse.parse(paths[::step])
+    assert pack.meeting.time.hour == 9
+    assert [item.number for item in pack.agenda] == ["1", "2", "3", "4", "5", *[None] * 5]
+    assert [item.title for item in pack.agenda[5:]] == ["Apologies", "Licence for the Crown", "Fees", "Ferry", "Market"]
+    assert [(one.title, one.agenda_item) for one in pack.reports] == [
+        ("Licence for the Swan", "2"), ("Licence for the Crown", None), ("Fees", None),
+    ]  # fmt: skip
+    assert any("2 meetings on one day (09:00, 14:00)" in one.message for one in pack.diagnostics)

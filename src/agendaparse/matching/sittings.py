@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import combinations
 
 from agendaparse.grammar.text import welsh_words
 from agendaparse.matching.titles import is_procedural, same_title
@@ -65,9 +66,11 @@ def are_two_meetings(a: Outline, b: Outline) -> bool:
     apart = _minutes_apart(a, b)
     if a.is_partial or b.is_partial or apart == 0:
         return False
-    shared = shared_business(a, b)
     if a.is_minutes != b.is_minutes:
-        return apart is not None and apart >= MIN_MINUTES_APART and shared == 0
+        return apart is not None and apart >= MIN_MINUTES_APART and shared_business(a, b) == 0
+    if apart is None and a.titles == b.titles:
+        return False
+    shared = shared_business(a, b)
     if apart is None:  # each opens a meeting of its own, and they have no business in common
         return shared == 0 and is_procedural(a.titles[0]) and is_procedural(b.titles[0])
     if shared is not None and shared < 0.5:
@@ -85,9 +88,11 @@ def _minutes_apart(a: Outline, b: Outline) -> int | None:
     return abs((a.start.hour - b.start.hour) * 60 + a.start.minute - b.start.minute) % _HALF_DAY
 
 
-def find_sittings(documents: Iterable[Outline]) -> list[list[Outline]]:
+def find_sittings(documents: Collection[Outline]) -> list[list[Outline]]:
     """Group the agendas and minutes of one committee and date by meeting, the earliest meeting first."""
     sittings: list[list[Outline]] = []
+    if not any(are_two_meetings(a, b) for a, b in combinations(documents, 2)):
+        return [list(documents)]
     for document in sorted(documents, key=lambda one: (one.is_partial, not one.is_minutes, *_time_order([one]))):
         possible = [one for one in sittings if not any(are_two_meetings(document, other) for other in one)]
         if possible:
@@ -95,6 +100,11 @@ def find_sittings(documents: Iterable[Outline]) -> list[list[Outline]]:
         else:
             sittings.append([document])
     return sorted(sittings, key=_time_order)
+
+
+def has_item_for(titles: Iterable[str | None], sitting: Sequence[Outline]) -> bool:
+    """Whether the business of a meeting has one of the titles of a paper."""
+    return any(same_title(title, item) for title in titles for outline in sitting for item in outline.business)
 
 
 def start_of(sitting: Sequence[Outline]) -> dt.time | None:

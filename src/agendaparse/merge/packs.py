@@ -15,6 +15,7 @@ from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in
 from agendaparse.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
 from agendaparse.merge.items import assign_items
 from agendaparse.merge.provenance import file_names, from_file
+from agendaparse.merge.sittings import by_meeting, with_other_meeting
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Source
 from agendaparse.models.agenda import full_numbers
 
@@ -36,7 +37,19 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     if len(packs) == 1:
         return packs[0]
     diagnostics: list[Diagnostic] = []
-    files = _front_sheets_first(_distinct_files(packs, diagnostics))
+    own, *others = by_meeting(_distinct_files(packs, diagnostics), diagnostics)
+    merged, ordered = _merged(own, diagnostics)
+    for files in others:
+        other, more = _merged(files, diagnostics)
+        merged, ordered = with_other_meeting(merged, other), ordered + more
+    from_files = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
+    merged = merged.model_copy(update={"source": _merged_source(ordered), "diagnostics": (*diagnostics, *from_files)})
+    return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in ordered) else merged
+
+
+def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tuple[AgendaPack, list[AgendaPack]]:
+    """The records of one meeting, and its files in the order of a pack."""
+    files = _front_sheets_first(files)
     meeting = merged_meeting([file.pack for file in files], diagnostics)
     items, (lead, *others) = assign_items(files, meeting)
     agenda = merged_agenda(items, diagnostics)
@@ -44,7 +57,7 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     ordered = [file.pack for file in files]
     reports = _without_copies(files, "reports", diagnostics)
     merged = AgendaPack(
-        source=_merged_source(ordered),
+        source=lead.pack.source,
         meeting=meeting,
         membership=next((pack.membership for pack in ordered if pack.membership), ()),
         agenda=agenda,
@@ -56,9 +69,7 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
         parts=lead.pack.parts,
     )
-    from_files = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
-    merged = merged.model_copy(update={"diagnostics": (*diagnostics, *from_files)})
-    return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in ordered) else merged
+    return merged, ordered
 
 
 def _distinct_files(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) -> list[MeetingFile]:

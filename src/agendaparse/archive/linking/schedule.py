@@ -19,8 +19,8 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar.meetings.editions import DateChange
 from agendaparse.matching.editions import change_in
-from agendaparse.matching.sittings import Outline, find_sittings, shared_business, start_of
-from agendaparse.matching.titles import KINDS_OF_BODY, same_title, terms_of
+from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of
+from agendaparse.matching.titles import KINDS_OF_BODY, terms_of
 
 MAX_POSTPONEMENT: Final = dt.timedelta(days=92)  # if no new date is given
 MIN_SHARED_BUSINESS = 0.75  # of a postponed meeting and the one that took its place
@@ -103,13 +103,14 @@ class Schedule:
         """
         if not (sittings := self._sittings.get(day)):
             return day
+        titles = [file.name.rpartition(".")[0], *(row["title"] for row in file.reports)]
         evidence: Iterable[Iterable[Meeting | None]] = (
             [self.meetings[named.row] for named in file.named if named.items][:1],
             [self._listings.linking_to(file)],
             self._in_folder[file.folder],
             self._in_folder[file.folder.rpartition("/")[0]],
             [self._listings.listing(file, day.name.council)],
-            (one for one, outlines in sittings.items() if _has_item_for(file, outlines)),
+            (one for one, outlines in sittings.items() if has_item_for(titles, outlines)),
         )
         found = next((some[0] for one in evidence if len(some := [m for m in one if m and m in sittings]) == 1), None)
         if found is None:
@@ -204,11 +205,6 @@ def _may_be_several(documents: Sequence[NamedMeeting]) -> bool:
 def _outline(named: NamedMeeting, items: Sequence[tuple[str | None, bool]]) -> Outline:
     is_partial = named.is_supplement or all(exempt for _, exempt in items)
     return Outline(tuple(title for title, _ in items if title), named.start, named.end, named.is_minutes, is_partial)
-
-
-def _has_item_for(file: StoredFile, outlines: Sequence[Outline]) -> bool:
-    titles = [file.name.rpartition(".")[0], *(row["title"] for row in file.reports)]
-    return any(same_title(title, item) for outline in outlines for item in outline.business for title in titles)
 
 
 def _change_in(file: StoredFile) -> DateChange | None:
