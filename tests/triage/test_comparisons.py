@@ -102,3 +102,21 @@ def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
     with archive_of(tmp_path, [paper("May", 1, "4 April")], "0.3.0.5") as old:
         assert "stored before JSON 1.4: 1." in str(agendaparse.check(old))
     assert "stored before JSON 1.4: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
+
+
+@pytest.mark.parametrize(
+    ("council", "is_inferred", "codes"),
+    [
+        ("Elmbury Annual Parish Council", False, []),
+        ("Oakshire County Council", True, []),
+        ("Oakley Parish Council", False, ["minutes-missing"]),
+    ],
+)
+def test_minutes_under_another_name_may_be_the_councils(tmp_path, council, is_inferred, codes):
+    april = MINUTES.format(month="April", first=3, second=4, approved="4 March", present=ALL)
+    april = april.replace("Elmbury Parish Council", "Minutes" if is_inferred else council)
+    april = agendaparse.parse(april.encode(), form="markdown")
+    april = april.model_copy(update={"source": m.Source(name=f"{council}/April.md", sha256=april.source.sha256)})
+    with archive_of(tmp_path, [paper("March", 1, "4 February"), april, paper("May", 3, "4 April")]) as opened:
+        assert council in [row["council"] for row in opened.tables.files.rows()]
+        assert [one.code for paper in agendaparse.check(opened).needing_review for one in paper.findings] == codes

@@ -22,6 +22,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import fold, folded_words
+from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.text.passages import passages_of
 
@@ -68,16 +69,10 @@ def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
     """Return what is missing from each pack of an archive, or before it. A pack without findings has an empty list."""
     meetings = _meetings(archive)
     councils = _grouped((one for one in meetings if one.row["meeting_key"]), "council")
-    # Minutes without a council may be any council's, and a meeting that was not held has no minutes.
-    excused = {one.date for one in meetings if not one.row["meeting_key"]}
-    excused |= {
-        row["meeting_date"]
-        for row in archive.tables["all_meetings"].rows("meeting_date", "not_held")
-        if row["not_held"]
-    }
+    accounted_for = _accounted_for(archive)
     findings = list(_nobody_present(meetings, archive))
     for council in councils:
-        findings += (*_unlisted_members(council, archive.pack), *_missing_minutes(council, excused))
+        findings += (*_unlisted_members(council, archive.pack), *_missing_minutes(council, accounted_for))
         findings += _number_gaps(council)
     by_pack: dict[str, list[Diagnostic]] = defaultdict(list)
     for row in archive.tables["diagnostics"].where(code="editions-conflict").rows("pack", "code", "message"):
@@ -172,15 +167,33 @@ def _top_of(meeting: _Meeting, load: Callable[[str], AgendaPack]) -> str:
     return "\n".join(map(fold, regex.split(r"[\n\t]", text)))
 
 
-def _missing_minutes(council: Sequence[_Meeting], excused: set[dt.date]) -> Iterator[_Finding]:
+def _accounted_for(archive: Archive) -> Callable[[_Meeting, dt.date], bool]:
+    """A test of whether a meeting's council may have minutes of a date, or a meeting on it that was not held.
+
+    A council that was inferred may be wrong, so it rules nothing out. A printed name may have more or fewer words.
+    """
+    files = archive.tables["files"].rows("pack", "council_from")
+    certain = {row["pack"] for row in files if row["council_from"] in ("front", "user")}
+    councils: dict[dt.date, set[str | None]] = defaultdict(set)
+    for row in archive.tables["all_meetings"].rows("pack", "source", "council", "meeting_date", "not_held"):
+        if row["source"] == "minutes" or row["not_held"]:
+            councils[row["meeting_date"]].add(row["council"] if row["pack"] in certain else None)
+    return lambda meeting, date: any(
+        not other or meeting.row["pack"] not in certain or same_title(other, meeting.row["council"])
+        for other in councils.get(date, ())
+    )
+
+
+def _missing_minutes(
+    council: Sequence[_Meeting], accounted_for: Callable[[_Meeting, dt.date], bool]
+) -> Iterator[_Finding]:
     """The approved minutes that the archive lacks, apart from those before its first."""
-    known = {one.date for one in council} | excused
     for body in _grouped(council, "committee"):
         for before, meeting in zip((None, *body), body, strict=False):
             approved = {date: row for row in meeting.minutes for date in _approved_dates(row, meeting.date)}
             for date, row in sorted(approved.items()):
                 is_misprint = before is not None and before.date not in approved and _may_be(date, before.date)
-                if date > council[0].date and date not in known and not is_misprint:
+                if date > council[0].date and not accounted_for(meeting, date) and not is_misprint:
                     message = f"The minutes of {date} were approved, but are not in the archive."
                     yield _finding(meeting, "minutes-missing", message, row)
 
