@@ -210,8 +210,9 @@ def _scores(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[tuple[int,
     """The score of each pair of an entry and an item that have a word, a reference or a number in common."""
     by_term: dict[str, set[int]] = {}
     for index, item in enumerate(items):
-        words = (word for title in item.titles for word in words_only(terms_of(title)))
-        for term in (*words, *references_in(item.titles), *_item_numbers(item)):
+        titles = item.titles
+        words = (word for title in titles for word in words_only(terms_of(title)))
+        for term in (*words, *references_in(titles), *_item_numbers(item)):
             by_term.setdefault(term, set()).add(index)
     scores = {}
     for index, entry in enumerate(entries):

@@ -200,6 +200,7 @@ def _full_part(store: Store, name: str, chunk: str) -> pa.Table:
     written = read_raw_part(store, name, chunk)
     table = upgrade(name, written) if name in TABLES else written
     if version_of(written.schema) == SCHEMA_VERSION:
-        for column in (one for one in written.column_names if one not in table.column_names):
+        known = set(table.column_names)
+        for column in (one for one in written.column_names if one not in known):
             table = table.append_column(written.schema.field(column), written[column])
     return table

@@ -91,4 +91,4 @@ def read_raw_part(store: Store, table: str, chunk: str, columns: Collection[str]
 
 def read_pack(store: Store, name: str) -> AgendaPack:
     """Load a pack from its stored JSON. `name` is the value of `files.json`."""
-    return AgendaPack.from_json(decompress(store.read(name)))
+    return AgendaPack.model_validate_json(decompress(store.read(name)))
