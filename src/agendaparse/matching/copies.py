@@ -14,10 +14,11 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import combinations, pairwise, product
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.editions import without_marks
 from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.matching.editions import Edition, Record, fuller_first, in_order, why_preferred
 from agendaparse.matching.papers import label_in
@@ -82,9 +83,10 @@ def describe(edition: Edition) -> str:
     return f"The {kind} {record.title!r}"
 
 
+@lru_cache(maxsize=8192)
 def name_of(title: str | None) -> Terms:
     """Return what the titles of all editions of a paper have in common. It is empty if it says nothing."""
-    return terms_of(title) - {"amended", "corrected", "update"}
+    return terms_of(without_marks(title or "")) - {"update"}
 
 
 def find_copies(editions: Sequence[Edition]) -> Iterator[Copy]:
@@ -406,7 +408,15 @@ def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _C
             continue  # the other has it too, but it was not read as this decision
         if _has_other_words(text, ("\n".join(other.decisions) or other.text) if other else others.printed):
             return text
+        if any(_is_rearranged(text, one) for one in instead):
+            return text
     return None
+
+
+def _is_rearranged(text: str, other: str) -> bool:
+    """Whether two decisions have the same words in another order, as when a name, a digit or a "not" has moved."""
+    own, others = ([word for word in _words(one) if word not in _FORMAL_WORDS] for one in (text, other))
+    return own != others and set(own) == set(others)
 
 
 def _has_other_words(text: str, other: str) -> bool:

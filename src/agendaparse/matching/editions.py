@@ -12,13 +12,14 @@ from typing import Literal
 from agendaparse.grammar.meetings.editions import (
     DateChange,
     EditionMarks,
+    body_named,
     date_change,
     edition_marks,
     is_decision_notice,
     marks_in_name,
 )
-from agendaparse.grammar.text import contains_any, welsh_words
-from agendaparse.matching.titles import spaced_stem
+from agendaparse.grammar.text import welsh_words
+from agendaparse.matching.titles import KINDS_OF_BODY, Terms, spaced_stem, terms_of
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.texts import texts_in
 
@@ -26,7 +27,6 @@ OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it 
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
 MAX_NOTICE_BLOCKS = 20  # of a paper that only says that a meeting is cancelled or moved
 LANGUAGE_CHARS = 3000  # of a record, which show its language
-_CHANGE_STEMS = ("cancel", "postpon", "reschedul", "arranged", "moved", "originally", "previously", "will now")
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
 Record = Minutes | Report | RagTable | WorkPlan | Section
@@ -146,15 +146,24 @@ def why_preferred(edition: Edition, other: Edition) -> str | None:
 
 def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     yield "it is for the new date of the meeting", not a.file.for_old_date, not b.file.for_old_date
-    yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
+    is_clear = a.kind == "minutes" or not _are_at_odds(a.marks, b.marks)
+    if is_clear:
+        yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
     if a.marks.issued and b.marks.issued:
         yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
-    yield "it says that it is revised", a.marks.version, b.marks.version
+    if is_clear:
+        yield "it says that it is revised", a.marks.version, b.marks.version
     if a.file.pack.meeting and b.file.pack.meeting:
         yield "it is in a supplement", a.file.is_supplement, b.file.is_supplement
     yield "its file replaced the other", a.replaces(b), b.replaces(a)
-    yield "the names of the files say so", a.name_marks.status, b.name_marks.status
-    yield "the names of the files say so", a.name_marks.version, b.name_marks.version
+    if not _are_at_odds(a.name_marks, b.name_marks):
+        yield "the names of the files say so", a.name_marks.status, b.name_marks.status
+        yield "the names of the files say so", a.name_marks.version, b.name_marks.version
+
+
+def _are_at_odds(a: EditionMarks, b: EditionMarks) -> bool:
+    """Whether one is final and the other revised. Either may have come last."""
+    return {a.status, b.status} == {0, 1} and (a.status - b.status) * (a.version - b.version) < 0
 
 
 def in_order(editions: Sequence[Edition]) -> list[Edition]:
@@ -205,11 +214,18 @@ def notice_in(pack: AgendaPack) -> str | None:
         return None
     parts = spaced_stem(pack.source.name or "").split() if pack.meeting else ()
     named = [word.strip("()-") for word in parts if word.strip("()-").casefold() in ("cancelled", "postponed")]
-    text = "\n".join((*named, *opening_lines(pack)))
+    own = terms_of(f"{heading.council or ''} {heading.committee or ''}") if heading and heading.committee else None
+    lines = (line for line in opening_lines(pack) if own is None or not _is_about_other_body(line, own))
+    text = "\n".join((*named, *lines))
     date = heading.date if heading else None
-    change = change_in(text, date) if contains_any(text.casefold(), _CHANGE_STEMS) else None
+    change = date_change(text, date)
     was_held = isinstance(heading, Minutes) and (heading.items or heading.attendance)
     return text if change and (not was_held or (date and change.moved_to == date)) else None
+
+
+def _is_about_other_body(line: str, own: Terms) -> bool:
+    named = terms_of(body_named(line))
+    return not named.isdisjoint(KINDS_OF_BODY) and named.isdisjoint(own - {"committee"}) and named != {"committee"}
 
 
 def change_in(notice: str | None, own: dt.date | None) -> DateChange | None:

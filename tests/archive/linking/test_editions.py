@@ -102,6 +102,39 @@ def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_p
     assert rows(warned) == rows(messages) == []
 
 
+@pytest.mark.parametrize(("tops", "names"), [(("FINAL REPORT", "REVISED REPORT"), "ab"), (("", ""), ("final", "v2"))])
+def test_a_final_report_does_not_hide_a_revised_one(query, tops, names):
+    texts = [
+        report("Pier Lease", f"{cost} be spent", top=top) for cost, top in zip(("£240", "£310"), tops, strict=True)
+    ]
+    rows = query({"/m/agenda.md": agenda("Pier Lease"), f"/m/{names[0]}.md": texts[0], f"/m/{names[1]}.md": texts[1]})
+    assert rows("select text from recommendations") == ["That £240 be spent.", "That £310 be spent."]
+    assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [2]
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [("the hall be sold and the pier let", "the pier be sold and the hall let"), ("tax rise 2.5%", "tax rise 5.2%")],
+)
+def test_decisions_with_the_same_words_in_another_order_conflict(query, texts):
+    rows = query({f"/{index}.md": minutes({"Estate": text}) for index, text in enumerate(texts)})
+    assert rows("select text from decisions") == [f"that {text}." for text in texts]
+    assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [2]
+
+
+@pytest.mark.parametrize("title", ["Pier Lease - Version 2", "Pier Lease (Reissued)"])
+def test_a_title_may_say_which_edition_it_is(query, title):
+    old, new = report("Pier Lease", "£240 be spent"), report(title, "£310 be spent")
+    rows = query({"/m/agenda.md": agenda("Pier Lease"), "/m/a.md": new, "/m/b.md": old})
+    assert rows("select text from recommendations") == ["That £310 be spent."]
+
+
+@pytest.mark.parametrize(("body", "held"), [("Audit Panel", [JUNE_4]), ("Cabinet", []), ("Committee", [])])
+def test_an_agenda_may_say_that_another_body_will_not_meet(query, body, held):
+    rows = query({"/a.md": agenda("Pier Lease", note=f"The meeting of the {body} has been cancelled.")})
+    assert rows("select id from meetings") == held
+
+
 def test_a_revised_report_hides_the_first(query):
     old, new = report("Pier Lease", "£240 be spent"), report("Pier Lease", "£310 be spent", top="REVISED REPORT")
     rows = query({"/m/agenda.md": agenda("Pier Lease"), "/m/a.md": new, "/m/b.md": old})

@@ -15,17 +15,18 @@ from agendaparse.grammar.text import folded_words
 MAX_LINE_CHARS = 400
 LEAD_IN_CHARS = 60  # before a date, in which words say what it is the date of
 
-_DRAFT = frozenset({"draft", "unconfirmed", "unapproved", "superseded"})
-_APPROVED = frozenset({"approved", "confirmed", "final"})
+_DRAFT = frozenset({"draft", "unconfirmed", "unapproved", "unratified", "superseded"})
+_APPROVED = frozenset({"approved", "confirmed", "ratified", "final"})
 _REVISED = frozenset({"revised", "amended", "updated", "corrected", "reissued", "republished", "replacement"})
 _MARK = regex.compile(
     rf"""
     (?: ^ | [(\[:|–—-] ) \s?
     (?: (?:this|these) \s (?:\w+\s)? (?:is|are|was|were|ha(?:s|ve)\sbeen) \s (?:an?\s|the\s)? )?
-    (?: (?:agenda|minutes|report) \s )?
+    (?: (?:agenda|minutes|report) \s )? (?: as \s )?
     (?P<word> {"|".join(sorted(_DRAFT | _APPROVED | _REVISED))} )
+    (?! (?<=approved|confirmed|ratified) \s? [:|] (?!\s?\d) )                       # a field of a form
     (?: \s (?:agenda|minutes|report|version|edition|paper|copy|pack) \b             # Revised report
-      | \s? (?: $ | [)\]:|.,(–—-] | \d\d?(?!\d) | (?:on|at|to|since)\s )            # but not "Revised Budget"
+      | \s? (?: $ | [)\]:|.,(–—-] | \d\d?(?!\d) | (?:on|at|to|since|until|following)\s )  # but not "Revised Budget"
     )
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -39,7 +40,16 @@ _DECISION_NOTICE = regex.compile(
 _REPLACES = regex.compile(
     r"\b(?:replaces|supersedes)\s(?:\w+\s){0,3}?(?:version|edition|report|agenda|minutes|paper)\b", regex.IGNORECASE
 )
-_VERSION = regex.compile(r"(?<![a-z])(?:version|revision|rev|v)[.:]?\s?(\d{1,2})(?!\d)", regex.IGNORECASE)
+_NOT_YET = regex.compile(
+    r"\b(?:not(?:\syet)?(?:\sbeen)?|to\sbe)\s(?:approved|confirmed|ratified|signed)\b",
+    regex.IGNORECASE,
+)
+_REPLACED = regex.compile(r"(?:this\s\w+\s(?:is|was|has\sbeen)\s)?(?:replaced|superseded)\sby\b", regex.IGNORECASE)
+_VERSION = regex.compile(
+    r"(?<![a-z])(?:version|revision|rev|v)[.:]?\s?(\d{1,2})"
+    r"(?!\d|st|nd|rd|th|[./]\d\d?[./]\d|\s?(?:jan|feb|mar|apr|may|ju[nl]|aug|sep|oct|nov|dec))",  # but not a date
+    regex.IGNORECASE,
+)
 _ISSUED = regex.compile(
     r"\b(?:issued?|published|publication|d[ei]spatch(?:ed)?)(?:\s(?:date|on))?[\s:|]{0,4}$", regex.IGNORECASE
 )
@@ -48,23 +58,40 @@ _MAY_BE_MARKED = re.compile(
     "|".join((*sorted(_DRAFT | _APPROVED | _REVISED), r"replac|supers|issue|publi|spatch|v(?:ersion|ision)?\W{0,2}\d"))
 )
 
-_CHANGES = r"cancell?ed|postponed|rescheduled|re-?arranged"
+_CHANGES = r"cancell?ed|postponed|re-?scheduled|re-?arranged"
+_MOVES = r"moved|deferred|put\sback|brought\sforward"
+_MAY_BE_CHANGED = re.compile(
+    r"cancel|postpon|scheduled|arranged|moved|deferred|put back|brought|called|originally|previously|will no|did not"
+)
+_ADVERB = r"(?:now|therefore|unfortunately|regrettably)\s"
+_BECAUSE = r"(?:due\sto|owing\sto|because|as\s(?:there|it|the|a)|following|since)\b"
+_REASON = regex.compile(rf"^{_BECAUSE}.{{0,160}}?(?<!\b(?:of|at)\s)(?=\bth(?:is|e)\smeeting\b)", regex.IGNORECASE)
 _CHANGED = regex.compile(
     rf"""
-      \b meeting \b [^;]{{0,160}}?
-      \b (?: ha(?:s|d)\s(?:now\s)?been | is(?:\snow)? | was ) \s (?P<word> {_CHANGES}|moved ) \b
+      \b (?: meeting | this\s(?:committee|cabinet|panel|board|hearing) ) \b [^;]{{0,160}}?
+      \b (?: (?:ha[sd]\s(?:{_ADVERB})?(?:been|had\sto\sbe) | is | was) \s (?:{_ADVERB})?
+             (?P<word> {_CHANGES}|{_MOVES}|called\soff )
+           | (?:will|did) \s (?P<word> not|no\slonger ) \s (?:now\s)? (?:take\splace|be\sheld|(?:go|be\sgoing)\sahead)
+             (?= \W{{0,4}}$ | , | \s{_BECAUSE} )                                        # but not "... in public"
+      ) \b
     | \b meeting \s (?P<word> {_CHANGES} ) \b
-    | (?: ^\W{{0,4}} | [(\[:–—-]\s? ) (?P<word> {_CHANGES} ) (?= \W{{0,4}}$ | \s?[)\]:–—-] | \s(?:to|until|meeting)\b )
-    | \b notice \s of \s (?P<word> cancellation|postponement ) \b
+    | (?: ^\W{{0,4}} | [(\[:–—-]\s? ) (?P<word> {_CHANGES} )
+      (?= \W{{0,4}}$ | \s?[)\]:,–—-] | \s(?:to|until|meeting|{_BECAUSE})\b )
+    | (?: \bnotice\sof\s | ^meeting\s | ^(?=\w+\s(?:notice|of\s(?:the\s)?meeting)\b) )
+      (?P<word> cancellation|postponement ) \b
     | \b meeting \b [^;]{{0,160}}? \b will \s (?P<word> now ) \s (?: be\sheld | take\splace ) \b
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _OF_SOMETHING_ELSE = regex.compile(
-    r"\b(?:if|should|unless|whether|event|next|last|previous|following|items?|visits?|briefing|training|pre-meeting)\b",
+    r"\b(?:if|should|unless|whether|event|next(?!\s\w+day)|last|previous|following|items?|visits?|briefing|training"
+    r"|pre-meeting|(?<!(?:notice|date|cancellation|postponement)\s)(?:of|at)\sth(?:is|e)\smeeting)\b",
     regex.IGNORECASE,
 )
-_MOVING = regex.compile(rf"\b(?:{_CHANGES}|moved|now|instead|new\sdate)\b", regex.IGNORECASE)
+_TO_A_TIME = regex.compile(r"\s(?:to|until)\s\d\d?(?:[.:]\d\d(?![./])|\s?[ap]\.?m\b)", regex.IGNORECASE)
+_MEETING_OF = regex.compile(r"[Mm]eeting\sof\sthe\s((?:\p{Lu}[\p{L}-]+\s(?:and\s|&\s)?){1,8})")
+_NEXT_MEETING = regex.compile(r"\bnext\b.{0,30}\bmeeting\b", regex.IGNORECASE)
+_MOVING = regex.compile(rf"\b(?:{_CHANGES}|{_MOVES}|now|instead|new\sdate)\b", regex.IGNORECASE)
 _WEEKDAY = r"\s(?:the\s)?(?:\p{L}+day,?\s(?:the\s)?)?$"
 _FROM = regex.compile(
     r"\b(?:(?:postponed|rescheduled|re-?arranged|moved)\sfrom"
@@ -72,7 +99,7 @@ _FROM = regex.compile(
     regex.IGNORECASE,
 )
 _TO = regex.compile(
-    r"\b(?:to|until|(?:rescheduled|re-?arranged)\sfor|new\sdate(?:\sis|\sof|:)?"
+    r"\b(?:(?:to|until)(?:\s\d[\w.: ]{1,9}\son)?|(?:rescheduled|re-?arranged)\sfor|new\sdate(?:\sis|\sof|:)?"
     rf"|(?:now|will|instead)\s(?:be\sheld|take\splace)(?:\sinstead)?(?:\sat\s[\w.: ]{{1,12}})?\son){_WEEKDAY}",
     regex.IGNORECASE,
 )
@@ -112,6 +139,9 @@ def edition_marks(lines: Iterable[str]) -> EditionMarks:
     versions: list[str] = []
     dates: list[dt.date] = []
     for line in (line for line in lines if len(line) <= MAX_LINE_CHARS and _MAY_BE_MARKED.search(line.casefold())):
+        if _REPLACED.match(line):
+            words.add("superseded")
+            continue  # its version and date are those of the other edition
         words.update(["revised"] if _REPLACES.search(line) else ())
         versions += _VERSION.findall(line)
         marks = list(_MARK.finditer(line))
@@ -133,8 +163,13 @@ def is_decision_notice(lines: Iterable[str]) -> bool:
 
 def marks_in_name(name: str, title: str | None) -> EditionMarks:
     """Read the marks in the name of a file ("Minutes draft v2"), except for words that are in its title."""
-    words = set(folded_words(name)) - set(folded_words(title or ""))
+    words = set(folded_words(_NOT_YET.sub("draft", name))) - set(folded_words(title or ""))
     return _marks({"approved" if word == "signed" else word for word in words}, _VERSION.findall(name))
+
+
+def without_marks(title: str) -> str:
+    """Remove from a title the words that say which edition it is: "Pier Lease (Reissued)", "Pier Lease v2"."""
+    return " ".join(word for word in _VERSION.sub("", title).split() if word.strip("()[]:,").casefold() not in _REVISED)
 
 
 def _marks(words: set[str], versions: list[str]) -> EditionMarks:
@@ -151,9 +186,12 @@ def date_change(text: str, own: dt.date | None) -> DateChange | None:
         text: Its first lines.
         own: The date of the meeting that the paper is for, if that is known. It may be the old date or the new.
     """
-    lines = [one for line in text.split("\n") for _, one in sentences(line[:MAX_LINE_CHARS])]
+    if not _MAY_BE_CHANGED.search(text.casefold()):
+        return None
+    lines = [_REASON.sub("", one) for line in text.split("\n") for _, one in sentences(line[:MAX_LINE_CHARS])]
     lines = [line for line in lines if not _OF_SOMETHING_ELSE.search(_up_to_change(line))]
-    words = {found["word"].casefold() for line in lines for found in _CHANGED.finditer(line)}
+    changes = [(line, found) for line in lines for found in _CHANGED.finditer(line)]
+    words = {"moved" if _TO_A_TIME.match(line, one.end()) else one["word"].casefold() for line, one in changes}
     dates = [(line, date) for line in lines for date in _dates_near(line, own)]
     old = next((date.date for line, date in dates if _follows(_FROM, line, date)), None)
     if not words and not old:
@@ -163,13 +201,25 @@ def date_change(text: str, own: dt.date | None) -> DateChange | None:
     if old:
         new = new or (own if own != old else None)
     else:
-        others = [(line, date.date) for line, date in dates if date.date != new and not _follows(_ISSUED, line, date)]
+        others = [(line, date.date) for line, date in dates if date.date != new and not _is_aside(line, date)]
         stated = [date for line, date in others if _CHANGED.search(line)]
         old = next(iter(stated or ([own] if own and own != new else [date for _, date in others])), None)
-    if new is None and words and words <= {"moved", "now", "rescheduled", "rearranged", "re-arranged"}:
+    is_off = any(word.startswith(("cancel", "called", "not", "no ")) for word in words)
+    if new is None and words and not is_off and not any(word.startswith(("postpon", "defer")) for word in words):
         return None  # to another time or room, or this is the meeting on its new date
-    is_cancelled = new is None and any(word.startswith("cancel") for word in words)
+    is_cancelled = new is None and is_off
     return DateChange("cancelled" if is_cancelled else "moved", old, new) if old or not new else None
+
+
+def body_named(line: str) -> str | None:
+    """Return the body whose meeting a line says was cancelled or moved: "The meeting of the Audit Panel is ..."."""
+    named = _MEETING_OF.search(line)
+    return named[1] if named and _CHANGED.match(line, named.start()) else None
+
+
+def _is_aside(line: str, date: DateText) -> bool:
+    """Whether a date is that of the paper, or of the next meeting."""
+    return _follows(_ISSUED, line, date) or _follows(_NEXT_MEETING, line, date)
 
 
 def _up_to_change(line: str) -> str:
