@@ -96,7 +96,8 @@ def _files() -> Iterator[tuple[str, str, Path, Mapping[str, Any]]]:
 def _page_spans(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
     """Return the kind, first page and last page of each paper in a file; none if the gold does not have them."""
     if facts.get("sections"):
-        return [(cut["kind"], cut.get("first_page") or 1, cut.get("last_page")) for cut in facts["sections"]]
+        cuts = [cut for cut in facts["sections"] if "kind" in cut]
+        return [(cut["kind"], cut.get("first_page") or 1, cut.get("last_page")) for cut in cuts]
     filled = {PARTS.get(part, "") for part, value in facts.items() if value and not part.startswith(("_", "diag"))}
     if len(filled) > 1 or "" in filled:
         return []  # several papers, or a table alone
