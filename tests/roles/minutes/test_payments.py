@@ -75,6 +75,8 @@ def table(*rows):
             [1, 2, 4],
         ),
         ("Payments totalling £3.00 were agreed.\nOak Ltd £1.00\nElm Ltd £2.00", [1, 2]),
+        ("Bills to pay\nOak Ltd £45-20\nElm Ltd £36,00\nAsh Ltd £8:50", [45.2, 36, 8.5]),
+        ("Bills to pay\nOak Ltd £1, 200.00\nElm Ltd £1 300.00\nAsh Ltd £1.400.00", [1200, 1300, 1400]),
         ("Bills to pay\n2.1 Oak Ltd £12.50\n2.2 Elm Ltd £30.00", [12.5, 30]),
         ("Oak Ltd £12.50\nElm Ltd £30.00\nThe above payments were agreed.", [12.5, 30]),
         (
@@ -122,6 +124,7 @@ def test_payments_are_found_whatever_separates_the_columns(text, paid):
             ["payments-unclaimed"],
         ),
         ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nAsh Ltd £2.00", ["payments-unclaimed"]),
+        ("Payments\nOak Ltd £12.50\nElm Ltd £20-45\nAsh Ltd £2.00", ["payments-unclaimed"]),
         ("Payments\nIt was agreed that £30.00 be paid to Elm Ltd.", ["payments-unclaimed"]),
         ("Payments\nOak Ltd £12.50\nAfter this payment the account will stand at £900.00.", []),
         ("Payments\nOak Ltd £12.50\nReceipts\nPrecept £9,000.00\nTotal £9,500.00", []),
@@ -129,6 +132,12 @@ def test_payments_are_found_whatever_separates_the_columns(text, paid):
 )
 def test_incomplete_payments_are_reported(text, codes):
     assert warnings(parsed(text)) == codes
+
+
+def test_a_wrong_total_is_reported_under_its_own_heading():
+    rows = ("Payments In|", "Grant|£90.00", "Payments Out|", "Oak Ltd|£12.50", "Elm Ltd|£30.00", "Total|£52.50")
+    (message,) = [one.message for one in parsed(table(*rows)).diagnostics if one.code.startswith("payments")]
+    assert "“Payments Out” add up to £42.50" in message
 
 
 def test_ragged_columns_are_a_table_with_their_header():

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
 from agendaparse.grammar.tables.payments import (
@@ -56,7 +57,7 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
         if not any(has_money(cell) for row in table.rows for cell in row):
             continue
         money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
-        start = len(paid)
+        start, heading = len(paid), table.title or title
         for row, cells in zip(table.rows, money, strict=True):
             paid += [cell.amount.number for cell in cells if cell.payment and cell.amount]
             totals = [cell.amount.number for cell in cells if cell.total and cell.amount and cell.amount.unit]
@@ -65,13 +66,15 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
                 is_balance_label(one) or subject_of(one) == "receipts" for one in row
             )
             if totals and is_own and not any(abs(one - found) < PENNY or is_sum_of_last(one, paid) for one in totals):
-                name = quoted(table.title or title or "a table")
+                name = quoted(heading or "a table")
                 message = (
                     f"The payments in {name} add up to £{found:,.2f}, but the printed total is £{max(totals):,.2f}."
                 )
                 counts = {"rows": len(paid) - start}
                 yield Diagnostic(code="payments-total-mismatch", message=message, where=table.where, counts=counts)
-            if totals or heading_subject(row) not in (None, "payments"):
+            subject = heading_subject(row)
+            heading = row[0] if subject == "payments" and len(paid) == start else heading
+            if totals or subject not in (None, "payments"):
                 start = len(paid)
 
 
@@ -151,6 +154,8 @@ def _is_claimed(text: str, unused: Counter[float], totals: set[float]) -> bool:
         amounts = [abs(one) for one in map(pounds_of, (entry.amounts[entry.paid], *entry.amounts))]
         if (found := next((one for one in amounts if unused[one]), None)) is not None:
             unused[found] -= 1
+        elif read_amount(entry.amounts[entry.paid]) is None:  # a range or a misprint
+            return False
         elif any(amounts) and totals.isdisjoint(amounts) and not is_receipt_label(" ".join(entry.before + entry.after)):
             is_claimed = False
     return is_claimed

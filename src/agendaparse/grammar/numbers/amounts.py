@@ -21,7 +21,9 @@ _AMOUNT = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_SPACED_PENCE = regex.compile(r"£ ?[\d,]+ ?\. ?\d ?\d")  # mistyped, or wrapped in a narrow cell: "£9.5 0"
+_MISTYPED = regex.compile(  # or wrapped in a narrow cell: "£9.5 0", "£1, 200.00", "£36,00", "£45-20"
+    r"£ ?(?P<pounds>\d{1,3}(?:(?:, ?|[. ])\d{3}){1,3}|\d[\d,]{0,12})(?P<mark> ?\. ?|[,:-])(?P<pence>\d ?\d)"
+)
 _UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
     ("£m", regex.compile(r"£\s*m(?:illions?|n)?\b", regex.IGNORECASE)),
     ("£000", regex.compile(r"£\s*[‘’'`]?\s*(?:000|k\b)|£\s*thousands?\b", regex.IGNORECASE)),
@@ -60,7 +62,7 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     """
     if not any(map(str.isdecimal, text)):
         return None
-    match = _AMOUNT.fullmatch(text.strip()) or (_SPACED_PENCE.fullmatch(text) and _AMOUNT.match(text.replace(" ", "")))
+    match = _AMOUNT.fullmatch(text.strip()) or _AMOUNT.fullmatch(_retyped(text))
     if not match or bool(match["open"]) != bool(match["close"]):
         return None
     number = parse_float(match["number"].replace(",", ""))
@@ -76,6 +78,14 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     elif match["pound"] and unit not in SCALE:
         unit = "£"
     return Amount(number, unit)
+
+
+def _retyped(text: str) -> str:
+    """Pounds and pence with the usual punctuation; empty for any other text, such as the range "£20-45"."""
+    if (match := _MISTYPED.fullmatch(text)) is None:
+        return ""
+    pounds, pence = (int("".join(filter(str.isdecimal, match[part]))) for part in ("pounds", "pence"))
+    return "" if match["mark"] == "-" and pounds < pence else f"£{pounds}.{pence:02}"
 
 
 def column_of_amounts(texts: Sequence[str], unit: Unit | None = None) -> list[Amount | None] | None:
