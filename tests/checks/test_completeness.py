@@ -218,6 +218,14 @@ def test_a_fault_in_a_table_is_reported(text, path, value, code, words):
     assert_reported(with_fault(text, path, value), code, words)
 
 
+@pytest.mark.parametrize("paragraph", ["Resolved.", "That a lime be planted."])
+def test_a_carried_motion_accounts_for_its_decision(paragraph):
+    trees = result(MINUTES)["minutes"][0]["items"][2]
+    paragraphs = [{"text": paragraph}, *(one for one in trees["paragraphs"] if "RESOLVED" not in one["text"])]
+    item = trees | {"paragraphs": paragraphs, "motions": [trees["motions"][0] | {"text": None}], "resolutions": []}
+    assert check_completeness(with_fault(MINUTES, "minutes.0.items.2", item)) == []
+
+
 def test_a_house_number_is_not_a_missed_heading():
     address = {"kind": "heading", "level": 1, "label": "27.", "text": "MILL LANE"}
     blocks = [*result(MINUTES)["sections"][0]["blocks"], address]

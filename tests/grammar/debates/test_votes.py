@@ -23,6 +23,7 @@ VOTES = [
     ("FOR 10; AGAINST 2; ABSTENTIONS 0", (10, 2, 0), None),
     ("For - 5, Against - 2, Abstain - 1", (5, 2, 1), None),
     ("carried by 10 votes to 3", (10, 3, None), "carried"),
+    ("carried by 10 votes, to 3 votes, with 1 abstention", (10, 3, 1), "carried"),
     ("The motion was carried by seven votes to two with one abstention", (7, 2, 1), "carried"),
     ("defeated by 10 votes to 3", (3, 10, None), "lost"),
     ("lost by 3 votes to 5", (3, 5, None), "lost"),

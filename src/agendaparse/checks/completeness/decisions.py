@@ -98,10 +98,12 @@ def _check_narrated_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
 
 def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     failed = sum(one.outcome == "lost" and "resolved" in (one.text or "").lower() for one in item.motions)
-    cues = _count_decisions(texts) - failed
+    carried = [one for one in item.motions if one.outcome == "carried"]
+    outcomes = min(len(carried), sum(text.lower() == "resolved." for text in texts))  # of motions, without wording
+    cues = _count_decisions(texts) - failed - outcomes
     if cues > len(item.resolutions):
         yield unclaimed("decision-unclaimed", item, "a decision", cues, len(item.resolutions))
-    elif stray := _stray_clauses(item, texts):
+    elif (stray := _stray_clauses(item, texts) - sum(one.text is None for one in carried)) > 0:
         yield unclaimed("decision-unclaimed", item, "a decision", cues + stray, len(item.resolutions))
 
 

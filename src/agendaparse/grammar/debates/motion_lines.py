@@ -180,6 +180,8 @@ def person_named(name: str, attending: Sequence[PersonText]) -> PersonText:
     prefix = _OFFICE_BEFORE_NAME.match(name)
     bare = _MEMBER_TITLE.sub(lambda title: title[1].capitalize(), name[prefix.end() :] if prefix else name)
     people = parse_people(_NICKNAME.sub("", bare))
+    if len(people) > 1 and people[1].office is not None:  # the label of the seconder is missing
+        return people[0]
     if len(people) != 1:
         return PersonText(name=bare, raw=name)
     if _NICKNAME.search(bare) is None:

@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_cues import MAX_CHARS_BEFORE_CUE, MoveCue, find_move_cues
+from agendaparse.grammar.debates.move_cues import MAX_CHARS_BEFORE_CUE, NO_SECONDER, MoveCue, find_move_cues
 from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.debates.voters import is_known
@@ -80,7 +80,7 @@ _OBJECT_NEXT = regex.compile(  # of "proposed" as a verb: "to sell", "selling", 
     r",?\s(?:\p{Ll}+ing\b|(?:to|an?|the|they|it|we|this|these)\s|\p{Lu})"
 )
 _APPROVING = ("approved", "accepted", "adopted")
-_DECIDED_NEXT = regex.compile(r",[^.]{0,30}\b(?:resolved|agreed)\b", regex.IGNORECASE)
+_DECIDED_NEXT = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|[^.;]{{0,160}}?{NO_SECONDER}", _FLAGS)
 _ANNOUNCES = regex.compile(
     r"(?:\b(?:as\s+follows?|following|that|to|namely)\s*[:;–-]*|:\s*[-–—]*)\s*$", regex.IGNORECASE
 )
@@ -88,7 +88,8 @@ _WORDING = regex.compile(
     r"""
     [\s,;:]* (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
     (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal)s?\b[^:“"]{0,120}?)?
-    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|\bto\s|[“"]|\b[fb]od\b|\by\s+dyl) )
+    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|[“"]|\b[fb]od\b|\by\s+dyl)
+      | (?=\bto\s)(?<!\b(?:put|referred|votes?,?|by\s\w+)\s) )          # not "put to the vote", "by 4 to 2"
     (?P<wording>.+)""",
     _FLAGS | regex.DOTALL,
 )
@@ -108,11 +109,14 @@ _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that 
     regex.VERBOSE,
 )
 _OUTCOME = r"(?:\w+ly\s+|then\s+)?(?:not\s+)?(?i:carried|lost|defeated|approved|agreed|rejected|withdrawn|supported)\b"
-_OUTCOME_AS_PREDICATE = regex.compile(rf"\s*,?\s+(?:was|were|is)\s+{_OUTCOME}.*")  # "to let the hall was lost"
+_OUTCOME_AS_PREDICATE = regex.compile(  # "to let the hall was lost"
+    rf"\s*,?\s+(?:(?:was|were|is)\s+{_OUTCOME}|(?:(?:died|fell|failed)\sfor\s|\w+ed\s(?=no\s))?(?x:{NO_SECONDER})).*"
+)
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
     r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:(?:a|no)\s+seconder|(?:not|nobody|one)\s+seconded)\b.*"
+    r"|[,;]\s(?i:all\s(?:in\sfavour|agreed)|carried(?:\sunanimously)?)\.?$"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(

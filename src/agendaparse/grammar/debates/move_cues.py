@@ -14,6 +14,12 @@ MAX_CHARS_BEFORE_CUE = 40  # searched for an article or an auxiliary verb
 CueForm = Literal["verb", "label", "participle", "offer", "synonym", "noun", "pair"]
 """The part of speech of a cue, which says where its person is printed. A `pair` is followed by both people."""
 
+NO_SECONDER: str = r"""
+    \b(?: no\s+seconder | (?:was|were)\s+not\s+seconded | (?:nobody|no[\s-]one)\s+seconded
+        | (?:fail\w+\s+to|did\s+not|unable\s+to)\s+\w+\s+a\s+seconder
+        | (?:lack|want)\s+of\s+a\s+second(?:er|(?!\s\w)) )\b"""
+"""The words which say that nobody seconded a motion, as a verbose pattern."""
+
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = ("second", "2nd", "mov", "prop", "pro-p", "p:", "nominat", "motion", "amendment", "eili", "eily", "cynig")
 _NOUN = r"(?:motion|amendment|proposal|proposition|nomination)"
@@ -36,7 +42,8 @@ _CUE = regex.compile(
       | (?P<mover_offer> {_WILLING}\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
       | (?P<mover_synonym> {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)
                          | {_SUBMITTED}(?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
-      | (?P<mover_noun> {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})(?=\s(?:of|by|from)\b) )
+      | (?P<mover_noun> {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})(?=\s(?:of|by|from)\b)
+                      | {_NOUN}(?<=['’]s?\s{_NOUN})(?=[^.;]{{0,160}}?{NO_SECONDER}) )
       | (?P<mover_pair> ^(?:motion|(?:\w{{1,12}}\s)?amendment)(?:\s\w)?(?=\s?\() )
     )\b""",
     _FLAGS,

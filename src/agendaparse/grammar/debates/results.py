@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.move_cues import NO_SECONDER
 from agendaparse.grammar.debates.questions import (
     Aim,
     QuestionKind,
@@ -76,11 +77,7 @@ _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but no
         (?:\s+(?:(?:of|with|to)\s+)?this(?:\s+\w+)?)? \W*$ )""",
     _FLAGS,
 )
-_NO_SECONDER = regex.compile(
-    r"""\b(?: no\s+seconder | (?:was|were)\s+not\s+seconded | (?:nobody|no[\s-]one)\s+seconded
-            | (?:fail\w+\s+to|did\s+not|unable\s+to)\s+\w+\s+a\s+seconder )\b""",
-    _FLAGS,
-)
+_NO_SECONDER = regex.compile(NO_SECONDER, _FLAGS)
 _CLAUSE_BREAK = regex.compile(
     rf"""
       (?:[,;]|\b(?:and|but|whereupon|so))\s+(?:(?:then|so|therefore|accordingly),?\s+)?
@@ -114,7 +111,7 @@ _VOTE_TAKEN = regex.compile(
 _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to be mentioned
     rf"""
       \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
-    | ^motion\s+status:
+    | ^motion\s+status: | \b(?:died|failed)\s+for\s+(?:lack|want)\b
     | \bnot\s+(?:supported|agreed)\b | \bdeclared\s+(?:to\s+be\s+)?won\b
     | \b{_QUESTION}\s+(?:\w+\s+)?
       (?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)

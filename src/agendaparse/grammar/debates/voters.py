@@ -89,7 +89,7 @@ def names_end(text: str, start: int, limit: int) -> int:
     if end >= limit:
         return limit
     names, more = text[start:end], text[end : min(limit, sentence_end(text, end))]
-    is_open = "," in names + more and not _LAST_NAME.search(names) and is_name_list(more)
+    is_open = contains_any(names + more, (",", ";")) and not _LAST_NAME.search(names) and is_name_list(more)
     return end + len(more) if is_open and len(people_listed(names + more)) > len(people_listed(names)) else end
 
 

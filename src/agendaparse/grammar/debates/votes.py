@@ -90,7 +90,7 @@ _SIDE_STEMS: dict[Side, tuple[str, ...]] = {
 _SCORE = regex.compile(
     rf"""
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
-    | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
+    | (?P<first>{NUMBER})\s+votes?,?\s+to\s+(?P<second>{NUMBER})                        # 31 votes to 29
     | \b(?:carried|lost|agreed|approved|adopted|failed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)
       ,?\s*(?:(?:by|with|on|of|was)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2

@@ -43,6 +43,8 @@ def motions_in(text):
         ("A motion to raise the rent was made by Elm, seconded by Oak. Motion carried.", "Elm/Oak carried"),
         ("Cllr Elm made a motion to raise the rent, seconded by Cllr Oak. All in favor.", "Elm/Oak carried"),
         ("Motion by Elm, second by Oak, to raise the rent. Motion failed 2-3.", "Elm/Oak lost 2-3"),
+        ("Proposed – Cllr Mrs Elm Cllrs Mrs Oak | ‘That the rent rise’ | All in favour", "Elm/- carried"),
+        ("Moved by Cllr Elm and seconded by Cllr Oak, the motion was put to the vote and lost.", "Elm/Oak lost"),
         (
             "Cllr Elm put forward a motion to repaint the shelter, which Cllr Oak seconded. The motion was passed.",
             "Elm/Oak carried",
@@ -228,6 +230,10 @@ def test_a_roll_call_in_prose(text, motions):
             "Cllr Elm moved that the shelter be repainted, seconded by Cllr Oak. The motion did not carry.",
             "Elm/Oak lost",
         ),
+        ("Cllr Elm's motion to raise the rent died for lack of a second.", "Elm/- lost"),
+        ("Cllr Elm's proposal was not seconded.", "Elm/-"),
+        ("Cllr Elm moved that the rent rise. Cllr Elm's motion fell for want of a seconder.", "Elm/- lost"),
+        ("Cllr Elm's proposal was noted, despite the lack of a second quote.", ""),
         ("Nobody moved the recommendation.", ""),
         ("Cllr Elm said that he had never proposed that the shelter be removed.", ""),
         ("Cllr Elm decided against moving his amendment.", ""),
@@ -342,3 +348,16 @@ def test_a_first_name_or_initials_that_two_members_share_stay_as_printed():
 def test_the_chairman_is_whoever_presides_at_that_point(title, text, movers):
     minutes = minutes_of(PRESENT, f"**1. {title}**", *text.split(" | "), "**2. PIER**", BY_THE_CHAIR)
     assert [surname(motion.proposer) for item in minutes.items for motion in item.motions] == movers
+
+
+@pytest.mark.parametrize(
+    ("text", "wording"),
+    [
+        ("Moved by Cllr Elm and seconded by Cllr Oak, the motion was carried by 4 votes to 2.", None),
+        ("Moved by Cllr Elm and seconded by Cllr Oak, the motion was referred to the Cabinet.", None),
+        ("Cllr Elm proposed, seconded by Cllr Oak, to let the pier, all in favour.", "to let the pier"),
+        ("Cllr Elm's motion to let the pier died for lack of a second.", "to let the pier"),
+    ],
+)
+def test_the_outcome_is_not_part_of_the_wording(text, wording):
+    assert [motion.text for motion in item_of(text).motions] == [wording]

@@ -55,6 +55,7 @@ def motions_with_compound_names(text: str) -> tuple[Motion, ...]:
 VOTES = [
     (MOTION + AMENDMENT + "There voted for the motion - the Convener and Councillors Elm and Yew (3); and for the amendment - Councillors Fir and Oak (2) - whereupon the motion was carried.", "original Ash carried 3-2 3/2/0; amendment Fir lost 2-3 2/3/0"),
     (MOTION + "For: Councillors Ash, Elm and Yew; Against: Councillors Fir and Oak, and the motion was carried.", "original Ash carried 3/2/0"),
+    (MOTION + "For: Cllr Ash; Cllr Elm. Cllr Yew\nAgainst: Cllr Fir\nThe motion was carried.", "original Ash carried 3/1/0"),
     (MOTION + AMENDMENT + "The Chair put the words moved by Councillor Fir to the vote.\nFor 2, against 3.", "original Ash; amendment Fir lost 2-3"),
     (MOTION + AMENDMENT + "By roll call, the following members voted for the amendment: Councillors Fir, Oak and Yew.\nThe following members voted for the motion: Councillors Ash and Elm.\nWith 3 members for the amendment and 2 members for the motion, the amendment was carried.", "original Ash lost 2-3 2/3/0; amendment Fir carried 3-2 3/2/0"),
     (MOTION + AMENDMENT + "On a vote being taken, the MOTION received 3 votes and the AMENDMENT received 2 votes, with no abstentions. The MOTION was therefore CARRIED, the votes having been cast as follows:-\nFor the Motion:\nMrs A Ash, Mr B Elm and Ms E Yew.\nFor the Amendment:\nMr C Fir and Ms D Oak.", "original Ash carried 3-2-0 3/2/0; amendment Fir lost 2-3-0 2/3/0"),
