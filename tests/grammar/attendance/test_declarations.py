@@ -45,8 +45,9 @@ def test_a_second_declaration_in_the_sentence():
     ]
 
 
-def test_several_declarations_in_one_list():
-    found = find_declarations("Cllr Ash – item 7 (trustee); Cllr Elm – item 9, friend of the applicant")
+@pytest.mark.parametrize("mark", [" –", ":"])
+def test_several_declarations_in_one_list(mark):
+    found = find_declarations(f"Cllr Ash{mark} item 7 (trustee); Cllr Elm{mark} item 9, friend of the applicant")
     assert [(d.person.name, d.interest) for d in found] == [
         ("Ash", "item 7 (trustee)"),
         ("Elm", "item 9, friend of the applicant"),

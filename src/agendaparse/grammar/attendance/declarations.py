@@ -121,7 +121,7 @@ _CONNECTION = regex.compile(
 _CHAIRING = regex.compile(r"in\s+the\s+chair\b|chair\w*\s+(?:of|for)\s+(?:the|this)\s+meeting\b", regex.IGNORECASE)
 _APPLICATION_NUMBER = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")
 _NEXT_MEMBER = regex.compile(
-    rf"""(?x) (?:;|\s(?:and|&)) \s+ (?= {ANY_TITLE}\b [^;]{{3,40}} \s (?:[-–—]|re) \s )   # "...; Cllr Elm - item 6"
+    rf"""(?x) (?:;|\s(?:and|&)) \s+ (?= {ANY_TITLE}\b [^;]{{3,40}} (?:\s[-–—]|\sre|:) \s )  # "...; Cllr Elm - item 6"
     | \s (?:but|although|however,?) \s+ (?= {ANY_TITLE}\b )          # "None were pecuniary, but Cllr Elm declared"
     """
 )

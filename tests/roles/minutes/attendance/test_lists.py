@@ -559,6 +559,8 @@ def test_the_kind_of_a_post_decides_the_status_among_councillors(post: str, stat
         ("Apologies were received from: Members Ida Yew and Hal Box and Councillor Di Fir.", ["Ida Yew", "Hal Box", "Di Fir"]),
         ("It was resolved to approve the absence of Cllr Yew.", ["Yew"]),
         ("Apologies were received fromCllr Yew and Cllr Fir.", ["Yew", "Fir"]),
+        ("Received and accepted from Ida Yew and Di Fir.", ["Ida Yew", "Di Fir"]),
+        ("Cllrs Yew and Fir were unable to be present.", ["Yew", "Fir"]),
         ("Cllr Yew has resigned. Mr Hal Box is the new auditor.", []),
         ("Cllr Ash was pleased that everybody had come.", []),
     ],

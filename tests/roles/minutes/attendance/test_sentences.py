@@ -31,6 +31,8 @@ def changes(title, *body):
         ("Apologies were received from Councillors Di Oak and Bo Elm (for lateness).", "apologies: Di Oak"),
         ("Councillor Bo Elm gave his apologies for having to leave the meeting for a while.", ""),
         ("Apologies for lateness were received from Councillors Bo Elm and Cy Fir.", ""),
+        ("Councillor Di Oak did not send apologies.", "absent: Di Oak"),
+        ("Apologies came from Cllr Eve Yew but Cllr Di Oak had not sent apologies.", "apologies: Eve Yew | absent: Di Oak"),
         ("Apologies were also received from Councillor Di Oak, who was unwell, and Councillor Eve Yew.", "apologies: Di Oak / Eve Yew"),
         ("Apologies were received from Deputy Di Oak, Hal Box, Alderman Sir Tom Reed and Alderwoman Eve Yew.", "apologies: Di Oak / Hal Box / Sir Tom Reed / Eve Yew"),
         ("Apologies were received from the Chairman Di Oak, Deputy Chairman Eve Yew and Hal Box.", "apologies: Di Oak* / Eve Yew+ / Hal Box"),

@@ -66,7 +66,9 @@ _RECORDS_ABSENCE = regex.compile(
     | \b (?:sent|gave|given|tendered) \s+ (?:(?:his|her|their)\s+)? apologies \b
     | \b (?:substitut(?:e|ed|ing)|deputising) \s+ for \b"""
 )
-_CONTINUES_TITLE = regex.compile(r"(?=(?-i:\p{Ll}))|(?:this|these|they)\s+(?=(?:was|were|had)\b)", regex.IGNORECASE)
+_CONTINUES_TITLE = regex.compile(
+    r"(?=(?-i:\p{Ll})|\w+ed\s(?:and|&)\s\w+ed\sfrom\s)|(?:this|these|they)\s+(?=(?:was|were|had)\b)", regex.IGNORECASE
+)
 _ARRIVAL = regex.compile(
     r"(?P<who>[^.;:]{5,80}?)\s+(?:then\s+)?(?P<joined>joined\s+the\s+meeting)\b"
     r"|\bwelcomed\s+(?P<who>(?-i:\p{Lu})[^.;:]{5,120})",

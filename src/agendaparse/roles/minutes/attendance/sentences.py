@@ -35,11 +35,12 @@ _ATTENDED = regex.compile(
 _ABSENT = regex.compile(
     r"""(?ix) \b (?:was|were) \s+ (?: (?:also\s+)? absent\b
                                  | not \s+ (?:present|in\s+attendance) (?=\s*(?:[.,;]|$|at\s+the\s+meeting)) )
-    | \b did \s+ not \s+ attend \b
+    | \b (?:did|had) \s+ not \s+ (?: attend | (?:sen[dt]|given?|tender(?:ed)?) \s+ (?:\w+\s+)? apolog\w+ ) \b
     | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
 )
 _APOLOGY = regex.compile(
-    r"""(?ix) \b (?: apolog(?:y|ies|i[sz]ed\s+for) | ymddiheuriad(?:au)? | unable\s+to\s+attend | leave\s+of\s+absence
+    r"""(?ix) \b (?: apolog(?:y|ies|i[sz]ed\s+for) | ymddiheuriad(?:au)?
+                   | unable\s+to\s+(?:attend|be\s+present) | leave\s+of\s+absence
                    | (?:approv|accept|authoris|sanction)\w* \s+ the \s+ absences? \s+ of
                    | regrets (?=\s+(?:from|were)\b|\W*$) ) \b"""
 )
@@ -62,8 +63,8 @@ _CLAUSE_BREAK = regex.compile(
     | ,\s+ (?=apolog)"""
 )
 _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
-    r"(?:;|,\s+and)\s+(?<=(?i:apolog).*)"
-    rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
+    r"(?:;|,\s+and|,?\s+but)\s+(?<=(?i:apolog).*)"
+    rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were|did|had(?=\snot))\b(?<!\bwho\s\w+))"
     r"|(?:,|,?\sand)\s(?=(?:\p{Lu}\S{1,30}\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)(?<=apologi[sz]ed.{0,300})"
 )
 _FROM = regex.compile(
