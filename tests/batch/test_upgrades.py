@@ -7,6 +7,7 @@ from hashlib import sha256
 
 import pytest
 
+import agendaparse
 from agendaparse.archive.inputs.sources import find
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch.plan import KnownFiles
@@ -125,6 +126,28 @@ def test_a_moved_paper_is_parsed_again_at_its_new_location(papers):
     assert locations() == {"2031/agenda.md": "parsed", "papers/agenda.md": "duplicate"}
     assert "0 parsed, 0 duplicates, 1 unchanged" in batch(source="2031")
     assert "1 parsed" in batch("--redo", source="2031")
+
+
+def test_a_file_replaces_its_editions_from_before_a_move(papers):
+    for amount in ("£7", "£8"):
+        (papers / "minutes.md").write_text(minutes({"Ferry": f"{amount} be paid"}), encoding="utf-8")
+        batch()
+    moved = papers.rename("2031")
+    batch(source="2031")
+    (moved / "minutes.md").write_text(minutes({"Ferry": "£60 be paid"}), encoding="utf-8")
+    batch(source="2031")
+    with agendaparse.open_archive("archive") as archive:
+        assert [row["text"] for row in archive.tables.resolutions.rows()] == ["that £60 be paid."]
+
+
+def test_a_cancellation_in_a_name_follows_the_file_s_present_name(papers):
+    path = papers / "agenda.md"
+    path.write_text(agenda("Ferry"), encoding="utf-8")
+    batch()
+    for name, not_held in (("agenda CANCELLED.md", "cancelled"), ("june.md", None)):
+        path = path.rename(papers / name)
+        assert "0 parsed" in batch()
+        assert [row["not_held"] for row in table(open_store("archive"), "meetings")] == [not_held]
 
 
 def test_a_renamed_paper_that_is_up_to_date_takes_the_council_without_a_parse(papers):

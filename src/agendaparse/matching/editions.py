@@ -205,14 +205,14 @@ def _lines(section: Section | None, blocks: int) -> list[str]:
     return [line for text in texts if text for line in text.split("\n")]
 
 
-def notice_in(pack: AgendaPack) -> str | None:
+def notice_in(pack: AgendaPack, name: str | None) -> str | None:
     """Return the top of a file, after its name, if that says that a meeting was cancelled or moved."""
     heading = pack.meeting or next(iter(pack.minutes), None)
     if heading is None and (
         pack.reports or pack.work_plans or sum(len(one.blocks) for one in pack.sections) > MAX_NOTICE_BLOCKS
     ):
         return None
-    parts = spaced_stem(pack.source.name or "").split() if pack.meeting else ()
+    parts = spaced_stem(name or "").split() if pack.meeting else ()
     named = [word.strip("()-") for word in parts if word.strip("()-").casefold() in ("cancelled", "postponed")]
     own = terms_of(f"{heading.council or ''} {heading.committee or ''}") if heading and heading.committee else None
     lines = (line for line in opening_lines(pack) if own is None or not _is_about_other_body(line, own))

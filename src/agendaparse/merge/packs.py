@@ -80,7 +80,7 @@ def _distinct_files(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) 
             diagnostics.append(merge_diagnostic("document-repeated", f"{name} has the same content as another file."))
         else:
             files[pack.source.sha256] = MeetingFile(from_file(pack, name), pack.source.name or "")
-    changes = (change_in(notice_in(pack), _date_of(pack)) for pack in packs)
+    changes = (change_in(notice_in(pack, pack.source.name), _date_of(pack)) for pack in packs)
     old_dates = {change.date for change in changes if change and change.date and change.moved_to}
     return [replace(file, for_old_date=_date_of(file.pack) in old_dates) for file in files.values()]
 

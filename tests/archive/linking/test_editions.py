@@ -182,6 +182,13 @@ def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     assert rows("select distinct meeting_key, meeting from agenda_items") == [(JUNE_4, JUNE_4 if held else None)]
 
 
+@pytest.mark.parametrize(("day", "held"), [(4, JUNE_4), (11, JUNE_11)])
+def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(tmp_path, day, held):
+    add(tmp_path, {"/latest.md": agenda("Pier Lease", note="CANCELLED")})
+    add(tmp_path, {"/latest.md": agenda("Ferry", day=day)})
+    assert rows_of(tmp_path, "select id from meetings") == [held]
+
+
 def test_a_meeting_with_minutes_was_held(query):
     rows = query({"/a.md": agenda("Pier Lease", note="CANCELLED"), "/b.md": minutes({"Pier Lease": "it be let"})})
     assert rows("select id from meetings") == [JUNE_4]

@@ -65,8 +65,8 @@ def meeting_rows(pack: models.AgendaPack, context: MeetingContext) -> list[Row]:
     return _add_meeting(RowNode.of_pack(pack, context), pack).rows["meetings"]
 
 
-def file_columns(pack: models.AgendaPack, context: MeetingContext) -> Row:
-    """Return the columns of `files` that come from the parsed pack and its meeting."""
+def file_columns(pack: models.AgendaPack, context: MeetingContext, name: str | None) -> Row:
+    """Return the columns of `files` that come from the parsed pack, its meeting and the file's present name."""
     source, quality = pack.source, pack.quality
     return {
         "pages": source.page_count,
@@ -83,7 +83,7 @@ def file_columns(pack: models.AgendaPack, context: MeetingContext) -> Row:
         "meeting_date": context.date,
         "meeting_from": context.meeting_from,
         "appendix": appendix_heading(pack),
-        "notice": notice_in(pack),
+        "notice": notice_in(pack, name),
     }
 
 

@@ -68,7 +68,7 @@ def write_chunk(
         for name, rows in rows_of(pack, context).items():
             pending[name] += rows
         _convert(pending, parts, _BATCH_ROWS)
-        kept.append(row | file_columns(pack, context))
+        kept.append(row | file_columns(pack, context, row.get("name")))
     _convert(pending, parts, 1)
     if not kept:
         return lost

@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import permutations
 from typing import Final
 
 from agendaparse.archive.build.collect import Row
@@ -97,7 +96,6 @@ class StoredFile:
         minutes: The meeting of each of its sets of minutes, by index.
         reports: Some columns of its rows of `reports`.
         replaces: The packs that it was saved over.
-        is_replaced: Whether another pack was saved over it.
         for_old_date: Whether it was written for the date that its meeting was moved from.
         unusual_keys: The stored keys of its meetings that were not held, or that are the second of a day.
     """
@@ -111,7 +109,6 @@ class StoredFile:
     minutes: dict[int, NamedMeeting] = field(default_factory=dict)
     reports: list[Row] = field(default_factory=list)
     replaces: frozenset[str] = frozenset()
-    is_replaced: bool = False
     for_old_date: bool = False
     unusual_keys: tuple[str, ...] = ()
 
@@ -180,16 +177,20 @@ def read_files(catalogue: Catalogue) -> list[StoredFile]:
 
 
 def _add_replacements(by_pack: Mapping[str, list[StoredFile]]) -> None:
-    """Of the files that were found at one location, each replaces those that were added before it."""
-    at_source: dict[str, list[StoredFile]] = defaultdict(list)
-    for file in (file for same in by_pack.values() for file in same if file.row["source"]):
-        at_source[file.row["source"]].append(file)
-    for files in at_source.values():
-        for new, old in permutations(files, 2):
-            if time_added(new.row) > time_added(old.row):
-                old.is_replaced = True
-                for same in by_pack[new.row["pack"]]:
-                    same.replaces |= {old.row["pack"]}
+    """A file replaces the one that was at its location before it, and all that this had replaced, wherever it was."""
+    rows = [file.row for same in by_pack.values() for file in same if file.row["source"]]
+    latest: dict[str, Row] = {}
+    replaces: dict[str, set[str]] = {}
+    for row in sorted(rows, key=lambda row: (time_added(row), row["pack"])):
+        old, latest[row["source"]] = latest.get(row["source"], row), row
+        if time_added(row) > time_added(old):
+            earlier = {old["pack"], *replaces.get(old["pack"], ())} - {row["pack"]}
+            replaces.setdefault(row["pack"], set()).update(earlier)
+            for pack in earlier & replaces.keys():
+                replaces[pack].discard(row["pack"])  # it was put back
+    for pack, earlier in replaces.items():
+        for file in by_pack[pack]:
+            file.replaces = frozenset(earlier)
 
 
 def _add_meeting(file: StoredFile, row: Row, inherited: str | None) -> None:

@@ -47,7 +47,7 @@ class Moves:
     def add(self, row: Row, columns: Row, pack: AgendaPack) -> None:
         """Move a file if the columns that it takes from other papers change its row of `files`."""
         context = context_of_file(pack, row | columns)
-        new = row | columns | file_columns(pack, context)
+        new = row | columns | file_columns(pack, context, row["name"])
         changed = {name for name, value in new.items() if value != row[name]} - _REVIEW_COLUMNS
         if context.key and key_of_day(row["meeting"] or context.key) == context.key:
             changed.discard("meeting")  # the schedule has set it

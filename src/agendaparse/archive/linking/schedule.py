@@ -128,12 +128,18 @@ class Schedule:
             return
         known = {meeting.id: meeting for meeting in (*places.values(), *self.meetings.values()) if meeting.key}
         held = {self.meetings[row] for row, (_, named) in self._documents.items() if named.is_minutes and named.items}
+        about: dict[StoredFile, Meeting | None] = dict(places)
+        for file, change in notices.items():
+            own = self.meetings[file.named[0].row] if file.named else None
+            about[file] = _on_date(own, change.date) if own else _named_in(file, change, places[file], known.values())
+        # A file for another meeting withdraws nothing: a council may publish every agenda at one address.
+        withdrawn = {(pack, one) for file in places for pack in file.replaces for one in (about[file], places[file])}
         changed: dict[Meeting, DateChange] = {}
         # A notice that gives a new date says more than one that does not.
         for file, change in sorted(notices.items(), key=lambda pair: (pair[1].moved_to or dt.date.min, pair[1].kind)):
-            own = self.meetings[file.named[0].row] if file.named else None
-            meeting = _on_date(own, change.date) if own else _named_in(file, change, places[file], known.values())
-            if meeting and meeting.key and meeting not in held:
+            meeting = about[file]
+            is_withdrawn = not withdrawn.isdisjoint((file.row["pack"], one) for one in (meeting, places[file]))
+            if meeting and meeting.key and meeting not in held and not is_withdrawn:
                 changed[meeting] = change
         for meeting, change in changed.items():
             new = _on_date(meeting, change.moved_to) if change.moved_to else None
@@ -208,8 +214,8 @@ def _outline(named: NamedMeeting, items: Sequence[tuple[str | None, bool]]) -> O
 
 
 def _change_in(file: StoredFile) -> DateChange | None:
-    """What a file says about a cancelled or moved meeting. A file that was replaced no longer counts."""
-    return None if file.is_replaced else change_in(file.row["notice"], file.named[0].date if file.named else None)
+    """What a file says about a cancelled or moved meeting."""
+    return change_in(file.row["notice"], file.named[0].date if file.named else None)
 
 
 def _on_date(meeting: Meeting, date: dt.date | None) -> Meeting:
