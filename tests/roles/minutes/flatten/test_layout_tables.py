@@ -157,3 +157,14 @@ def test_a_table_of_contents_before_the_minutes():
                          "**1. Apologies**\nCouncillor Fir.\n**2. Finance**\nAGREED – that the accounts be paid.")  # fmt: skip
     assert numbers_and_titles(minutes) == [("1", "Apologies"), ("2", "Finance")]
     assert [r.text for r in minutes.items[1].resolutions] == ["that the accounts be paid."]
+
+
+def test_each_number_in_one_cell_belongs_to_the_text_level_with_it() -> None:
+    def column(at: int, *lines: tuple[str, float]) -> Cell:
+        blocks = [blocks_of([run(text, x=40 + 60 * at, y=top)], 1)[0] for text, top in lines]
+        return Cell(0, at, blocks, page=1, box=Box(0.0, 0.0, 9.0, 9.0))
+
+    numbers = column(0, ("31/7", 140), ("31/8", 220))
+    text = column(1, ("It was paid.", 100), ("Pond", 138), ("It is full.", 180), ("Roads", 221))
+    found = blocks_of_table(Table([numbers, text], "ruled"), TableLayout())
+    assert [block.full_text for block in found] == ["It was paid.", "31/7 Pond", "It is full.", "31/8 Roads"]

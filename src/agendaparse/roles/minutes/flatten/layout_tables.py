@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
@@ -20,8 +21,10 @@ MIN_TEXT_SHARE = 0.4  # share of a paper's characters that a ruled table must ho
 MAX_COLUMNS = 4
 MAX_NUMBER_CHARS = 12
 MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
+MAX_MINUTES_IN_ROW = 60
 MAX_TITLE_CHARS = 80
 MIN_TEXT_WORDS = 3  # beside an item's title; fewer suggest a table of amounts
+LEVEL_PT = 7.0  # by which a text may start above its number, about half a line
 MIN_OWNER_GAP = 24.0  # points between the tops of two lines with empty ones between them
 BLANK_LINE_PITCH = 1.4  # times the smallest distance between lines; a larger one is an empty line
 _INITIALS = regex.compile(r"\p{Lu}{2,4}(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}{2,4})*")
@@ -181,7 +184,28 @@ def is_action_header(cell: Cell) -> bool:
     return cell.column > 0 and _ACTION_HEADER.fullmatch(cell.text.strip()) is not None
 
 
-def split_above_number(row: list[Cell]) -> list[list[Cell]]:
+def split_at_numbers(row: list[Cell]) -> list[list[Cell]]:
+    """Split a row that holds several minutes: its first cell has their numbers, spaced to be level with their text."""
+    numbers = row[0].blocks if len(row) > 1 else []
+    if not 1 < len(numbers) <= MAX_MINUTES_IN_ROW or not all(block.lines for cell in row for block in cell.blocks):
+        return _split_above_number(row)
+    if not all(parse_lone_number(one.full_text) and any(map(one.is_left_of, row[1].blocks)) for one in numbers):
+        return [row]
+    starts = [_top_of(number, -LEVEL_PT) for number in numbers]
+    return [
+        [
+            replace(cell, blocks=[block for block in cell.blocks if bisect_right(starts, _top_of(block)) == part])
+            for cell in row
+        ]
+        for part in range(len(numbers) + 1)  # the first is the text above the first number
+    ]
+
+
+def _top_of(block: Block, offset: float = 0.0) -> tuple[int, float]:
+    return block.pages[0] or 0, block.lines[0].box.top + offset
+
+
+def _split_above_number(row: list[Cell]) -> list[list[Cell]]:
     """Split a row whose number was moved down to a bold title: the text above the title is not part of that item."""
     if len(row) < 2 or len(row[0].blocks) != 1 or len(row[1].blocks) < 2 or row[1].blocks[0].emphasised:
         return [row]

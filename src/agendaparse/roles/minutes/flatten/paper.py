@@ -27,7 +27,7 @@ from agendaparse.roles.minutes.flatten.layout_tables import (
     names_items,
     owners_by_height,
     separate_lines,
-    split_above_number,
+    split_at_numbers,
     tables_in_sequence,
 )
 from agendaparse.roles.minutes.flatten.split_blocks import join_split_blocks
@@ -115,7 +115,7 @@ def blocks_of_table(table: Table, layout: TableLayout | None = None) -> list[Blo
         table: The table.
         layout: Its layout, if it is part of a larger table.
     """
-    rows = [part for row in visual_rows(table) for part in split_above_number(row)]
+    rows = [part for row in visual_rows(table) for part in split_at_numbers(row)]
     layout = layout or TableLayout(action_column(table), names_items(rows))
     has_header = layout.actions is not None
     return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, layout, table)]
