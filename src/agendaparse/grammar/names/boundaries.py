@@ -171,6 +171,8 @@ def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
     """Find the boundaries between the entries in a text that has no comma or "and"."""
     tokens = tokenise(text)
     names = [one for name in tokens.names for one in _in_pairs(text, tokens, name, style)]
+    if names and _ends_earlier_entry(text, tokens, first := names[0][0]):
+        yield Boundary(tokens.spans[first - 1][1], tokens.spans[first][0], "\n")
     gaps = [tokens.classes[before[1] : name[0]] for before, name in pairwise(names)]
     is_dashed = len(gaps) > 1 and "\t" not in text and all(map(_DASHED.fullmatch, gaps))  # "Ann Ash - Bo Elm - Cy Fir"
     for (before, name), gap in zip(pairwise(names), gaps, strict=True):
@@ -183,6 +185,12 @@ def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
                 start = before[1] + len(gap) - len(gap.lstrip("BK"))
             is_plain = gap in ("", "B") and tokens.classes[start] != "T" and start == name[0]
             yield Boundary(tokens.spans[start - 1][1], tokens.spans[start][0], "," if is_plain else "\n")
+
+
+def _ends_earlier_entry(text: str, tokens: Tokens, name: int) -> bool:
+    """Whether the words before a name are the honours of the entry before the comma: "MBE (Labour) Cllr Elm"."""
+    lead = tokens.classes[:name]
+    return lead.startswith("K") and not lead.strip("KB") and is_post_nominal(text[slice(*tokens.spans[0])])
 
 
 def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle) -> list[tuple[int, int]]:

@@ -107,3 +107,9 @@ def test_a_voter_may_have_the_name_of_an_office():
     )
     (motion,) = minutes_of(MINUTES.format(top=present, item="None.") + vote).items[-1].motions
     assert [one.name for one in motion.vote.ayes.people] == ["Lord", "Mayor", "Elm"]
+
+
+def test_honours_after_a_comma_do_not_swallow_the_next_name():
+    present = "Present: Councillor Ann Ash, MBE (Labour) Councillor Bo Elm (Green) Councillor Cy Oak (Labour)"
+    minutes = minutes_of(MINUTES.format(top=present, item="None."))
+    assert [one.person.name for one in minutes.attendance] == ["Ann Ash", "Bo Elm", "Cy Oak"]
