@@ -151,7 +151,7 @@ def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Bloc
     runs = [list(run) for _, run in groupby(parts, lambda one: isinstance(one, Block) or bool(read_entries(one.text)))]
     for run, below in pairwise([*runs, []]):
         if below and isinstance(below[0], _Line) and not read_entries(below[0].text):
-            reader.suggest_heading(reference_to_list_above(below[0].text))
+            reader.suggest_heading(below[0])
         for part in run:
             if isinstance(part, Block):
                 reader.read_table(part)
@@ -277,6 +277,7 @@ class _Reader:
         self._tables: list[MinuteTable] = []
         self._subject: Subject | None = None  # of the amounts that come next
         self._heading = ""  # the words that gave the subject
+        self._heading_blocks: Sequence[Block] = ()
         self._in_title = False  # whether they are the title, which holds for the whole minute
         self._is_announced = False  # whether they are a heading or a lead-in, and not a remark
         self._has_rows = False  # whether a list has been read under them
@@ -287,20 +288,20 @@ class _Reader:
 
     def read_title(self, title: str, blocks: Sequence[Block]) -> None:
         heading, rest = split_heading(title, in_list=False)
-        self._set_subject(heading or title)
+        self._set_subject(heading or title, blocks)
         self._in_title = self._subject == "payments"
         if heading:
             self.read_line(_Line(rest, blocks))
 
-    def suggest_heading(self, words: str) -> None:
+    def suggest_heading(self, below: _Line) -> None:
         """Use words from below a list as its heading, if it has none."""
-        if words and self._subject is None:
-            self._set_subject(words)
+        if self._subject is None and (words := reference_to_list_above(below.text)):
+            self._set_subject(words, below.blocks)
 
     def read_line(self, line: _Line) -> None:
         heading, text = split_heading(line.text, in_list=self._subject == "payments")
         if heading:
-            self._set_subject(heading)
+            self._set_subject(heading, line.blocks)
         entries = read_entries(text) if self._subject == "payments" else []
         if entries and self._follows_total(entries[0]):
             self._set_subject("")
@@ -332,7 +333,7 @@ class _Reader:
             self._gap = [line]
             self._close()
         elif sentence and self._is_heading(line, sentence, is_short=is_short):
-            self._set_subject(text)
+            self._set_subject(text, line.blocks)
         else:
             self._gap.append(line)
             if not is_short or line.starts_section or len(self._gap) > MAX_LINES_BETWEEN_ROWS:
@@ -356,8 +357,9 @@ class _Reader:
             line.text.endswith(sentence) and may_introduce_payments(sentence)
         )
 
-    def _set_subject(self, heading: str) -> None:
+    def _set_subject(self, heading: str, blocks: Sequence[Block] = ()) -> None:
         self._close()
+        self._heading_blocks = blocks
         self._subject, self._heading = (
             subject_of(heading),
             sentence_on_money(heading).rstrip(" :;-–").replace("\t", " "),
@@ -391,7 +393,7 @@ class _Reader:
         text = printed.text
         if subject_of(text.title):
             if sentence_on_money(text.title or "").rstrip(" :;-–") != self._heading:
-                self._set_subject(text.title or "")
+                self._set_subject(text.title or "", printed.blocks)
         elif names_payees(text.columns) and self._subject in (None, "balances"):
             self._subject, self._heading = "payments", ""
         elif self._heading and has_money(block.text) and not (self._in_title and text.title):
@@ -419,7 +421,9 @@ class _Reader:
     def _close(self) -> None:
         found, self._list = self._list, None
         if found is not None and (text := _fitted(found, found.table) if found.table else _laid_out(found)):
-            self._tables.append(MinuteTable(text, found.blocks))
+            heading = self._heading_blocks if self._heading and self._heading in (text.title or "") else ()
+            blocks = {id(block): block for block in (*found.blocks, *heading)}  # the rows are cited first
+            self._tables.append(MinuteTable(text, list(blocks.values())))
 
     def finish(self) -> list[MinuteTable]:
         self._close()
