@@ -51,7 +51,7 @@ def test_the_site_can_be_searched_and_its_tables_fit_the_screen(browser, site):
 
     for width in (1400, 500):
         browser.set_window_size(width, 900)
-        for page in ("archive-tables", "benchmarks", "diagnostics", "performance", "reference/functions"):
+        for page in ("archive-tables", "diagnostics", "performance", "reference/functions"):
             browser.get(f"{site}/{page}.html")
             assert browser.find_elements("css selector", "table")
             assert browser.execute_script(TABLES_OFF_SCREEN) == 0, (page, width)

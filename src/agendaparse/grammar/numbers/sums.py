@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.values import parse_float
 
 _SCALES = {"k": 10**3, "thousand": 10**3, "m": 10**6, "mn": 10**6, "million": 10**6, "bn": 10**9, "billion": 10**9}
 _SUM = regex.compile(
@@ -20,9 +21,10 @@ _SUM = regex.compile(
 def sums_in(text: str | None) -> list[float]:
     """Return the amounts in pounds that a text mentions, in order, with thousands and millions multiplied out."""
     return [
-        round(float(_digits(found["whole"]) + (found["fraction"] or "")) * _SCALES.get(_scale(found), 1), 2)
+        round(number * _SCALES.get(_scale(found), 1), 2)
         for found in _SUM.finditer(text or "")
         if found["pound"] or found["word"]
+        if (number := parse_float(_digits(found["whole"]) + (found["fraction"] or ""))) is not None
     ]
 
 

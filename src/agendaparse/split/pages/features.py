@@ -59,7 +59,7 @@ def _first_page(page: PageLayout) -> tuple[dict[str, float], Counter[str]]:
     found = {
         "labels": _saturate(label_count(texts), 3),
         "date at top": float(any(find_dates(text, default_year=LEAP_YEAR) for text in short)),
-        "time at top": float(any(time.raw[0].isdecimal() for text in short for time in find_times(text))),
+        "time at top": float(any(map(_has_time_in_digits, short))),
         "numbered": sum(map(_is_list_entry, texts)) / len(texts),
     }
     found |= {"case at top": 1.0} if case_of(page) is not None else {}
@@ -84,6 +84,10 @@ def _shape(pages: Sequence[PageLayout], texts: Sequence[str]) -> dict[str, float
         "figures": min(1.0, 5 * sum(map(body.count, "0123456789")) / (len(body) + 1)),
         "little text": 1.0 / (1 + len(body) / LITTLE_TEXT_CHARS),
     }
+
+
+def _has_time_in_digits(text: str) -> bool:
+    return any(time.raw[0].isdecimal() for time in find_times(text))
 
 
 def _is_list_entry(text: str) -> bool:
