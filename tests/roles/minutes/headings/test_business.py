@@ -236,3 +236,11 @@ def test_the_item_after_the_last_clause_may_continue_its_numbers():
     decision = "RESOLVED that:\n1. The pond be dredged;\n2. The bill be paid."
     found = outline(items("1. Welcome", "2. Mill Pond", text=TEXT), decision, items("3. Lamps", "4. Trees", text=TEXT))
     assert found == ["1 Welcome", "2 Mill Pond", "3 Lamps", "4 Trees"]
+
+
+def test_a_list_under_an_attendance_label_is_no_heading():
+    minutes = minutes_of(
+        "**MEMBERS PRESENT:**\nCouncillors Ash, Elm and Oak\n**OFFICIALS IN ATTENDANCE:**\n"
+        "Chief Executive (Dr. D. Fir), Director, Housing (Ms. E. Yew)\nThe Chair thanked everybody for coming."
+    )
+    assert [one.person.name for one in minutes.attendance if one.status == "officer"] == ["Dr. D. Fir", "Ms. E. Yew"]

@@ -77,6 +77,7 @@ class Business:
             *_table_of_contents(blocks, first),
             *_attachments(blocks, decided),
             *_introduced_lists(blocks, decided),
+            *_lists_of_attendees(blocks, first),
             *outcomes,
             *_advice_captions(blocks),
             *(index for index, block in enumerate(blocks) if _is_caption(block)),
@@ -134,6 +135,14 @@ def names_movers(block: Block) -> bool:
     parts = parts_of(block.text)
     is_pair = Part.SLASH in parts and (Part.CUE in parts or starts_with_person(block.text.partition("/")[0]))
     return is_pair or Part.MOVER in parts
+
+
+def _lists_of_attendees(blocks: Sequence[Block], first_business: int) -> Iterator[int]:
+    """The plain lists that an attendance label introduces: "Officers present:" / "Director (Ann Ash), ..."."""
+    for index, (above, block) in enumerate(pairwise(blocks[:first_business]), 1):
+        is_list = block.number is None and not block.emphasised and not block.lead and "," in block.text
+        if is_list and _LEAD_IN.search(above.text) and attendance_label(above.text):
+            yield index
 
 
 def _is_caption(block: Block) -> bool:
