@@ -129,6 +129,7 @@ def _check_unclaimed(
     """Report the texts whose amounts are not payments, totals or the sum of a list."""
     paid: list[float] = []
     totals: set[float] = set()
+    remarks = [cell for table, _ in tables for row in table.rows for cell in row if cell.endswith(")")]
     for table, title in tables:
         money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
         cells = [(cell, cell.amount.number) for row in money for cell in row if cell.amount]
@@ -136,7 +137,12 @@ def _check_unclaimed(
         paid += own
         totals.update(round(abs(one), 2) for one in (sum(own), sum(paid), *(n for cell, n in cells if cell.total)))
     unused = Counter(map(abs, paid))
-    missed = [(block, text) for block, text in listed if not _is_claimed(text, unused, totals)]
+    missed = [
+        (block, text)
+        for block, text in listed
+        # A bracket in a row's description may give a part of its payment.
+        if not _is_claimed(text, unused, totals) and not any(cell.endswith(text) for cell in remarks)
+    ]
     if missed:
         block, text = missed[0]
         more = f" and {len(missed) - 1} more" if len(missed) > 1 else ""

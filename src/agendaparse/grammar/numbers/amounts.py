@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import parse_float
+from agendaparse.grammar.values import parse_float, parse_int
 
 Unit = Literal["£", "£000", "£m", "%"]
 """Pounds, thousands or millions of pounds, or per cent."""
@@ -84,7 +84,7 @@ def _retyped(text: str) -> str:
     """Pounds and pence with the usual punctuation; empty for any other text, such as the range "£20-45"."""
     if (match := _MISTYPED.fullmatch(text)) is None:
         return ""
-    pounds, pence = (int("".join(filter(str.isdecimal, match[part]))) for part in ("pounds", "pence"))
+    pounds, pence = (parse_int("".join(filter(str.isdecimal, match[part]))) or 0 for part in ("pounds", "pence"))
     return "" if match["mark"] == "-" and pounds < pence else f"£{pounds}.{pence:02}"
 
 
