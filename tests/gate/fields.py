@@ -67,7 +67,7 @@ def person(value) -> tuple[str, set[str]]:
     name = TAIL.sub("", name.strip()) if isinstance(name, str) else ""
     prefix = PREFIX.match(name)
     titles = set(fold(prefix.group()).split()) - OFFICES if prefix else set()
-    return fold(PREFIX.sub("", name)), titles
+    return fold(PREFIX.sub("", name)) or fold(name), titles  # a surname may be an honorific
 
 
 def same_person(gold, pred) -> bool:
