@@ -37,6 +37,8 @@ def test_gaps_and_misprints():
         (("1", "3"), "2. Finance", "warning"),
         (("1", "3"), "The minutes were signed. 2 FINANCE", "warning"),
         (("31/07", "31/09"), "31/08 Finance", "warning"),
+        (("31/07", "31/09"), "31.08 Finance", "warning"),
+        (("31/07", "31/09"), "May30.08 Mow the green", "info"),
         (("55", "6", "57"), "", "info"),
         (("1", "1", "3"), "", "info"),
         (("1", "2", "2", "3"), "", "warning"),

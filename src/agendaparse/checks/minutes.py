@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
@@ -83,7 +84,10 @@ def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
     if not blocks or not missing:
         return False
     text = "\n".join(f"{block.label or ''} {line}" for block in blocks for line in lines_of([block]))
-    return not any(parse_int(digits) in missing for digits in _POSSIBLE_ITEM_NUMBER.findall(text))
+    counts = (digits for digits in _POSSIBLE_ITEM_NUMBER.findall(text) if parse_int(digits) in missing)
+    # The other digits of a number such as "31/08" must be printed too, with any punctuation.
+    numbers = (r"\W{0,3}".join(_DIGITS.findall(before.stem.replace("#", f" {count} "))) for count in set(counts))
+    return not any(re.search(number, text) for number in numbers)
 
 
 def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
