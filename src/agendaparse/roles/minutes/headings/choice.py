@@ -26,6 +26,7 @@ from agendaparse.roles.outlines.examples import propose_by_example
 from agendaparse.roles.outlines.series import NEXT_NUMBER, SMALL_GAP
 
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
+HOPELESS = 0.005  # a probability in the first pass that the second is not worth running for
 
 
 class ScoredBlock(NamedTuple):
@@ -89,7 +90,7 @@ def score(candidates: Sequence[Candidate]) -> dict[int, float]:
     add_word_features(candidates, fitted.words)
     first = [fitted.first_pass.probability(one.features) for one in candidates]
     return {
-        one.heading.index: probability and fitted.second_pass.probability(one.features | context)
+        one.heading.index: fitted.second_pass.probability(one.features | context) if probability > HOPELESS else 0.0
         for one, probability, context in zip(candidates, first, context_features(candidates, first), strict=True)
     }
 

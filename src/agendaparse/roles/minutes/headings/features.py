@@ -55,6 +55,8 @@ _NOT_HEADINGS = (
 )  # fmt: skip
 _ENDINGS = {")": 1, "?": 1, ":": 2, "-": 2, "–": 2, ".": 3, ",": 4, ";": 4}
 _OF_NEIGHBOURS = ("emphasis", "length", "number kind", "ending", "left", "business", "table", "bullet", "attendance")
+_NEIGHBOUR_NAMES = {side: [f"{side}: {name}" for name in _OF_NEIGHBOURS] for side in ("above", "below")}
+_ROLE_NAMES = {f"role: {name.value}": name for name in _UNLIKELY_ROLES}
 _OF_GROUPS = ("usual words", "standing title", "sentence", "emphasis", "above same style", "title repeats", "no text")
 
 
@@ -82,7 +84,7 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
     business = Business(blocks)
     body = body_style(blocks)
     margin = _text_margin(blocks)
-    headings = [_as_heading(block, index) for index, block in enumerate(blocks)]
+    headings = [_as_heading(block, at, is_ruled_out=at in business.not_headings) for at, block in enumerate(blocks)]
     styles = [_style_key(block, one) for block, one in zip(blocks, headings, strict=True)]
     looks = [_look(block, one, body, margin, business) for block, one in zip(blocks, headings, strict=True)]
     gaps = _gaps(blocks)
@@ -94,7 +96,7 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
         features = looks[index] | _wording(block, heading) | _numbering(block, heading.number)
         for side, at in (("above", index - 1), ("below", index + 1)):
             look = looks[at] if 0 <= at < len(blocks) else nothing
-            features |= {f"{side}: {name}": look[name] for name in _OF_NEIGHBOURS}
+            features.update(zip(_NEIGHBOUR_NAMES[side], map(look.__getitem__, _OF_NEIGHBOURS), strict=True))
         above, below = blocks[max(0, index - 1)], blocks[min(index + 1, len(blocks) - 1)]
         features |= {
             "quoted in a motion": index in business.in_motions,
@@ -115,14 +117,18 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
     return candidates
 
 
-def _as_heading(block: Block, index: int) -> HeadingCandidate:
-    """Read a block as a heading, with the number that it is labelled with or starts with."""
+def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandidate:
+    """Read a block as a heading, with the number that it is labelled with or starts with.
+
+    The end of a title is costly to find, so a block that cannot be a heading gets none.
+    """
     if block.table is not None:
         return HeadingCandidate(index, None)
     if block.number is None and (number := parse_number(block.full_text)) is not None:
         block = block.copy(block.position)
         set_heading_number(block, number)
-    number, title, emphasis = block.number, block.text[: title_end(block)], emphasis_of(block)
+    number, emphasis = block.number, emphasis_of(block)
+    title = "" if is_ruled_out or block.has_role(*_NOT_HEADINGS) else block.text[: title_end(block)]
     bold, underlined, capitals, marked = (kind in emphasis for kind in ("bold", "underlined", "capitals", "marked"))
     style = BlockStyle(block.size, bold, block.italic, underlined, capitals, marked=marked)
     return HeadingCandidate(index, number, title.strip(), style, block.number_left or block.indent)
@@ -199,7 +205,7 @@ def _wording(block: Block, heading: HeadingCandidate) -> Features:
     title = (heading.title or block.text)[:OPENING_CHARS]
     long_words = [word for word in title.split() if len(word) > len("and")]
     role = block.role.name if block.role else None
-    return {f"role: {name.value}": role is name for name in _UNLIKELY_ROLES} | {
+    return {key: role is name for key, name in _ROLE_NAMES.items()} | {
         "title length": len(heading.title),
         "run-in length": len(block.text) - len(heading.title),
         "title ending": _ENDINGS.get(heading.title[-1:], 0),
@@ -359,10 +365,11 @@ def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], busine
                 f"{name}: usual lead": sum(one.features["usual words"] for one in group) - most_usual,
                 f"{name}: counting": _mean(min(one.features["step"], one.features["next step"]) == 1 for one in group),
             }
+            own_business, to_next = f"{name}: own business", f"{name}: to next"
             for one, following in zip(group, [*indices[1:], len(blocks)], strict=True):
                 one.features |= shared
-                one.features[f"{name}: own business"] = one.heading.index in decided
-                one.features[f"{name}: to next"] = min(following - one.heading.index, 20)
+                one.features[own_business] = one.heading.index in decided
+                one.features[to_next] = min(following - one.heading.index, 20)
 
 
 def _mean(values: Iterable[float]) -> float:

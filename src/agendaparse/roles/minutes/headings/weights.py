@@ -32,7 +32,8 @@ class Trees(NamedTuple):
         for root in self.roots:
             node = root
             while type(node) is list:
-                node = node[2] if row[node[0]] <= node[1] else node[3]
+                feature, threshold, lower, upper = node
+                node = lower if row[feature] <= threshold else upper
             total += node
         return round(1 / (1 + exp(-total)), DECIMALS)
 
