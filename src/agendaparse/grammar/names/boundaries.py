@@ -231,6 +231,8 @@ def _entry_start(text: str, tokens: Tokens, before: tuple[int, int], name: tuple
         return None
     if first == "T":
         title = text[slice(*tokens.spans[name[0]])]
+        if gap == "-" and is_parallel and name[1] - name[0] > 2 and title.lower().startswith(PRINCIPAL_COUNCILS):
+            return name[0] + 1  # "Ann Ash - County Councillor Bo Elm - Clerk"
         if gap in ("-", ":"):  # "Hazel Moor - Mr Ash", "Mr Ash - County Councillor Hazel Moor"
             return name[0] if title == text[slice(*tokens.spans[before[0]])] else None
         if title.lower() in SURNAMES_TOO and gap[-1:] in set("PQC"):  # "Team Leader Major Sites"

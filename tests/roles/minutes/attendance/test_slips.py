@@ -113,3 +113,17 @@ def test_honours_after_a_comma_do_not_swallow_the_next_name():
     present = "Present: Councillor Ann Ash, MBE (Labour) Councillor Bo Elm (Green) Councillor Cy Oak (Labour)"
     minutes = minutes_of(MINUTES.format(top=present, item="None."))
     assert [one.person.name for one in minutes.attendance] == ["Ann Ash", "Bo Elm", "Cy Oak"]
+
+
+def test_an_office_after_a_dash_stays_with_its_holder_when_lines_run_on():
+    top = "Present: Cllrs Di Fir and Ed Yew\nIn attendance: Ann Ash - County Councillor Bo Elm - Clerk"
+    guests = minutes_of(MINUTES.format(top=top, item="None.")).attendance[2:]
+    assert [(one.person.name, one.status) for one in guests] == [("Ann Ash", "also_present"), ("Bo Elm", "officer")]
+
+
+def test_the_members_of_a_committee_in_an_election_are_not_those_present():
+    minutes = minutes_of(
+        "Present: Cllrs Ann Ash, Bo Elm and Cy Oak\n**1. Election of Chair**\nCllr Ash was elected.\n"
+        "Finance Committee Chairman – Di Fir\nFootpaths Ed Yew\n**2. Pond**\nNoted."
+    )
+    assert [one.person.name for one in minutes.attendance] == ["Ann Ash", "Bo Elm", "Cy Oak"]

@@ -49,6 +49,7 @@ if TYPE_CHECKING:
 
 OPENING_ITEMS = 3  # the first items, in which the chair is named
 UNTITLED_ITEMS = 6  # the first items, which may record attendance if they have no title
+MIN_QUORUM = 3  # people present, from which the list is taken to have been read
 LATE_ITEM = 5  # the index from which an item is after the opening business
 LABEL_BLOCKS = 3  # at the end of the preamble, in which a label may still wait for its names
 TITLE_BLOCKS = 4  # the first blocks, which name the body that met
@@ -61,6 +62,7 @@ _MINUTES = regex.compile(r"\bminutes\b|\bcofnodion\b", regex.IGNORECASE)
 _OPENING = regex.compile(
     r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair|to\s+order|quorum", regex.IGNORECASE
 )
+_COMMITTEE_CHAIR = regex.compile(r"(?!vice|deputy)[\p{L} ]{1,60} chair\p{L}*+\s*[-–:]", regex.IGNORECASE)
 _RECORDS_ABSENCE = regex.compile(
     rf"""(?ix) \b apolog(?:y|ies) \b .{{0,60}} \b (?: from | behalf | (?:for|by) \s+ {ANY_TITLE} ) \b
     | \b (?:sent|gave|given|tendered) \s+ (?:(?:his|her|their)\s+)? apologies \b
@@ -223,7 +225,9 @@ def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *,
         return
     parts = (part for block in _with_run_in(heading) for part in _split_before_lists(block))
     body = [replace(part, text=part.text.lstrip("*")) for part in parts]
-    if any(map(_starts_list, body)):
+    # Once those present are known, "Finance Chairman - Ann Ash" starts the members of a committee.
+    is_listed = sum(one.status == "present" for one in roster.entries) >= MIN_QUORUM
+    if any(_starts_list(block) and not (is_listed and _COMMITTEE_CHAIR.match(block.text)) for block in body):
         _read_lists_in_item(heading, body, tables, roster)
     else:
         for block in heading.body:
