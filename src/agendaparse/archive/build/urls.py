@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from urllib.parse import urljoin
 
 from agendaparse.models import AgendaItem, AgendaPack
+from agendaparse.readers.html.links import resolved
 
 _CREDENTIALS = re.compile(r"^(\w+://)[^/?#:@]*:[^/?#@]*@")
 
@@ -24,8 +24,5 @@ def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> Ag
 
 
 def _with_full_links(item: AgendaItem, base: str) -> AgendaItem:
-    try:
-        links = tuple(link.model_copy(update={"url": urljoin(base, link.url)}) for link in item.documents)
-    except ValueError:  # a link is not a URL
-        return item
+    links = tuple(link.model_copy(update={"url": resolved(link.url, base)}) for link in item.documents)
     return item.model_copy(update={"documents": links})

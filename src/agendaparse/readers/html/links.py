@@ -45,8 +45,9 @@ def base_url(root: HtmlElement, url: str | None) -> str:
 def resolved(link: str, base: str) -> str:
     """Return the target of a link as fully as the base allows. As in a browser, a backslash in its path is a slash."""
     link = _PATH.sub(lambda path: path[0].replace("\\", "/"), link)
+    is_remote = "://" in base and not base.startswith("file:")
     try:
-        return urljoin(base, link) if _is_absolute(base) or base.startswith("/") else link
+        return urljoin(base, link) if is_remote or base.startswith("/") else link
     except ValueError:  # not a URL
         return link
 
