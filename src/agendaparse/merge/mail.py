@@ -31,8 +31,9 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
     mail = open_mail(source)
     packs, errors = _parse_each(mail.attachments, parse_file)
     texts, text_errors = _parse_each(mail.texts, parse_file)
-    packs += filter(_has_records, texts)
-    notes = [text for text in texts if not _has_records(text)]
+    notes: list[AgendaPack] = []
+    for text in texts:
+        (packs if _has_records(text) else notes).append(text)
     if not packs and not mail.attachments:
         packs, notes, errors = notes, [], text_errors
     if not packs:
