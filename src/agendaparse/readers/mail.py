@@ -106,7 +106,7 @@ def _unpack_content(mail: Mail, part: MimePart) -> Iterator[tuple[str, str]]:
         message = mime_message(data, part.file_called, part.depth + 1)
         _add_message(mail, message, name or f"forwarded message {len(mail.texts) + 1}")
     elif kind in ("text/html", "text/plain") and not name and not is_attached:
-        yield kind, decode(to_utf8(data)) or ""
+        yield kind, decode(to_utf8(data)) or ""  # by its `meta` element, if the header's character set was no help
     elif is_attached or not kind.startswith("image/"):
         mail.attachments.append(file)
 
