@@ -14,7 +14,7 @@ from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.locations import update_locations
 from agendaparse.archive.build.urls import with_url
 from agendaparse.archive.build.writer import remove_files, set_council, write_chunk
-from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
+from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
@@ -79,9 +79,9 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
-        file = fetch(job.found_at or job.source, job.name, setup.budget.seconds)
+        file, url = fetch_with_url(job.found_at or job.source, job.name, setup.budget.seconds)
         pack = _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
-        pack = with_url(pack, job.source, getattr(file, "url", None))
+        pack = with_url(pack, job.source, url)
         data = compress(pack.to_json())
     except AnswersNeeded as needed:
         assert setup.model is not None

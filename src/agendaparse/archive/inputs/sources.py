@@ -37,7 +37,7 @@ from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.errors import DownloadTimeoutError, SourceError
 from agendaparse.readers.source import readable_name
 
-__all__ = ["FoundFile", "digest", "fetch", "find", "listed_sources"]
+__all__ = ["FoundFile", "digest", "fetch", "fetch_with_url", "find", "listed_sources"]
 
 _READ_BYTES: Final = 1 << 20
 
@@ -90,10 +90,9 @@ def digest(found: FoundFile, seconds: float = DOWNLOAD_SECONDS) -> str:
 
 
 class _NamedBytes(BytesIO):
-    """An in-memory file with a name and, if it was downloaded, the URL that it came from after redirects."""
+    """An in-memory file with a name."""
 
     name: str = ""
-    url: str | None = None
 
 
 def fetch(source: str, name: str, seconds: float = DOWNLOAD_SECONDS) -> str | BinaryIO:
@@ -102,16 +101,21 @@ def fetch(source: str, name: str, seconds: float = DOWNLOAD_SECONDS) -> str | Bi
     Raises:
         SourceError: As for `digest`.
     """
+    return fetch_with_url(source, name, seconds)[0]
+
+
+def fetch_with_url(source: str, name: str, seconds: float) -> tuple[str | BinaryIO, str | None]:
+    """As `fetch`, but also return the URL that a file on the web came from after redirects."""
     if "://" not in source:
-        return source
-    content = _NamedBytes()
+        return source, None
+    content, url = _NamedBytes(), None
     if is_web(source):
-        content.url = web_client().download(source, content, seconds, MAX_FILE_BYTES)
+        url = web_client().download(source, content, seconds, MAX_FILE_BYTES)
     else:
         content.writelines(_read_blocks(source, seconds))
     content.seek(0)
     content.name = name
-    return content
+    return content, url
 
 
 def _read_blocks(source: str, seconds: float) -> Iterator[bytes]:
