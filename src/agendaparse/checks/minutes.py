@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
@@ -20,6 +19,7 @@ from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes, Sect
 _PRESENT = frozenset({"present", "also_present", "officer"})
 _ABSENT = frozenset({"apologies", "absent"})
 _DIGITS = regex.compile(r"\d+")
+_BETWEEN_DIGITS = regex.compile(r"(?<=\d)\W{1,3}(?=\d)")
 _POSSIBLE_ITEM_NUMBER = regex.compile(
     r"""(?mx) (?<= (?:^|\t) \s? (?:\S{0,12}[^\s\d])? ) \d+     # at the start of a line or cell: "24/056"
     | (?<!\d) \d+ (?= [.)]?\s\p{Lu}{2} | [.)]\s\p{Lu} )        # joined to the text above: "... noted. 56. Finance"
@@ -86,8 +86,9 @@ def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
     text = "\n".join(f"{block.label or ''} {line}" for block in blocks for line in lines_of([block]))
     counts = (digits for digits in _POSSIBLE_ITEM_NUMBER.findall(text) if parse_int(digits) in missing)
     # The other digits of a number such as "31/08" must be printed too, with any punctuation.
-    numbers = (r"\W{0,3}".join(_DIGITS.findall(before.stem.replace("#", f" {count} "))) for count in set(counts))
-    return not any(re.search(number, text) for number in numbers)
+    numbers = ("".join(_DIGITS.findall(before.stem.replace("#", f" {count} "))) for count in set(counts))
+    joined = _BETWEEN_DIGITS.sub("", text)
+    return not any(number in joined for number in numbers)
 
 
 def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
