@@ -7,11 +7,11 @@ from collections.abc import Collection, Mapping
 from typing import Any, Final
 
 import pyarrow as pa
-import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.rows import to_arrow
 from agendaparse.archive.build.writer import remove_files, rewrite_chunks, select_files
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import load_catalogue
 
@@ -37,10 +37,10 @@ def update_locations(store: Store, moved: Mapping[str, str], restored: Collectio
         run: The run's token, from `lock.locked`.
     """
     catalogue = load_catalogue(store)
-    found = select_files(catalogue, pc.field("id").isin(pa.array(moved.values(), pa.string())))
+    found = select_files(catalogue, is_in("id", moved.values()))
     duplicates = {row["id"]: row for rows in found.values() for row in rows}
     moved = {old: new for old, new in moved.items() if new in duplicates}
-    beside = select_files(catalogue, _is_in("source", [row["source"] for row in duplicates.values()]))
+    beside = select_files(catalogue, is_in("source", [row["source"] for row in duplicates.values()]))
     shared = {row["source"] for rows in beside.values() for row in rows if row["id"] not in duplicates}
     latest = {*restored, *(new for new, row in duplicates.items() if row["source"] in shared)}
     now = dt.datetime.now(dt.UTC)
@@ -61,9 +61,5 @@ def update_locations(store: Store, moved: Mapping[str, str], restored: Collectio
 
     remove_files(store, duplicates, run)  # first, so that a killed run never leaves two rows with one id
     catalogue = load_catalogue(store)
-    chunks = select_files(catalogue, _is_in("id", [*moved, *restored]) | _is_in("duplicate_of", moved))
+    chunks = select_files(catalogue, is_in("id", [*moved, *restored]) | is_in("duplicate_of", moved))
     rewrite_chunks(catalogue, chunks, change, run)
-
-
-def _is_in(column: str, values: Collection[str]) -> pc.Expression:
-    return pc.field(column).isin(pa.array(list(values), pa.string()))

@@ -13,6 +13,7 @@ from agendaparse.archive.build.meeting_context import context_of_file
 from agendaparse.archive.build.rows import file_columns, rows_of, to_arrow
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
 from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import (
@@ -97,7 +98,7 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
         council: The name.
         run: Token of the run that commits, from `lock.locked`.
     """
-    selected = select_files(load_catalogue(store), pc.field("id").isin(pa.array(sorted(files), pa.string())))
+    selected = select_files(load_catalogue(store), is_in("id", files))
     columns = dict.fromkeys(LINKED_COLUMNS) | {"council": council, "council_from": "user"}
     for chunk, rows in selected.items():
         write_chunk(store, new_chunk(), [row | columns for row in rows], [chunk], run)
@@ -105,7 +106,7 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
 
 def remove_files(store: Store, files: Collection[str], run: str | None = None) -> None:
     """Remove rows that have no records from `files`, by id. `run` is the run's token, from `lock.locked`."""
-    for chunk in select_files(load_catalogue(store), pc.field("id").isin(pa.array(sorted(files), pa.string()))):
+    for chunk in select_files(load_catalogue(store), is_in("id", files)):
         parts: Parts = {}
         _carry_over(store, chunk, parts, (), files)
         commit_tables(store, new_chunk(), parts, [chunk], run)

@@ -18,6 +18,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.rows import to_arrow, with_column
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import CONFLICT, StoredFile
 from agendaparse.archive.names import ID_HASH_CHARS, normalise_name
 from agendaparse.archive.storage.manifest import Catalogue
@@ -99,7 +100,7 @@ class Comparison:
         self, catalogue: Catalogue, table: str, columns: Sequence[str], keys: Collection[str | None], under: str = "/"
     ) -> dict[str | None, list[Row]]:
         """Read a row for each top-level record that a table has for some meetings, if its id has the text `under`."""
-        wanted = pc.field("meeting_key").isin(pa.array(list(keys), pa.string()))
+        wanted = is_in("meeting_key", keys)
         wanted &= pc.match_substring(pc.field("id"), under)
         records: dict[str, Row] = {}
         for part in read_parts(catalogue, table, columns) if keys else ():
@@ -195,7 +196,7 @@ def _with_namesakes(rows: Sequence[Row], title: str) -> list[Row]:
 def _with_same_text(catalogue: Catalogue, sets: Sequence[Row]) -> list[list[Row]]:
     """Group sets of minutes by their committee and the start of their longest minute."""
     longest = {row["id"]: "" for row in sets}
-    wanted = pc.field("pack").isin(pa.array([row["pack"] for row in sets], pa.string()))
+    wanted = is_in("pack", [row["pack"] for row in sets])
     for part in read_parts(catalogue, "minutes", ("id", "pack", "text")) if len(sets) > 1 else ():
         for row in part.filter(wanted).to_pylist():
             if (record := "/".join(row["id"].split("/")[:3])) in longest:

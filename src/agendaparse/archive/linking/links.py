@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import gc
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
@@ -15,6 +15,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.rows import to_arrow
 from agendaparse.archive.build.writer import commit_tables, rewrite_chunks, select_files, write_chunk
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.copies import Comparison
 from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files
 from agendaparse.archive.linking.ids import Ids
@@ -176,12 +177,12 @@ def _update_documents(
     parts = read_parts(catalogue, "meetings", ("pack", "meeting_key"))
     documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
     stored = {table: _stored(catalogue, table) for table in ("links", "copies")}
-    in_packs, successors = _is_in("pack", packs), {old: new.id for old, new in schedule.successors.items()}
+    in_packs, successors = is_in("pack", packs), {old: new.id for old, new in schedule.successors.items()}
     keys = {key for part in documents.values() for key in part.filter(in_packs)["meeting_key"].to_pylist()}
     keys.update(row["meeting_key"] for rows in stored.values() for row in rows if {row["pack"], row["to_pack"]} & packs)
     keys.update([successors[key] for key in keys if key in successors])
     keys.update([old for old, new in successors.items() if new in keys])
-    in_meetings = _is_in("meeting_key", keys)
+    in_meetings = is_in("meeting_key", keys)
     holding = {chunk: catalogue.chunks[chunk] for chunk, part in documents.items() if len(part.filter(in_meetings))}
     parsed = {file.row["pack"]: file for file in files if not file.is_duplicate}
     found = Comparison(parsed, partial(load_result, catalogue.store), successors)
@@ -192,12 +193,8 @@ def _update_documents(
     warned = {row["pack"] for row in found.warnings}
     warned.update(pack for pack in packs & parsed.keys() if CONFLICT in (parsed[pack].row["review_reasons"] or ()))
     if warned:
-        chunks = select_files(catalogue, _is_in("pack", warned) & pc.field("json").is_valid())
+        chunks = select_files(catalogue, is_in("pack", warned) & pc.field("json").is_valid())
         rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys), run)
-
-
-def _is_in(column: str, values: Iterable[str | None]) -> pc.Expression:
-    return pc.field(column).isin(pa.array(list(values), pa.string()))
 
 
 def _stored(catalogue: Catalogue, table: str) -> list[Row]:

@@ -10,6 +10,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.people import Aliases, namesakes_key, resolve_people, stated_names
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.persons import ArchivedPerson, Mention
@@ -64,7 +65,7 @@ def _mentions(
     if packs is None:
         yield from ((chunk, row) for chunk, part in parts.items() for row in part.to_pylist())
         return
-    in_packs = pc.field("pack").isin(pa.array(sorted(packs), pa.string()))
+    in_packs = is_in("pack", packs)
     wanted = {namesakes_key(row, aliases) for part in parts.values() for row in part.filter(in_packs).to_pylist()}
     for chunk, part in parts.items():
         spellings = part.group_by(["council", "name"]).aggregate([("pack", "min")]).to_pylist()

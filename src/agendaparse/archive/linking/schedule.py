@@ -12,6 +12,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.build.rows import with_column
 from agendaparse.archive.definitions.schema import RECORD_ID
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.names import ID_HASH_CHARS, SITTING, key_of_day, meeting_key
@@ -87,7 +88,7 @@ class Schedule:
         items: dict[str, list[tuple[str | None, bool]]] = {row: [] for row in rows}
         for table, is_minutes in (("agenda_items", False), ("minutes", True)):
             files = [file for file, named in map(self._documents.__getitem__, rows) if named.is_minutes == is_minutes]
-            wanted = pc.field("pack").isin(pa.array([file.row["pack"] for file in files], pa.string()))
+            wanted = is_in("pack", [file.row["pack"] for file in files])
             for chunk in {file.chunk for file in files}.intersection(self._catalogue.chunks_with(table)):
                 part = read_part(self._catalogue.store, table, chunk, ("id", "pack", "title", "exempt"))
                 for item in part.filter(wanted).to_pylist():

@@ -6,9 +6,9 @@ import datetime as dt
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any
 
-import pyarrow as pa
 import pyarrow.compute as pc
 
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.tables import Tables
@@ -109,7 +109,7 @@ def find_histories(
     if ref is not None:
         printed = pc.unique(table.to_arrow("ref")["ref"].drop_null()).to_pylist()
         same = [other for other in printed if _normalise(other) == _normalise(ref)]
-        table = table.filter(pc.field("ref").isin(pa.array(same, pa.string())))
+        table = table.filter(is_in("ref", same))
     rows = sorted(table.rows(), key=_order)
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     series: dict[tuple[str, ...], list[list[dict[str, Any]]]] = {}

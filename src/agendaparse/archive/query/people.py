@@ -6,11 +6,11 @@ import datetime as dt
 from collections import defaultdict
 from dataclasses import replace
 
-import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.minutes_tables import ATTENDING, MEMBER_STATUSES
 from agendaparse.archive.definitions.schema import is_copy
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
@@ -35,7 +35,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
     surnames = stated if surname_of(wanted) in stated else {surname_of(wanted)}
     people = tables["all_people"].named("council", council)
     printed = [one for one in pc.unique(people.to_arrow("name")["name"]).to_pylist() if surname_of(one) in surnames]
-    rows = people.filter(pc.field("name").isin(pa.array(printed, pa.string()))).rows()
+    rows = people.filter(is_in("name", printed)).rows()
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     groups: dict[tuple[str, str], list[Mention]] = defaultdict(list)
     for row in rows:
@@ -62,7 +62,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
 
 def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None:
     records = [one.record for one in person.mentions if one.record_table == "attendance" and one.part != "substituted"]
-    listed = pc.field("id").isin(pa.array(records, pa.string())) & pc.field("status").isin(MEMBER_STATUSES)
+    listed = is_in("id", records) & pc.field("status").isin(MEMBER_STATUSES)
     rows = tables["attendance"].filter(listed).rows("meeting", "meeting_key", "status")
     if not rows:
         return None

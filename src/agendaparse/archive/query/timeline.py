@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.link_tables import RECURRING
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
 from agendaparse.archive.query.results import NotebookDisplay
@@ -116,9 +116,10 @@ def timeline_of_hits(tables: Tables, words: str, hits: Sequence[Hit]) -> Timelin
     by_item: dict[str | None, list[Hit]] = defaultdict(list)
     for hit in hits:
         by_item[hit.item_id].append(hit)
-    matching = tables["items"].filter(_is_in("id", by_item)).rows()
+    matching = tables["items"].filter(is_in("id", filter(None, by_item))).rows()
     named = {item["matter_id"] for item in matching if _is_about(item, hits[0].words)}
-    related = tables["items"].filter(_is_in("matter_id", {item["matter_id"] for item in matching})).rows()
+    matters = {item["matter_id"] for item in matching}
+    related = tables["items"].filter(is_in("matter_id", filter(None, matters))).rows()
     related = [item for item in related if item["matter_id"] in named or item["matter_evidence"] != RECURRING]
     items = {item["id"]: item for item in (*matching, *related)}
     if not items:
@@ -138,7 +139,8 @@ def check_linked(tables: Tables) -> None:
 
 
 def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequence[Hit]]) -> Timeline:
-    meetings = tables["all_meetings"].filter(_is_in("meeting_key", {item["meeting_key"] for item in items}))
+    keys = {item["meeting_key"] for item in items}
+    meetings = tables["all_meetings"].filter(is_in("meeting_key", filter(None, keys)))
     times = {row["meeting_key"]: row["time"] for row in meetings.rows("meeting_key", "time") if row["time"]}
     items.sort(key=lambda one: _item_order(one, times.get(one["meeting_key"], "")))
     records = _records_of(tables, [one for item in items for one in (item["id"], item["taken_with"]) if one])
@@ -160,10 +162,6 @@ def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequen
 
 def _item_order(item: Row, time: str) -> tuple[dt.date, str, str, int, str]:
     return item["meeting_date"] or dt.date.min, time, item["meeting"] or "", item["position"] or 0, item["id"]
-
-
-def _is_in(column: str, values: Collection[str | None]) -> pc.Expression:
-    return pc.field(column).isin(pa.array([value for value in values if value], pa.string()))
 
 
 def _is_about(item: Row, words: Sequence[str]) -> bool:
@@ -200,7 +198,7 @@ def _new_texts(hits: Sequence[Hit], steps: Sequence[_Step]) -> Iterator[Hit]:
 
 def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], list[Row]]:
     """The rows of some items, by table and `item_id`."""
-    wanted = _is_in("item_id", items)
+    wanted = is_in("item_id", items)
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
     rows["decisions"] = combine_decisions(
         rows, cited_files(tables.catalogue, {row["pack"] for row in rows["minutes"]})
