@@ -9,7 +9,7 @@ from typing import Any, TypeVar, cast
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.stored_files import FILE_COLUMNS, StoredFile, files_by_pack
+from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_pack
@@ -51,19 +51,19 @@ class Citation:
         return f"{self.url}#page={self.page}" if self.url and self.page and "#" not in self.url else self.url
 
 
-def citation(row: Mapping[str, Any], files: Mapping[str, StoredFile]) -> Citation:
+def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
     """Cite the page of a row. `files` is from `cited_files`."""
-    box, file = row.get("bbox"), files.get(row["pack"], StoredFile())
+    box, file = row.get("bbox"), files.get(row["pack"], PackFile())
     return Citation(row["pack"], file.name, row.get("page"), row.get("label"), tuple(box) if box else None, file.url)
 
 
-def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, StoredFile], **others: object) -> T:
+def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, PackFile], **others: object) -> T:
     """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
     same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)
 
 
-def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, StoredFile]:
+def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
     """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
     wanted = pa.array(sorted(set(packs)), pa.string())
     return files_by_pack(TableReader("files", catalogue).filter(pc.field("pack").isin(wanted)).rows(*FILE_COLUMNS))

@@ -9,7 +9,7 @@ from typing import Any, Final
 import pyarrow as pa
 
 from agendaparse.archive.definitions.link_tables import DECISIONS
-from agendaparse.archive.query.stored_files import StoredFile
+from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.matching.titles import share_in, term_list
 
@@ -27,7 +27,7 @@ DECISION_SOURCES: Final = {
 """The tables and columns that the view is made from."""
 
 
-def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, StoredFile]) -> pa.Table:
+def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, PackFile]) -> pa.Table:
     """Build the view from the rows of `DECISION_SOURCES`, and the files that they were read from."""
     by_minute: dict[str, tuple[list[Row], list[Row]]] = defaultdict(lambda: ([], []))
     for side, table in enumerate(("resolutions", "motions")):
@@ -36,7 +36,7 @@ def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, Sto
     votes = {row["motion"]: row for row in rows["votes"]}
     decisions = []
     for minute in (row for row in rows["minutes"] if row["id"] in by_minute):
-        file = files.get(minute["pack"], StoredFile())
+        file = files.get(minute["pack"], PackFile())
         for resolution, motion in _decisions_of(*by_minute[minute["id"]], has_links=file.has_vote_links):
             record = resolution or motion or {}
             kind = record["kind"] if resolution or record["kind"] == "procedural" else "carried"

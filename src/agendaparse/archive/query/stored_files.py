@@ -11,7 +11,7 @@ FILE_COLUMNS: Final = ("pack", "name", "status", "url", "version", "needs_review
 _BEFORE_VOTE_LINKS: Final = re.compile(r"0\.[0-3]\.")  # the parsers that wrote JSON 1.0 to 1.3
 
 
-class StoredFile(NamedTuple):
+class PackFile(NamedTuple):
     """The file that a pack was read from.
 
     Attributes:
@@ -27,11 +27,11 @@ class StoredFile(NamedTuple):
     needs_review: bool | None = None
 
 
-def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, StoredFile]:
+def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, PackFile]:
     """Combine the `FILE_COLUMNS` of the files that have the same content."""
-    found: dict[str, StoredFile] = {}
+    found: dict[str, PackFile] = {}
     for row in sorted(rows, key=lambda row: row["status"] != "parsed"):
-        own = StoredFile(row["name"], None, has_vote_links(row["version"]), row["needs_review"])
+        own = PackFile(row["name"], None, has_vote_links(row["version"]), row["needs_review"])
         file = found.get(row["pack"], own)
         found[row["pack"]] = file._replace(url=file.url or row["url"])
     return found

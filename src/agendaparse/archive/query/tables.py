@@ -17,7 +17,7 @@ from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TA
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
-from agendaparse.archive.query.stored_files import FILE_COLUMNS, StoredFile, files_by_pack
+from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import STEPS, read_parts
 from agendaparse.arguments import checks_types
@@ -227,7 +227,7 @@ class Tables(Mapping[str, TableReader]):
         return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
 
 
-def _files(catalogue: Catalogue) -> dict[str, StoredFile]:
+def _files(catalogue: Catalogue) -> dict[str, PackFile]:
     return files_by_pack(TableReader("files", catalogue).rows(*FILE_COLUMNS))
 
 
