@@ -18,6 +18,8 @@ def test_consecutive_numbers():
     assert codes(numbered("13", "14", "15")) == []
     assert codes(numbered(None, "283", "284")) == []
     assert codes(numbered("F/193/26", "F/194/26")) == []
+    assert codes(numbered("99/31", "100/31", "101/31")) == []
+    assert codes(numbered("1", "2.1", "3.1", "4")) == []
     assert codes(numbered("5", "5a", "6")) == []
     assert codes(numbered("7", "8", "1", "2")) == []
 
@@ -45,6 +47,12 @@ def test_gaps_and_misprints():
         (("7", "8", "2", "9"), "", "warning"),
         (tuple("1233456789"), "", "info"),
         (tuple("12334556789"), "", "warning"),
+        (("1", "2", "3", "3", "4", "5", "6", "9"), "", "info"),
+        (("1", "2", "3", "4", "5", "6a", "6b", "6b", "7"), "", "info"),
+        (("1/31", "2/31", "3/31", "3/31", "4/31", "5/31", "6/31", "7/31"), "", "info"),
+        (("7/31", "8/31", "10/31"), "9/31 Finance", "warning"),
+        (("1", "2", "4", "3", "5"), "3. Finance", "info"),
+        (("1", "2", "5", "3", "6"), "4. Finance", "warning"),
     ],
 )
 def test_a_gap_is_a_warning_unless_the_paper_is_misnumbered(numbers, printed, severity):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
@@ -26,7 +27,7 @@ _POSSIBLE_ITEM_NUMBER = regex.compile(
     """
 )
 MAX_MISSING = 20  # a longer jump is a new series
-MIN_ITEMS_AROUND_REPEAT = 10  # in so long a sequence, one repeated number is the writer's slip
+MIN_ITEMS_AROUND_REPEAT = 8  # in so long a sequence, one repeated number is the writer's slip
 
 
 def check_minutes(minutes: Sequence[Minutes], sections: Iterable[Section] = ()) -> list[Diagnostic]:
@@ -59,16 +60,22 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
 
     It is a warning if an item may have been missed or invented, and `info` if the paper itself is misnumbered.
     """
-    items = (item for item in minutes.items if not item.level)  # sub-items may count from 1 under each item
-    numbered = [_Numbered(item, *parts) for item in items if (parts := stem_and_count(item.number))]
-    breaks = [one.serial - before.serial for before, one in pairwise(numbered) if one.serial != before.serial + 1]
-    is_slip = breaks == [0] and len(numbered) >= MIN_ITEMS_AROUND_REPEAT
+    items = [item for item in minutes.items if not item.level]  # sub-items may count from 1 under each item
+    parts = stems_and_counts([item.number for item in items])
+    numbered = [_Numbered(item, *one) for item, one in zip(items, parts, strict=True) if one]
+    repeats = sum(before.item.number == one.item.number for before, one in pairwise(numbered))
+    times = Counter((one.stem, one.serial) for one in numbered)
     for at, (before, one) in enumerate(pairwise(numbered)):
         if one.stem != before.stem or one.serial == before.serial + 1:
             continue
         if (message := _gap_message(before.item, one.item, before.serial, one.serial)) is not None:
-            is_misprint = _has_misprint(numbered[max(0, at - 1) : at + 3]) or _is_skipped(before, one, blocks)
-            severity: Severity = "info" if is_slip or is_misprint else "warning"
+            is_misnumbered = (
+                (one.serial == before.serial and repeats == 1 and len(numbered) >= MIN_ITEMS_AROUND_REPEAT)
+                or _has_misprint(numbered[max(0, at - 1) : at + 3])
+                or _is_reordered(before, one, times)
+                or _is_skipped(before, one, blocks)
+            )
+            severity: Severity = "info" if is_misnumbered else "warning"
             yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=one.item.where)
 
 
@@ -76,6 +83,12 @@ def _has_misprint(run: Sequence[_Numbered]) -> bool:
     """Whether one item has a wrong number although its neighbours leave exactly its place: 55, 6, 57."""
     triples = zip(run, run[1:], run[2:], strict=False)
     return any(a.stem == c.stem and c.serial == a.serial + 2 != b.serial + 1 for a, b, c in triples)
+
+
+def _is_reordered(before: _Numbered, after: _Numbered, times: Counter[tuple[str, int]]) -> bool:
+    """Whether the items were only taken in another order, so that each number from one to the other is used once."""
+    low, high = sorted((before.serial, after.serial))
+    return all(times[before.stem, serial] == 1 for serial in range(low, high + 1))
 
 
 def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
@@ -109,15 +122,25 @@ def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
             )
 
 
-def stem_and_count(number: str | None) -> tuple[str, int] | None:
-    """Split a minute number into its fixed pattern and the integer that counts up: ("24/#", 56) for "24/056"."""
-    if number is None:
-        return None
+def stems_and_counts(numbers: Sequence[str | None]) -> list[tuple[str, int] | None]:
+    """Split each minute number into its fixed pattern and the integer that counts up; None if it has no digits.
+
+    The year may be before or after that integer: "24/056" gives ("24/#", 56) beside "24/057", and "56/24" gives
+    ("#/24", 56) beside "57/24".
+    """
+    compound = [digits for number in numbers if len(digits := _DIGITS.findall(number or "")) > 1]
+    firsts, lasts = (len({digits[at] for digits in compound}) for at in (0, -1))
+    is_first = None if firsts == lasts else firsts > lasts and 2 * len(compound) > len(numbers)
+    return [_stem_and_count(number or "", is_first) for number in numbers]
+
+
+def _stem_and_count(number: str, counts_first: bool | None) -> tuple[str, int] | None:
     integers = list(_DIGITS.finditer(number))
     if not integers:
         return None
-    letters = regex.match(r"\p{L}", number) is not None
-    counter = integers[0] if letters and len(integers) > 1 else integers[-1]
+    if counts_first is None:
+        counts_first = number[0].isalpha()  # "F/193/26"
+    counter = integers[0 if counts_first else -1]
     tail = number[counter.end() :]
     if len(tail) == 1 and tail.isalpha():
         tail = ""  # 5a comes after 5

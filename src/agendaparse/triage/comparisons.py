@@ -16,7 +16,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.archive.people import surname_of
 from agendaparse.checks.completeness.values import is_plausible_name
-from agendaparse.checks.minutes import stem_and_count
+from agendaparse.checks.minutes import stems_and_counts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import same_person
@@ -59,7 +59,7 @@ class _Meeting:
     @property
     def numbers(self) -> list[tuple[str, int]]:
         """The pattern and the serial number of each minute."""
-        return [parts for minute in self.minutes if (parts := stem_and_count(minute["number"]))]
+        return list(filter(None, stems_and_counts([minute["number"] for minute in self.minutes])))
 
 
 _Finding = tuple[_Meeting, Diagnostic]
