@@ -245,6 +245,22 @@ def test_officers_listed_only_by_post_are_not_missed():
     assert check_completeness(AgendaPack.model_validate(result(text))) == []
 
 
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"that a lime be planted.\n\n## 4": "that a lime be planted,\n\n## 4"},
+        {"Councillor Frost.": "Councillor Frost.\n\nDecisions\n\n31/00100/FUL 2 Mill Lane - porch"},
+        {"planning permission be granted": "the officer be asked whether permission was needed"},
+        {"D Eames": "Dora Eames", "seconded by Councillor Dunn": "seconded by Councillor Dora Eamis"},
+    ],
+)
+def test_wording_that_hides_no_fact_is_not_reported(changes):
+    text = MINUTES
+    for old, new in changes.items():
+        text = text.replace(old, new)
+    assert check_completeness(AgendaPack.model_validate(result(text))) == []
+
+
 def test_a_clause_left_out_of_the_recommendations_is_reported():
     text = REPORT.replace("That forty limes be planted.", "(a) That limes be planted.\n\n(b) That oaks be felled.")
     assert check_completeness(AgendaPack.model_validate(result(text))) == []

@@ -23,6 +23,7 @@ OFFICER_LIST_CHARS = 80  # searched for a name after the label
 TITLE_CHARS = 200  # at the start of the minutes
 MAX_APOLOGY_CHARS = 300
 MIN_SIMILARITY = 0.85  # of two spellings of one surname
+MIN_SIMILARITY_WITH_FIRST_NAME = 0.8  # one letter in five may differ if the first name is known too
 NAMES_SHOWN = 6
 
 _CHAIR = (
@@ -178,4 +179,6 @@ def _is_stranger(person: Person, known_words: set[str]) -> bool:
     last = "".join(folded_words(person.name)[-1:])
     if person.office is None or person.name.isupper() or last in known_words:
         return False
-    return not get_close_matches(last, known_words, n=1, cutoff=MIN_SIMILARITY)
+    has_first_name = not known_words.isdisjoint(word for word in folded_words(person.name)[:-1] if len(word) > 2)
+    cutoff = MIN_SIMILARITY_WITH_FIRST_NAME if has_first_name else MIN_SIMILARITY
+    return not get_close_matches(last, known_words, n=1, cutoff=cutoff)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import implausible, quoted, unclaimed
 from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
@@ -29,6 +30,7 @@ _DECISION_CUE = regex.compile(
     """,
     regex.VERBOSE,
 )
+_DECISIONS_HEADING = regex.compile(r"(?i)decisions\W{0,3}")
 _NARRATED_DECISION = regex.compile(
     r"""
       (?:That|To\ (?:note|approve|agree))\b                                    # That the fees be approved
@@ -46,7 +48,7 @@ _DECLARATION = regex.compile(
     """,
     regex.VERBOSE,
 )
-_APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permi)", regex.IGNORECASE)
+_APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permit|permission (?:be|is)\b)", regex.IGNORECASE)
 _NOT_IN_RESOLUTION = regex.compile(
     r"""
       \b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                                # 10. DISPOSAL OF LAND
@@ -77,7 +79,9 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
         for check in (_check_resolutions, _check_declarations, _check_applications):
             yield from check(item, texts)
         for one in item.resolutions:
-            if fault := _fault_in(one.text, [label for label in labels if label != item.title]):
+            is_last = bool(texts) and texts[-1].endswith(one.text[-COMPARED_CHARS:])
+            text = one.text.removesuffix(",") if is_last else one.text  # with nothing after it, a mistyped full stop
+            if fault := _fault_in(text, [label for label in labels if label != item.title]):
                 yield implausible("resolution", one.text, fault, one.where)
     if not any(item.resolutions for item in minutes.items):
         yield from _check_narrated_decisions(minutes)
@@ -109,7 +113,12 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagn
 
 def _count_decisions(texts: Sequence[str]) -> int:
     """The number of paragraphs with a decision cue. A heading "DECISION" over another cue is not counted."""
-    texts = [text for text in texts if not text.endswith(("...", "…"))]  # an excerpt on a web page
+    texts = [
+        text
+        for text, below in pairwise([*texts, ""])
+        if not text.endswith(("...", "…"))  # an excerpt on a web page
+        and not (_DECISIONS_HEADING.fullmatch(text) and _starts_with_reference(below))  # of the planning authority
+    ]
     cued = [bool(count_cues(_DECISION_CUE, [text], _CUE_WORDS)) for text in texts]
     following = [*cued[1:], False]
     return sum(cue and not (then and " " not in text) for text, cue, then in zip(texts, cued, following, strict=False))
