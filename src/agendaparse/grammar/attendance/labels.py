@@ -6,6 +6,7 @@ A label consists of words from a small vocabulary. The most specific of them dec
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import Literal
 
@@ -155,7 +156,7 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     """
     if (added := _added_label(text)) is not None:
         return added
-    if (qualified := _QUALIFIED.fullmatch(text)) is not None and is_label(qualified["label"]):
+    if text[-1:] == ")" and (qualified := _QUALIFIED.fullmatch(text)) is not None and is_label(qualified["label"]):
         return (attendance_label(qualified["label"]) or ("present", 0))[0], len(text)
     if text[:1] == "(" and text[-1:] == ")":  # "(Officials)", below "In attendance"
         inner = attendance_label(text[1:-1])
@@ -195,7 +196,8 @@ def _added_label(text: str) -> tuple[AttendanceKind, int] | None:
 
 def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label with words outside the vocabulary: "Members of the Parks Committee present:"."""
-    match = _OPEN_LABEL.match(text) if ":" in text[:MAX_LABEL_LENGTH] or len(text) < MAX_LABEL_LENGTH else None
+    has_end = ":" in text[:MAX_LABEL_LENGTH] or text.rstrip(" .-").lower().endswith(("present", "absent", "attendance"))
+    match = _OPEN_LABEL.match(text) if has_end else None
     if match is None:
         return None
     words = [word.lower() for word in _LETTERS.findall(match["label"])]
@@ -231,7 +233,8 @@ def names_a_status(label: str) -> bool:
 
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label that has no colon and runs into its names: "Also present were Cllrs Elm and Fir"."""
-    words = _leading_label_words(text)
+    if not (words := _leading_label_words(text)):
+        return None
     last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _LAST_WORDS), 0)
     kind = _kind([word for word, _ in words[:last]]) if last else None
     if kind is None or not _has_word(text[: words[last - 1][1]]):
@@ -294,7 +297,8 @@ def _has_word(text: str, words: frozenset[str] = _STATUS_WORDS) -> bool:
     return any(word.group().lower() in words for word in _LETTERS.finditer(text))
 
 
-def _leading_label_words(text: str) -> list[tuple[str, int]]:
+@lru_cache(maxsize=256)  # a text is tested for a label with a colon and then for one without
+def _leading_label_words(text: str) -> Sequence[tuple[str, int]]:
     """The words at the start of a text that are in the vocabulary, and where each ends."""
     found: list[tuple[str, int]] = []
     at = 0

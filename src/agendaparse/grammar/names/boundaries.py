@@ -14,6 +14,7 @@ Each token is given a class of one character, so that a name and the gap between
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -67,22 +68,38 @@ _ONLY_POSTS = JOB_WORDS - SURNAMES_TOO
 _OFFICER = regex.compile(r"\b(?:clerk|officer)\b", regex.IGNORECASE)
 
 
-class ListStyle(NamedTuple):
-    """What the other entries of a list show about an entry.
+class ListStyle:
+    """What the other entries of a list show about an entry. Most lists need none of it, so it is found on demand."""
 
-    Attributes:
-        posts_lead: Whether posts are printed before the names.
-        has_labels: Whether the list starts with a label and a colon.
-        has_office: Whether it starts with a title.
-        has_full_names: Whether its names are mostly a first name and a surname, without a middle name.
-        has_commas: Whether it has other separators.
-    """
+    def __init__(self, parts: list[str]) -> None:
+        """Store the texts between the list's separators."""
+        self._parts = parts
+        self.has_commas = len(parts) > 1
 
-    posts_lead: bool = False
-    has_labels: bool = False
-    has_office: bool = False
-    has_full_names: bool = False
-    has_commas: bool = False
+    @cached_property
+    def posts_lead(self) -> bool:
+        """Whether posts are printed before the names."""
+        classes, _, names = tokenise(self._parts[0])
+        if classes == "T":  # "District Councillor, Ann Ash"
+            return not is_plural_office(self._parts[0].strip())
+        return not set(classes[: names[0][0]] if names else classes).isdisjoint("RPQ")
+
+    @property
+    def has_labels(self) -> bool:
+        """Whether the list starts with a label and a colon."""
+        return ":" in tokenise(self._parts[0]).classes
+
+    @property
+    def has_office(self) -> bool:
+        """Whether it starts with a title."""
+        return tokenise(self._parts[0]).classes.startswith("T")
+
+    @cached_property
+    def has_full_names(self) -> bool:
+        """Whether its names are mostly a first name and a surname, without a middle name."""
+        shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, self._parts) for start, end in one.names]
+        lengths = [len(shape) for shape in shapes if "I" not in shape]
+        return lengths.count(2) > 2 * lengths.count(3)
 
 
 class Boundary(NamedTuple):
@@ -151,28 +168,14 @@ def _class_of(word: str, following: str) -> str:
     return "K" if is_abbreviation or is_post_nominal(word) else "N"
 
 
-def style_of(parts: list[str]) -> ListStyle:
-    """The style of a list, given the texts between its separators."""
-    classes, _, names = tokenise(parts[0])
-    lead = classes[: names[0][0]] if names else classes
-    is_one_office = classes == "T" and not is_plural_office(parts[0].strip())  # "District Councillor, Ann Ash"
-    shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, parts) for start, end in one.names]
-    lengths = [len(shape) for shape in shapes if "I" not in shape]
-    return ListStyle(
-        posts_lead=is_one_office or not set(lead).isdisjoint("RPQ"),
-        has_labels=":" in classes,
-        has_office=classes.startswith("T"),
-        has_full_names=lengths.count(2) > 2 * lengths.count(3),
-        has_commas=len(parts) > 1,
-    )
-
-
 def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
     """Find the boundaries between the entries in a text that has no comma or "and"."""
     tokens = tokenise(text)
     names = [one for name in tokens.names for one in _in_pairs(text, tokens, name, style)]
     if names and _ends_earlier_entry(text, tokens, first := names[0][0]):
         yield Boundary(tokens.spans[first - 1][1], tokens.spans[first][0], "\n")
+    if len(names) < 2:
+        return
     gaps = [tokens.classes[before[1] : name[0]] for before, name in pairwise(names)]
     is_dashed = len(gaps) > 1 and "\t" not in text and all(map(_DASHED.fullmatch, gaps))  # "Ann Ash - Bo Elm - Cy Fir"
     for (before, name), gap in zip(pairwise(names), gaps, strict=True):

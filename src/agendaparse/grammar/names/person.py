@@ -310,10 +310,10 @@ def _name_length(words: Sequence[str], *, titled: bool) -> int:
 
 def starts_post(words: Sequence[str], *, after_full_name: bool) -> bool:
     """Whether a word that could be a surname starts a post: "Parish Clerk", or "Warden" after "Ann Ash"."""
-    first, second = (word.lower().strip(".") for word in (*words, "")[:2])
+    first, second = words[0].lower().strip("."), words[1].lower().strip(".") if len(words) > 1 else ""
     if f"{first} {second}" in POST_KINDS or (first in OFFICE_KINDS and second in JOB_WORDS and after_full_name):
         return True
-    if POSTS.match_added(" ".join(words)) is not None:
+    if POSTS.added and POSTS.match_added(" ".join(words)) is not None:
         return True
     return after_full_name and (first in JOB_WORDS or (len(first) > 4 and parse_role(first) is not None))
 

@@ -37,6 +37,7 @@ from agendaparse.grammar.names.words import (
     JOB_WORDS,
     PARTIES,
 )
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
 
@@ -138,7 +139,7 @@ def _read_span(text: str, start: int, end: int) -> NameSegment:
         return _read_span(text, start, start + len(part))._replace(cell=cell)
     if part.startswith("(") and BRACKETS.fullmatch(part):  # "Cllrs Ash and (Bo Elm - replaced Cy Fir)"
         return _read_span(text, start + 1, start + len(part) - 1)
-    key = _KEY_IN_BRACKETS.search(part)
+    key = _KEY_IN_BRACKETS.search(part) if "(" in part else None
     post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
     if key is not None and (parse_role(post) or is_job_title(post)):  # "Ann Ash, Chair (AA)"
         return _read_span(text, start, start + len(post))._replace(end=start + len(part), key=key["key"])
@@ -247,7 +248,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
 
 def _find_name(part: str) -> tuple[regex.Match[str] | None, bool, str | None, str | None]:
     """Find a titled name, or else an untitled one. Also return whether it is titled, and a role or post before it."""
-    if "-" in (classes := tokenise(part).classes) and _NAME_DASH_POST.match(classes):
+    if contains_any(part, "-–—") and _NAME_DASH_POST.match(tokenise(part).classes):
         return ANY_NAME.match(part), False, None, None  # "Ann Ash - Team Leader Major Sites"
     titled, role, position = _titled_name(part)
     if titled is not None:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
@@ -12,7 +14,6 @@ from agendaparse.grammar.names.boundaries import (
     ListStyle,
     boundaries_in,
     starts_with_name,
-    style_of,
     tokenise,
 )
 from agendaparse.grammar.names.job_titles import names_organisation
@@ -27,8 +28,9 @@ from agendaparse.grammar.names.person import (
     parse_role,
     post_kind,
 )
-from agendaparse.grammar.names.titles import CLLR
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.vocabulary import cached
 
 LABEL: regex.Pattern[str] = regex.compile(
     r"""(?x) (?P<label>[^:()\n]{2,60}?) \s* (?:\(\d{1,3}\)\s*)? (?::\s*[-–]?|\s[-–—]) \s+ (?=\S)   # "Labour (3): Ash"
@@ -45,6 +47,9 @@ _SEPARATOR = regex.compile(
     | \s+ (?:ac?|a['’]r) \s+ (?=\p{{Lu}})                    # Welsh: "Ash ac Elm"
     | [^\S\n]* \n \s*
     )"""
+)
+_TOO_SHORT_FOR_TWO = regex.compile(  # "Cllr A. Ash (Chair)": most entries are like this, and need no tokens
+    rf"(?:{ANY_TITLE}\.? )?(?:\p{{Lu}}(?:\.|\p{{Ll}}*+) )?\p{{Lu}}\p{{Ll}}++(?: \([^()]{{0,60}}\))?\.?"
 )
 _NAME_AND_POST = regex.compile(r"T*[NSI]+?[NS](?P<next>[CS]*[RPQ]+|T)")
 _POST_AND_NAME = regex.compile(r"[RPQCSNw]*(?:[RPQC](?P<next>T*[NSI]+[NS])|w[NS]+(?P<next>[NS]{2}))")
@@ -66,26 +71,41 @@ _TITLE_BEFORE = regex.compile(rf"{OFFICE}|{HONORIFIC}|(?i:from|present)")
 DASH: regex.Pattern[str] = regex.compile(r"\s+[-–—|]\s*|\s*[–—]\s+|\s*-\s+")
 
 
-def split_list(text: str) -> Iterator[tuple[int, int, str]]:
-    """Split a list outside brackets. Yield the start and end of each part, and the separator before it."""
+class Entry(NamedTuple):
+    """A part of a list: its start, its end, the separator before it, and whether the next follows without one."""
+
+    start: int
+    end: int
+    separator: str
+    runs_on: bool = False
+
+
+@cached(maxsize=512)  # a line is tested with `is_run_on` before it is read
+def split_list(text: str) -> tuple[Entry, ...]:
+    """Split a list outside brackets."""
     bounds = list(_between_separators(text))
     parts = [text[start:end] for start, end, _ in bounds]
-    if not parts:
-        return
-    style, last = style_of(parts), ""
-    for (start, end, separator), part, following in zip(bounds, parts, [*parts[1:], ""], strict=True):
+    entries: list[Entry] = []
+    style, last = ListStyle(parts), ""
+    for (start, end, separator), (part, following) in zip(bounds, pairwise([*parts, ""]), strict=True):
         at = start
-        between_commas = _run_on_lines(last, part, following, style) if separator == "," else None
-        for boundary in [between_commas] if between_commas else boundaries_in(part, style):
-            yield at, start + boundary.end, separator
+        if _TOO_SHORT_FOR_TWO.fullmatch(part):
+            boundaries: Iterable[Boundary] = ()
+        elif separator == "," and (between_commas := _run_on_lines(last, part, following, style)):
+            boundaries = [between_commas]
+        else:
+            boundaries = boundaries_in(part, style)
+        for boundary in boundaries:
+            entries.append(Entry(at, start + boundary.end, separator, runs_on=True))
             at, separator = start + boundary.start, boundary.separator
-        yield at, end, separator
+        entries.append(Entry(at, end, separator))
         last = text[at:end]
+    return tuple(entries)
 
 
 def is_run_on(text: str) -> bool:
     """Whether a line has entries with no comma or "and" between them."""
-    return text.count(" ") > 2 and len(list(split_list(text))) > len(list(_between_separators(text)))
+    return text.count(" ") > 2 and any(entry.runs_on for entry in split_list(text))
 
 
 def _run_on_lines(last: str, part: str, following: str, style: ListStyle) -> Boundary | None:

@@ -61,6 +61,7 @@ _OPENED_MEETING = regex.compile(
     | \b called \s+ to \s+ order \b [^;]{{0,30}}? \b by \s+ (?={OFFICE}) (?P<who>[^,;:()]{{3,30}})"""
 )
 _MENTIONS_CHAIR = regex.compile(rf"{CHAIR}|to\s+order", regex.IGNORECASE)
+_MAX_BEFORE_CUE = 120  # characters of `_OPENED_MEETING` before the word for the chair
 _MAYOR = regex.compile(
     rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
@@ -152,7 +153,8 @@ def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
     if _has_chair(roster):
         return
     for block in blocks:
-        match = _OPENED_MEETING.search(block.text) if _MENTIONS_CHAIR.search(block.text) else None
+        cue = _MENTIONS_CHAIR.search(block.text)
+        match = _OPENED_MEETING.search(block.text, max(0, cue.start() - _MAX_BEFORE_CUE)) if cue else None
         people = find_known(match["who"], roster.people, find_people(match["who"])) if match is not None else []
         if len(people) != 1:
             continue

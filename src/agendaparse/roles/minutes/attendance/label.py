@@ -106,8 +106,8 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     for index, heading in enumerate(outline.items[len(misread) :]):
         is_opening = _OPENING.search(heading.title) is not None if heading.title else index < UNTITLED_ITEMS
         if index < LATE_ITEM or not _is_of_another_meeting(heading, roster):
-            has_list = index < UNTITLED_ITEMS and _has_missing_list(heading, roster)
-            _read_item(heading, tables, roster, is_opening=is_opening or has_list)
+            may_list = is_opening or (index < UNTITLED_ITEMS and _has_missing_list(heading, roster))
+            _read_item(heading, tables, roster, is_opening=may_list)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
         elections.extend(elections_in(heading, roster.people))
     if not any(one.status == "present" for one in roster.entries):
@@ -133,8 +133,9 @@ def _is_attendance_label(heading: OutlineItem) -> bool:
 def _has_missing_list(heading: OutlineItem, roster: Roster) -> bool:
     """Whether an item of any title holds the list of those present, or the apologies, that no earlier text gave."""
     given = {one.listed_as for one in roster.entries} | {one.status for one in roster.entries if one.role is None}
-    labels = (attendance_label(block.text) or label_before_names(block.text) for block in heading.body)
-    missing = {label[0] for label in labels if label is not None} - given
+    wanted = {"present", "apologies"} - given
+    labels = (attendance_label(block.text) or label_before_names(block.text) for block in heading.body if wanted)
+    missing = {label[0] for label in labels if label is not None} & wanted
     title = heading.title or ""
     has_apologies = "apologies" in missing or _ABSENCE.search(title) is not None
     return "present" in missing or (has_apologies and _MINUTES.search(title) is None)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import zip_longest
 
@@ -28,6 +28,7 @@ from agendaparse.grammar.names.person import is_job_title, parse_role, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.vocabulary import cached
 
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
@@ -215,7 +216,7 @@ def is_qualified_apology(names: str) -> bool:
 
 def has_verb(text: str) -> bool:
     """Whether a text has a word, outside brackets, that shows it to be a sentence."""
-    return _VERB.search(_BRACKETS.sub("", text)) is not None
+    return _VERB.search(_BRACKETS.sub("", text) if "(" in text else text) is not None
 
 
 def names_councillors(text: str) -> bool:
@@ -257,6 +258,7 @@ def heads_non_attendees(text: str) -> bool:
     return label is not None and _NOT_ATTENDING.search(label["words"]) is not None
 
 
+@cached(maxsize=512)  # competing readings share most of their lines
 def is_list(text: str) -> bool:
     """Whether most of a text is the names of people."""
     if "\t" in separate_post(text) or INITIALLED.fullmatch(text):
@@ -276,16 +278,31 @@ def is_list(text: str) -> bool:
 
 
 def _split_line(line: Block) -> Iterator[Block]:
-    """Split a line before each label and each sentence that follows a list, and drop contact details."""
-    for text in _labelled_parts(_TITLE_WITHOUT_SPACE.sub(" ", line.text)):
+    for text, is_beside in _parts_of(line.text):
+        if is_beside:
+            yield replace(line, text=text, position=SECOND_IN_ROW)
+        else:
+            yield line if text == line.text else replace(line, text=text)
+
+
+@cached(maxsize=512)
+def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
+    """Split a line before each label and each sentence that follows a list, and drop contact details.
+
+    Returns:
+        Each part, and whether it is an aside after which the list continues.
+    """
+    parts: list[tuple[str, bool]] = []
+    for text in _labelled_parts(_TITLE_WITHOUT_SPACE.sub(" ", line)):
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
         rest = _SENTENCE_IN_BRACKETS.sub("", rest) if asides else rest
         rest = _CONTACT_DETAILS.sub("", rest) if "@" in rest else rest
         texts = [*_split_sentences(rest), *(one["sentence"] for one in asides)]
-        yield from (line if part == line.text else replace(line, text=part) for part in texts if part)
-        yield from (replace(line, text=f"Public: {one['who']}", position=SECOND_IN_ROW) for one in public if one["who"])
+        parts += [(part, False) for part in texts if part]
+        parts += [(f"Public: {one['who']}", True) for one in public if one["who"]]
+    return parts
 
 
 def _labelled_parts(text: str) -> list[str]:

@@ -174,6 +174,7 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
     """How many rows the label at the start of the first one takes; 1 if there is no wrapped label."""
     first = rows[0].spans[0]
     text, lines = first.text, 1
+    starts: list[str] = []  # the text up to each line break
     for count, row in enumerate(rows[1:], start=2):
         span = row.spans[0] if row.spans else None
         if span is None or not span.aligned_with(first) or (row.spaced and not _bridges_gap(text, span)):
@@ -184,9 +185,15 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
             return count if is_label(f"{text} {span.text}") else lines  # "In attendance:" / "(Councillors)"
         if not _may_continue(text, span.text, in_margin=len(rows[0].spans) > 1):
             break
+        starts.append(text)
         text = f"{text} {span.text}"
-        lines = count if is_label(text) else lines
+        if is_label(text) and not any(map(_is_name, starts)):
+            lines = count
     return lines
+
+
+def _is_name(text: str) -> bool:
+    return starts_with_person(text) or names_somebody(text)
 
 
 def _is_unfinished(label: str) -> bool:
@@ -200,8 +207,8 @@ def _bridges_gap(above: str, below: ListSpan) -> bool:
 
 
 def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
-    """Whether two lines can be parts of one label, and not two labels, or a name and a label."""
-    if above.endswith((":", ":-")) or _is_chair(above) or starts_with_person(above) or names_somebody(above):
+    """Whether two lines can be parts of one label, and not two labels."""
+    if above.endswith((":", ":-")) or _is_chair(above):
         return False
     if not is_label(above):
         return in_margin or label_before_names(f"{above} present") is not None or below[:1].islower()

@@ -190,7 +190,8 @@ def _without_fillers(spans: Sequence[ListSpan]) -> list[ListSpan]:
                 found.append(replace(span, text=rest))
         elif not _FILLER.fullmatch(span.text):
             text = span.text if "(" in span.text else span.text.removesuffix(" )")  # part of a brace over several rows
-            span = replace(span, text=_ROW_NUMBER.sub("", text).lstrip("-–—•· "))
+            text = _ROW_NUMBER.sub("", text).lstrip("-–—•· ")
+            span = span if text == span.text else replace(span, text=text)
             is_linked = at > 0 and not dashes[0] and (dashes[at] or spans[at - 1].text in ("-", "–", "—"))
             if is_linked and found and not found[-1].text.endswith(":"):
                 span = replace(span, left=span.left + DASH_WIDTH * dashes[at], describes=True)
