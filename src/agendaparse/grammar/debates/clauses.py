@@ -9,7 +9,7 @@ from agendaparse.grammar.numbers.labels import Label, follows, parse_label
 
 _INLINE_LABEL = regex.compile(
     r"""
-    (?<=^|[\s:;,.–—-])
+    (?<![^\s:;,.–—-])
     (?P<label> \((?:[a-z]|[ivx]{1,4}|\d{1,2}|[A-Z])\)   # (a)
              | (?:[a-z]|[ivx]{1,4}|\d{1,2})\)           # a)
              | \d{1,2}\.(?=\s+\p{Lu})                   # 1. That

@@ -19,9 +19,11 @@ from agendaparse.grammar.debates.voters import OFFICE, holder_of
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE
 from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import has_digits
 
 MAX_LINE_CHARS = 200
 MAX_NAME_CHARS = 60  # of a line that has only a name or a number
+MAX_SERIAL_WORDS = 3  # "Minute No. 31/12"
 MAX_TOKENS = 12
 
 
@@ -115,9 +117,13 @@ _MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  #
 
 
 @lru_cache(maxsize=2048)  # the outline and the debate ask for the same text
-def parse_motion_line(text: str) -> MotionLine | None:
-    """Read a text that has only labels and names, up to its end or to wording that starts with "That"."""
-    if len(text) > MAX_NAME_CHARS and not contains_any(text[:MAX_LINE_CHARS].lower(), _LABEL_STEMS):
+def parse_motion_line(text: str, *, below_label: bool = False) -> MotionLine | None:
+    """Read a text that has only labels and names, up to its end or to wording that starts with "That".
+
+    A name alone is such a line only `below_label`.
+    """
+    may_stand_alone = len(text) <= MAX_NAME_CHARS and (below_label or _may_be_serial(text))
+    if not (may_stand_alone or contains_any(text[:MAX_LINE_CHARS].lower(), _LABEL_STEMS)):
         return None
     tokens: list[Token] = []
     at = 0
@@ -128,6 +134,10 @@ def parse_motion_line(text: str) -> MotionLine | None:
         if (end := _END.match(text, at)) is not None:
             return MotionLine(tuple(tokens), end.end())
     return None
+
+
+def _may_be_serial(text: str) -> bool:
+    return text.count(" ") < MAX_SERIAL_WORDS and has_digits(text)
 
 
 def parts_of(text: str) -> frozenset[Part]:

@@ -27,7 +27,7 @@ _SUBMITTED = r"(?:made|put\sforward|submitted|tabled|presented|introduced|offere
 _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE = regex.compile(
     rf"""
-    (?:^|\b(?=[2cehimnopstuw]))
+    \b (?: ^ | (?=2n|am|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou) )  # how the cues start: a cheap test
     (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd
                          | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)[.;,]) )
       | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )

@@ -123,6 +123,8 @@ def subject_at(text: str, start: int, attending: Sequence[PersonText]) -> Person
 
 def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
     """Read a heading that is only a mover and a seconder: "S. Ash, J. Elm:". One of the names may be misprinted."""
+    if len(text) > 2 * NAME_WINDOW:
+        return None
     parts = [part.strip() for part in _BETWEEN_MOVERS.split(text.strip(" :;.")) if part.strip()]
     if len(parts) != 2:
         return None

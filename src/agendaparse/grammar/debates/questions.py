@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
 QuestionKind = Literal["motion", "original", "amendment", "substantive", "procedural"]
@@ -14,6 +15,9 @@ QuestionKind = Literal["motion", "original", "amendment", "substantive", "proced
 Aim = Literal["grant", "refuse", "defer"]
 """What a motion or a decision does with an application."""
 
+_STEMS = (  # one of these is in every name for a question
+    "amend", "motion", "propos", "recommend", "resolution", "substantive", "closure", "addendum", "gwelliant", "cynnig",
+)  # fmt: skip
 _QUESTION = regex.compile(
     r"""
     \b(?: (?P<amendment> (?<!\b(?:following|after|with|without)\s(?:one|an?|any)\s(?:\w+\s)?)(?<!without\s)
@@ -103,6 +107,8 @@ class QuestionReference:
 
 def reference_in(text: str) -> QuestionReference:
     """Read which question a clause is about. The first one named counts: "the amendment to the motion"."""
+    if not contains_any(text.lower(), (*_STEMS, "para")):
+        return QuestionReference()
     paragraph, mover, purpose = (pattern.search(text) for pattern in (_PARAGRAPH, _MOVER, _PURPOSE))
     return QuestionReference(
         kind=_kind(text),
@@ -130,7 +136,7 @@ def part_in(text: str) -> str | None:
 
 def question_named(text: str) -> QuestionKind | None:
     """Return the kind of the first question that a text names."""
-    match = _QUESTION.search(text)
+    match = _QUESTION.search(text) if contains_any(text.lower(), _STEMS) else None
     return next(kind for kind in _KINDS if match[kind]) if match is not None else None
 
 

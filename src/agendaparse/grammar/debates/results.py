@@ -39,12 +39,13 @@ _STEMS = (
     "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
+_VOTE_STEMS = ("vot", "favour", "abst", "against")  # without one, a single count may be anything: "for 3 years"
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
 _QUESTION_STEMS = ("motion", "amendment", "recommendation", "propos", "resolution")
 _NOT_ASSERTED = regex.compile(
     r"""
       “[^“”]*” | "[^"]*"                                                # a quotation
-    | (?<!\b(?:declared|found|deemed)\s(?:\w+\s){0,2}to\s)\bbe\s+(?:now\s+|\w+ly\s+)?\w+(?:\s+and\s+\w+ed\b)?
+    | \bbe(?<!\b(?:declared|found|deemed)\s(?:\w+\s){0,2}to\sbe)\s+(?:now\s+|\w+ly\s+)?\w+(?:\s+and\s+\w+ed\b)?
                                                                         # "be deferred", not "declared to be lost"
     | \bas\s+(?:previously\s+)?(?:agreed|approved)\b
     | \b(?:said|stated|advised|explained|reminded|informed|reported|noted|commented|felt|hoped|asked|indicated|warned
@@ -110,16 +111,16 @@ _VOTE_TAKEN = regex.compile(
 )
 _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to be mentioned
     rf"""
-      \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
-    | ^motion\s+status: | \b(?:died|failed)\s+for\s+(?:lack|want)\b
-    | \bnot\s+(?:supported|agreed)\b | \bdeclared\s+(?:to\s+be\s+)?won\b
-    | \b{_QUESTION}\s+(?:\w+\s+)?
-      (?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
-    | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
-      (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful)
-    | \b(?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+
-      (?:\w+\s+)?(?:motion|amendment)
-    | \b(?:it|this)\s+was\s+(?:unanimously\s+)?agreed | ^agreed\.?$ | \b(?:derbyniwyd|gwrthodwyd)\s+y\b
+    \b(?: (?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
+        | ^motion\s+status: | (?:died|failed)\s+for\s+(?:lack|want)\b
+        | not\s+(?:supported|agreed)\b | declared\s+(?:to\s+be\s+)?won\b
+        | {_QUESTION}
+          (?: \s+(?:\w+\s+)? (?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+            | \b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
+              (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful) )
+        | (?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+
+          (?:\w+\s+)?(?:motion|amendment)
+        | (?:it|this)\s+was\s+(?:unanimously\s+)?agreed | ^agreed\.?$ | (?:derbyniwyd|gwrthodwyd)\s+y\b )
     """,
     _FLAGS,
 )
@@ -160,7 +161,6 @@ _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the
     regex.IGNORECASE,
 )
 _PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
-_VOTE_WORD = regex.compile(r"vot|favour|abst|against", regex.IGNORECASE)
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
 _OUTCOME_NEXT = regex.compile(
     r"""
@@ -315,7 +315,8 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
             return None
     if "seconde" in lower and _NO_SECONDER.search(clause) and outcome_of(_NO_SECONDER.sub("", clause)) is None:
         return VoteResult(start, end, reference_in(clause), unseconded=True)
-    vote, put = _vote_in(clause), contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
+    vote = parse_vote(clause, min_sides=1 if contains_any(lower, _VOTE_STEMS) else 2)
+    put = contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
     voted = put or (contains_any(lower, ("vot", "division", "hands")) and _VOTE_TAKEN.search(clause) is not None)
     if (
         vote is None
@@ -343,14 +344,6 @@ def _with_quoted_part(result: VoteResult, text: str) -> VoteResult:
     if result.reference.part is None:
         return result
     return replace(result, reference=replace(result.reference, part=part_in(text[result.start : result.end])))
-
-
-def _vote_in(clause: str) -> VoteText | None:
-    """Read the counts, but not a single one that may be anything: "a grant for 3 years"."""
-    vote = parse_vote(clause)
-    if vote is not None and len(vote.counts) == 1 and not _VOTE_WORD.search(clause):
-        return VoteText({}, unanimous=True) if vote.unanimous else None
-    return vote
 
 
 def _with_outcome(result: VoteResult, clause: str) -> VoteResult:

@@ -34,6 +34,7 @@ _QUESTION = r"""
         (?:\s+(?:by|of|in\s+the\s+name\s+of)\s+(?:the\s+)?(?-i:(?:\p{Lu}[\p{L}'’.-]*\s?){1,4}))? )"""
 _HEADING = regex.compile(
     rf"""
+    (?<!\S) (?=[\w(])                                                   # cheaper than the lookbehinds below
     (?: ^\(?(?:and\s)? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s|\bvote\swas\s)
       | (?<=\bwith\s)(?=\S+\s(?:votes?\s)?(?:for|in\sfavou?r)\s\()
       | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
@@ -104,8 +105,9 @@ _DIVISION_SCORE = regex.compile(  # both sides at once: "the amendment was carri
     regex.IGNORECASE | regex.VERBOSE,
 )
 _SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the start of its paragraph
-    r"""\b(?: (?:for|yes|yeas?|no|noes?|nays?|ayes?|agree|disagree)\b | not\ (?:present|vot) | in\ the\ chair
-            | favou?r | support | blaid | against | oppos | dissent | erbyn | abs | ymatal | vot | conflict )""",
+    r"""\b(?: (?:for|no|agree|disagree)\b(?!\ [a-z]) | ^(?:\w+\ ){0,2}for\b    # not "a grant was made for the hall"
+            | (?:yes|yeas?|noes?|nays?|ayes?)\b | not\ (?:present|vot) | in\ the\ chair | favou?r | support | blaid
+            | against | oppos | dissent | erbyn | abs(?!ence) | ymatal | vot | conflict )""",
     regex.VERBOSE,
 )
 _SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against", "aye", "yes", "yeas", "yea,", "yea;")
@@ -197,8 +199,13 @@ def parse_side(text: str) -> SideText | None:
 
 def parse_division_column(text: str) -> SideText | None:
     """Read the heading of the supporters of one question in a division: "Motion", "Amendment - 3 votes"."""
-    match = _DIVISION_COLUMN.fullmatch(text.strip())
+    match = _DIVISION_COLUMN.fullmatch(text.strip()) if _is_about_question(text) else None
     return None if match is None else _supporters(match["question"], match["count"])
+
+
+def _is_about_question(text: str) -> bool:
+    start = text[:HEADING_WINDOW].lower()
+    return "motion" in start or "amendment" in start
 
 
 def parse_division(text: str) -> list[SideText]:

@@ -180,13 +180,17 @@ def parse_number(text: str) -> int | None:
     return value if value is not None else NUMBER_WORDS.get(words)
 
 
-def parse_vote(text: str) -> VoteText | None:
+def parse_vote(text: str, *, min_sides: int = 1) -> VoteText | None:
     """Read the counts in a sentence such as "CARRIED (9 votes in favour, none against and 2 abstentions)".
+
+    Args:
+        text: A sentence or a clause.
+        min_sides: The counts are ignored if fewer sides have one.
 
     Returns:
         The counts, or None if there is none and the vote is not called unanimous.
     """
-    counts = _counts_by_side(text)
+    counts = _counts_by_side(text, min_sides)
     if ("ayes" not in counts or "noes" not in counts) and (score := _score(text)) is not None:
         counts |= score
     calls = _UNANIMOUS.finditer(text) if contains_any(text.lower(), _UNANIMOUS_STEMS) else ()
@@ -245,11 +249,11 @@ def _score(text: str) -> dict[Side, int] | None:
     return {"ayes": first, "noes": second}
 
 
-def _counts_by_side(text: str) -> dict[Side, int]:
+def _counts_by_side(text: str, min_sides: int) -> dict[Side, int]:
     """Read a text both as "7 for, 2 against" and as "For 7, against 2", and keep the reading that explains more."""
     lower = text.lower()
     sides = [side for side, stems in _SIDE_STEMS.items() if contains_any(lower, stems)]
-    if not sides or (_DIGIT.search(lower) is None and NUMBER_WORDS.keys().isdisjoint(_WORD.findall(lower))):
+    if len(sides) < min_sides or (not _DIGIT.search(lower) and NUMBER_WORDS.keys().isdisjoint(_WORD.findall(lower))):
         return {}
     readings = [
         {side: match for side in sides if (match := patterns[side].search(text))}
@@ -259,7 +263,8 @@ def _counts_by_side(text: str) -> dict[Side, int]:
     abstained = readings[0].get("abstentions")  # "for: 7, against: 2, and there was 1 abstention"
     if abstained and all(match.span("n") != abstained.span("n") for match in best.values()):
         best.setdefault("abstentions", abstained)
-    return {side: count for side, match in best.items() if (count := parse_number(match["n"])) is not None}
+    counts = {side: count for side, match in best.items() if (count := parse_number(match["n"])) is not None}
+    return counts if len(counts) >= min_sides else {}
 
 
 def _plausibility(reading: Mapping[Side, regex.Match[str]]) -> tuple[int, bool, int]:

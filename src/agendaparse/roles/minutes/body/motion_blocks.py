@@ -88,10 +88,22 @@ def join_movers(body: Sequence[Block]) -> list[Block]:
     return join_consecutive(body, continues, join)
 
 
-def _rows_of(body: Sequence[Block], index: int, attending: Sequence[PersonText]) -> Iterator[_MotionRow]:
+def _rows(body: Sequence[Block], start: int, end: int, attending: Sequence[PersonText]) -> list[_MotionRow]:
+    """Return the rows of the blocks between two indexes."""
+    rows: list[_MotionRow] = []
+    for index in range(start, end):
+        rows += _rows_of(body, index, attending, below_label=bool(rows and rows[-1].tokens))
+    return rows
+
+
+def _rows_of(
+    body: Sequence[Block], index: int, attending: Sequence[PersonText], *, below_label: bool
+) -> Iterator[_MotionRow]:
     """Yield the rows of one block: labels and names before its text, the text, and an outcome or movers after it."""
     block = body[index]
     line = parse_motion_line(block.text) if block.table is None else None
+    if line is None and below_label and block.table is None:
+        line = parse_motion_line(block.text, below_label=True)
     if line is not None and block.text[line.end : line.end + 1].islower() and has_move(block.text):
         line = line if index and Part.CUE in parts_of(body[index - 1].text) else None  # a sentence, unless it is cued
     if line is not None and _is_plausible(line.tokens, attending, alone=line.end == len(block.text)):
@@ -210,7 +222,7 @@ def find_motion_blocks(
     heading: Block | None, body: Sequence[Block], attending: Sequence[PersonText]
 ) -> list[MotionBlock]:
     """Return the motions of a minute that are set out as blocks, in printed order."""
-    rows = [row for index in range(len(body)) for row in _rows_of(body, index, attending)]
+    rows = _rows(body, 0, len(body), attending)
     movers = parse_movers_heading(heading.text, attending) if heading is not None else None
     found = [_motion_under_heading(heading, movers, rows)] if heading is not None and movers is not None else []
     at = free = sum(row.index < one.end for one in found for row in rows)  # `free` is the first row not yet taken
@@ -229,8 +241,7 @@ def find_motion_blocks(
 
 def motion_above(body: Sequence[Block], start: int, end: int, attending: Sequence[PersonText]) -> MotionBlock | None:
     """Return the caption and the wording between two indexes, for movers who are named in a sentence at `end`."""
-    first = max(start, end - MAX_BLOCKS_ABOVE)
-    rows = [row for index in range(first, end) for row in _rows_of(body, index, attending)]
+    rows = _rows(body, max(start, end - MAX_BLOCKS_ABOVE), end, attending)
     for at in reversed(range(len(rows))):
         if any(token.part is Part.CAPTION for token in rows[at].caption):
             return _describe(MotionBlock(rows[at].index, end, wording=_text_in(rows[at + 1 :])), rows[at].caption, ())

@@ -136,7 +136,8 @@ def _cell_text(cell: Cell) -> str:
 
 def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int]:
     """Build a table from marks that are aligned under the names of the sides, and return the index after it."""
-    if sum(_is_cell(block) and parse_side(block.text) is not None for block in body[start : start + HEADER_BLOCKS]) < 2:
+    header = list(takewhile(_is_cell, body[start : start + HEADER_BLOCKS]))
+    if len(header) < 2 or sum(parse_side(block.text) is not None for block in header) < 2:
         return None, start
     blocks = sources_of(takewhile(_is_cell, body[start:]))
     rows = group_into_rows(TextCell(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks)
