@@ -47,9 +47,10 @@ _NEXT_ACTION = regex.compile(  # what the member did next is not part of the int
       (?: ni\s+chymer | ymatal | g?adael | gadawodd ) .* $                           # "a gadawodd yr ystafell"
     """
 )
-# "Having declared an interest, he left the room": the declaration is recorded elsewhere.
-_ALREADY = regex.compile(
-    r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b|\bafter\s+declaring\b", regex.I
+_ALREADY = regex.compile(  # the declaration is recorded elsewhere
+    r"""(?ix) \b (?: having\s+(?:already\s+|previously\s+|earlier\s+)?declared | after\s+declaring
+      | (?: should\s+read | (?:amend|correct)\w+\b .{0,120}? \sto\s+(?:show|read|record) )  # in the last minutes
+        \b .{0,80}? \bdeclared ) \b"""
 )
 NAMED_INTEREST: regex.Pattern[str] = regex.compile(rf"\b(?:interests?\b|(?-i:DPI)\b|{_WELSH_INTEREST})", regex.I)
 """The word "interest" in English or Welsh."""

@@ -130,8 +130,10 @@ _INSIDE = regex.compile(
       | # capitals after punctuation or a subject: "... and the Council RESOLVED"
         (?<=[.;,)–—]\s|\band\s|\b[Ii]t\swas:?\s|\b{_MEETING}\s{_ADVERB})
         (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
-      | # after the seconder: "seconded by Cllr Elm and agreed that"
-        (?<=(?i:second)\w{{2,5}}\b[^.]{{0,90}}(?:{_TITLE_STOP}[^.]{{0,60}}){{0,3}}(?:\band\s|,\s)\(?)
+      | # after the movers: "seconded by Cllr Elm and agreed that", "Cllr Ash proposed and it was agreed that"
+        (?<= (?i:second)\w{{2,5}}\b[^.]{{0,90}}(?:{_TITLE_STOP}[^.]{{0,60}}){{0,3}}(?:\band\s|,\s)\(?
+           | (?<!(?<!\b[Ii]t)\s(?:was|were|been)\s) \b(?i:proposed|moved)  # not "Cllr Ash was proposed and agreed to"
+             (?:\sby(?:\s(?:the\s)?\p{{Lu}}[\p{{L}}.'’-]{{0,30}}){{1,4}})? ,?\sand\s (?:(?:the\s)?(?i:{_MEETING})\s)? )
         (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|decided|AGREED)\b(?=,?\s+(?:that|to)\b)
       | # "... and the Council resolved to", "... was lost. The Committee therefore resolved:"
         (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|(?:[.;]|\sThe)\s{_MEETING}\s{_ADVERB})
@@ -207,8 +209,8 @@ _INNER_VERBS = (  # of `_INSIDE`, in the case that it accepts
     "esolved", "decided", "Decided:", "Agreed:", "RESOLVED", "AGREED", "APPROVED", "RECOMMENDED", "ORDERED", "DECIDED",
     "PENDERFYNWYD",
 )  # fmt: skip
-_AFTER_VOTE_VERBS = ("agreed", "approved")  # these count only after a seconder or a vote, or before a list
-_VOTE_STEMS = ("second", "carried", "finding", ":")
+_AFTER_VOTE_VERBS = ("agreed", "approved")  # these count only after the movers or a vote, or before a list
+_VOTE_STEMS = ("second", "proposed", "moved", "carried", "finding", ":")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
 _BODY_ONLY = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
 _DECISION_START = regex.compile(

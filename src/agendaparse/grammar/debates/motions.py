@@ -75,6 +75,9 @@ _QUESTION_BEFORE = regex.compile(  # "A motion to let the hall was", "The amendm
 _NO_SUBJECT_BEFORE = regex.compile(  # "It was moved by", "Amendment: moved by"
     r"(?:^\W*(?:(?:\w+\s)?amendment\W*|motion\W*)?|\b(?:it|this)\s(?:was|is)\s(?:\w+\s){0,2})$", _FLAGS
 )
+_EARLIER_MEETING = regex.compile(  # "At the last meeting it was", but not "The plan shown at the last meeting was"
+    r"(?:^|\bthat\s)at\s(?:its|the\s(?:last|previous))\s(?:\w+\s){0,3}meeting\b(?:(?!\band\b)[^;]){0,80}$", _FLAGS
+)
 _THAT_OR_COLON = regex.compile(r"(?:,?\s(?:that\b|[“\"])|(?:\sthe\sfollowing)?\s?:)", _FLAGS)
 _OBJECT_NEXT = regex.compile(  # of "proposed" as a verb: "to sell", "selling", "a sale", "Cllr Ash"
     r",?\s(?:\p{Ll}+ing\b|(?:to|an?|the|they|it|we|this|these)\s|\p{Lu})"
@@ -86,7 +89,7 @@ _ANNOUNCES = regex.compile(
 )
 _WORDING = regex.compile(
     r"""
-    [\s,;:]* (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
+    (?:\)(?=\s(?:that|to)\s)|[\s,;:]*) \s? (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
     (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal)s?\b[^:“"]{0,120}?)?
     (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|[“"]|\b[fb]od\b|\by\s+dyl)
       | (?=\bto\s)(?<!\b(?:put|referred|votes?,?|by\s\w+)\s) )          # not "put to the vote", "by 4 to 2"
@@ -101,8 +104,9 @@ _LINK_TO_SECONDER = regex.compile(  # "that the fee be £5|, and this was| secon
 _NO_WORDING = regex.compile(r"\W*(?:(?:it|this|them|that|these|as\s\w+|at\s.{0,30}|the\sfollowing|\(.*)\W*)?", _FLAGS)
 _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that the fee be £5"
     r"""
-    \s*(?:[,;]\s*)?
-    (?: (?:and\s+)?(?:it\s+was\s+)?(?:(?:\(?unanimously\)?|all)\s+)?(?:resolved|agreed|carried|RESOLVED|AGREED)\b
+    \)?\s*(?:[,;]\s*)?
+    (?: (?:and\s+)? (?:it\s+was\s+|(?:the\s+)?(?i:council|committee|members)\s+)? (?:(?:\(?unanimously\)?|all)\s+)?
+        (?:resolved|agreed|carried|RESOLVED|AGREED)\b (?:\s+(?:by\s+all|unanimously)\b)?
       | (?:gyda|ac?\s+roedd|a)\s+(?:ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n|chytunwyd|chymeradwywyd)
         (?:\s+yn\s+unfrydol)?\b )
     (?:,?\s+(?P<wording>(?:that|(?:not\s+)?to|[bf]od|y\s+dyl\w+)\s.+))?""",
@@ -116,7 +120,7 @@ _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carrie
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
     r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:(?:a|no)\s+seconder|(?:not|nobody|one)\s+seconded)\b.*"
-    r"|[,;]\s(?i:all\s(?:in\sfavour|agreed)|carried(?:\sunanimously)?)\.?$"
+    r"|[,;]\s(?i:all\s(?:in\sfavour|agreed)|carried(?:\sunanimously|\sby\s[^.]{3,40})?)\.?$"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(
@@ -154,9 +158,10 @@ class Move:
         follows: Whether the wording is announced to follow: "as follows:", "the motion that".
         formal: Whether the statement makes a motion without a seconder or a vote.
         recalled: Whether it may refer to a motion moved earlier: "the motion, as proposed by Cllr Ash".
-        approved: Whether the mover is said to have approved it, which is its outcome too.
+        approved: Whether the words for moving it give its outcome too: "approved by", "proposed and agreed".
         aim: What the motion would do, if the statement says so without its wording: "moved refusal".
         group: The political group whose amendment it is, if the statement says so.
+        subject: The words before a passive cue, which may name a nominee: "Cllr Ash was".
     """
 
     start: int
@@ -172,6 +177,7 @@ class Move:
     group: str | None = None
     is_seconding: bool = False
     approved: bool = False
+    subject: str = ""
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -241,6 +247,8 @@ def _move(text: str, pair: Movers) -> Move | None:
     start, end = min(act.start for act in acts), max(act.end for act in acts)
     proposer, seconded_by = (act.person if act is not None else None for act in pair)
     before = last_sentence(text[:start])
+    if "meeting" in before and _EARLIER_MEETING.search(before):
+        return None
     subject = _QUESTION_BEFORE.search(before)
     if mover is None:
         called = f"{subject['question'] if subject else ''} {text[end : end + OBJECT_WINDOW].partition('. ')[0]}"
@@ -263,9 +271,12 @@ def _move(text: str, pair: Movers) -> Move | None:
     group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
     kind = "amendment" if group and not wording else kind
     approved = mover.cue is not None and mover.cue.word in _APPROVING
+    approved = approved or (formal and seconder is None and _is_agreed_next(text, end))
+    is_passive = mover.cue is not None and mover.cue.passive and not _NO_SUBJECT_BEFORE.search(before)
     return Move(
-        start, end, proposer, seconded_by, kind, wording, follows, formal, recalled, aim, group, approved=approved
-    )
+        start, end, proposer, seconded_by, kind, wording, follows, formal, recalled, aim, group,
+        approved=approved, subject=before if is_passive else "",
+    )  # fmt: skip
 
 
 def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | None) -> bool | None:
@@ -286,9 +297,16 @@ def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | N
         return True
     if mover.end > cue.end:  # "moved by Cllr Ash"
         return True if _NO_SUBJECT_BEFORE.search(before) else False if cue.passive else None
+    if _is_agreed_next(text, cue.end):
+        return True
     if _THAT_OR_COLON.match(text, cue.end):
         return cue.word == "moved"
     return False if _OBJECT_NEXT.match(text, cue.end) else None
+
+
+def _is_agreed_next(text: str, end: int) -> bool:
+    """Return whether the meeting's assent directly follows a lone mover: "Cllr Ash proposed and it was agreed"."""
+    return text.startswith((" and ", ", and "), end) and _WORDING_AFTER_OUTCOME.match(text, end) is not None
 
 
 def _refers_back(text: str, act: Act) -> bool:
@@ -349,9 +367,8 @@ def _wording(mover: Act, between: str, rest: str, tail: str, *, is_alone: bool) 
         after = _wording_after_movers(rest, is_subject=form == "noun")
     is_active = form in ("verb", "offer") and mover.cue is not None and mover.start < mover.cue.start
     wording = _wording_after_movers(between) or after
-    if (
-        wording is None and is_active and not (announced and is_alone)
-    ):  # any object of the verb: "proposed selling the pier"
+    has_object = is_active and not (is_alone and (announced or _is_agreed_next(rest, 0)))
+    if wording is None and has_object:  # "proposed selling the pier"
         words = _OUTCOME_AS_CLAUSE.sub("", rest) if is_alone else between
         wording = (
             None

@@ -27,16 +27,16 @@ _SUBMITTED = r"(?:made|put\sforward|submitted|tabled|presented|introduced|offere
 _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE = regex.compile(
     rf"""
-    \b (?: ^ | (?=2n|am|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou) )  # how the cues start: a cheap test
+    \b (?: ^ | (?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou) )  # how the cues start: a cheap test
     (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd
-                         | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)[.;,]) )
+                         | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)\s?[.;,]) )
       | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )
       | (?P<seconder_label> seconder | eilydd | (?-i:S)(?=:)(?<=\b(?-i:P):.{{3,40}})
                           | (?:second|2nd)(?=\sby\b|\s?:|\s(?:was\s)?(?:made\sby|from)\b) )
       | (?P<seconder_participle> seconding )
       | (?P<seconder_synonym> (?:second|sec|2nd)(?=[.:\s(–-]{{1,4}}(?-i:\p{{Lu}})) | supported(?=\sby\b) )
-      | (?P<mover_verb> moved | motioned | pro-?posed | nominated | cynigiwyd | cynigiodd
-                      | (?:moves|proposes)(?=\s(?:that|to|the)\b) )
+      | (?P<mover_verb> moved | motioned | (?:counter[\s-]?)?pro-?posed | nominated | cynigiwyd | cynigiodd
+                      | (?:moves|proposes)(?=\s(?:(?:that|to|the)\b|(?-i:\p{{Lu}}))) )
       | (?P<mover_label> proposer | mover | prop | cynigydd | (?-i:P)(?=:.{{3,40}}\b(?-i:S):) )
       | (?P<mover_participle> (?<=\bin\s)(?:moving|proposing)(?=\s(?:the|h\w\w|their)\s) )
       | (?P<mover_offer> {_WILLING}\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
@@ -50,12 +50,15 @@ _CUE = regex.compile(
 )
 _STAND_IN = regex.compile(
     rf"""\b(?: (?P<mover_noun>{_NOUN}) | (?P<mover_participle>proposing|moving)
-             | (?P<mover_synonym>approved|accepted|adopted|recommended|suggested|put) )\b""",
+             | (?P<mover_synonym>approved|accepted(?!\s\w+\s(?:nomination|position|post)\b)|adopted|recommended
+                               |suggested|put) )\b""",
     _FLAGS,
 )
 _ADVERBS = r"(?:(?:\w{2,20}ly|then|also|further|therefore|thereafter|thereupon|first)\s){0,2}"
-_PASSIVE = regex.compile(rf"(?r)\b(?:was|were|is|are|been|being),?\s{_ADVERBS}$", _FLAGS)
-_TO_COME = regex.compile(rf"(?r)\bbe\s{_ADVERBS}$", _FLAGS)  # "to be moved by" is the notice of a motion
+_PASSIVE = regex.compile(rf"(?r)\b(?:was|were|is|are|been|being),?\s{_ADVERBS}(?:nominated\sand\s)?$", _FLAGS)
+_TO_COME = regex.compile(  # "to be moved by" is the notice of a motion, but "BE" may be initials
+    rf"(?r)\b(?:(?-i:be)|(?:to|will|shall)\sbe)\s{_ADVERBS}$", _FLAGS
+)
 _ARTICLE = regex.compile(  # makes an adjective of the verb: "the proposed decision"
     r"(?r)(?:\b(?:[Tt]he|[Aa]n?|[Aa]ny|[Nn]o|its|their|[Tt]hese|those|of|for|to|on|in|with|new|newly)|\w['’]s)\s$"
 )

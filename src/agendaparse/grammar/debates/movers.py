@@ -29,6 +29,7 @@ MAX_CHARS_FROM_SUBJECT = 240  # to its cue: "Cllr Ash introduced the report and 
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NO_NAMES = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
+_PRONOUNS = ("He ", "She ")
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
     r"Resolved|Agreed|Approved|Unanimous(?:ly)?|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED|AGREED|ACTION|THAT|S(?=:))\b"
@@ -75,7 +76,7 @@ _OTHER_SUBJECT = regex.compile(  # "... and the Clerk replied and"
 _APPOSITION = regex.compile(r"\)|\s?\([^()]{2,80}\),?|,[^,.;]{2,90}(?:,|\swho)|,(?:\swho)?")
 _BEFORE_OBJECT = regex.compile(r"(?r)\b(?:by|of|to|from|with|for|as|\p{Ll}{2,20}ed)\s$")
 _POSSESSIVE = regex.compile(r"(?r)['’]s?\s(?:\w{1,12}\s)?$")
-_AFTER_QUESTION = regex.compile(r"(?:\s[\w'’]{1,20}){1,4},?\s(?=(?-i:\p{Lu})|the\s(?-i:\p{Lu}))", _FLAGS)
+_AFTER_QUESTION = regex.compile(r"(?:(?:\s[\w'’]{1,20}){1,4},?|,)\s(?=(?-i:\p{Lu})|the\s(?-i:\p{Lu}))", _FLAGS)
 _AND = regex.compile(r"\s?[,&/]\s?(?:and\s)?|\sand\s")
 _AND_AT_END = regex.compile(r"(?r)(?:\s?[&/]\s?|\sand\s)$")
 _AND_NEXT = regex.compile(rf"(?:,?\sand|\s?[,&/])\s?(?:{_ADVERB}\s)?", _FLAGS)
@@ -119,6 +120,11 @@ def find_movers(text: str, attending: Sequence[PersonText]) -> list[Movers]:
 def subject_at(text: str, start: int, attending: Sequence[PersonText]) -> PersonText | None:
     """Return the person who is the subject of the verb at an offset, if they have a title or attend."""
     return _Paragraph(text, attending).subject_at(start)
+
+
+def person_at(text: str, start: int, attending: Sequence[PersonText]) -> PersonText | None:
+    """Return the person whose name or office starts at an offset, if they have a title or attend."""
+    return _Paragraph(text, attending).person_at(start)
 
 
 def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
@@ -176,6 +182,10 @@ class _Paragraph:
     def subject_at(self, start: int) -> PersonText | None:
         verb = MoveCue(start, start, "", seconds=False, form="verb", passive=False)
         name = self._subject(verb, adjacent=True) or self._subject(verb, adjacent=False)
+        return name.person if name is not None and name.certain else None
+
+    def person_at(self, start: int) -> PersonText | None:
+        name = self._name_from(start)
         return name.person if name is not None and name.certain else None
 
     # Who did it
@@ -263,8 +273,10 @@ class _Paragraph:
 
     def _sentence_subject(self, first: int, end: int) -> _Name | None:
         """Return the attendee or the office that a sentence starts with, or whom its "He" or "She" stands for."""
-        if self._text.startswith(("He ", "She "), first) and first:
+        if self._text.startswith(_PRONOUNS, first) and first:
             start = self._sentence_start(first - 1)
+            while start and self._text.startswith(_PRONOUNS, start) and first - start < MAX_CHARS_FROM_SUBJECT:
+                start = self._sentence_start(start - 1)
             named = [one for one in self._people if start <= one.start < first]
             return _Name(named[0], True) if len(named) == 1 and named[0].start == start else None
         name = self._name_from(first)

@@ -77,6 +77,14 @@ _AIM = regex.compile(
         | (?P<defer> defer ) )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_INACTION = regex.compile(  # in the main clause: "not to sell", "that the pier not be sold", "to take no action"
+    r"""(?: \W*(?:not\sto|to\snot) | [^,;.]{0,80}?\b(?:not\sbe|be\snot|no\s(?:further\s)?action) )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_AGAINST_ACTION = regex.compile(
+    r"\b(?:not?|nothing|never|against|refus\w+|reject\w*|object\w*|declin\w+|oppos\w+|remain|stay|leave|left)\b|n['’]t\b",
+    regex.IGNORECASE,
+)
 _CONTRARY = regex.compile(r"\b(?:contrary\s+to|notwithstanding|against)\s+[^,]{0,60}recommendation[^,]{0,30},?")
 
 
@@ -92,6 +100,7 @@ class QuestionReference:
         part: The words that name a part of a motion which is voted on separately.
         aim: What the question would do: "the motion to refuse".
         group: The political group whose amendment it is.
+        nominee: The surname of the person whom it would elect.
         every: Whether it is about all pending amendments: "both amendments were lost".
     """
 
@@ -102,6 +111,7 @@ class QuestionReference:
     part: str | None = None
     aim: Aim | None = None
     group: str | None = None
+    nominee: str | None = None
     every: bool = False
 
 
@@ -146,6 +156,11 @@ def aim_of(text: str) -> Aim | None:
     if match is None:
         return None
     return "grant" if match["grant"] else "refuse" if match["refuse"] else "defer"
+
+
+def declines(decision: str, motion: str) -> bool:
+    """Return whether a decision is not to act, although the wording of the motion is to do something."""
+    return _INACTION.match(decision) is not None and _AGAINST_ACTION.search(motion) is None
 
 
 def _kind(text: str) -> QuestionKind | None:

@@ -68,7 +68,7 @@ _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but no
     r"""
     (?:the\s+(?:(?:remainder|rest|majority)\s+of\s+the\s+)?|an?\s+majority\s+of\s+)?
     (?: (?:(?-i:\p{Lu})\w{1,20}\s(?:and\s)?){0,5} (?:council|committee|cabinet|board|panel|meeting)
-      | members | councillors )
+      | (?:all\s+)?(?:members|councillors)(?:\s+present)? | all | the\s+majority )
     \s+ (?:\w+ly\s+|then\s+)?
     (?: voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?
         (?: (?P<lost>against|to\s+reject) | for | in\s+favou?r\s+of | to\s+(?:accept|approve|support) )
@@ -102,7 +102,7 @@ _PUT = regex.compile(
 )
 _VOTE_TAKEN = regex.compile(
     rf"""
-      \bvot(?:e|es|ing)\s+(?:was|were|being|having\s+been|results?|took\s+place)\b(?!\s+(?:not|requested|called))
+      \b(?<!\bno\s)vot(?:e|es|ing)\s+(?:was|were|being|having\s+been|results?|took\s+place)\b(?!\s+(?:not|requested|called))
     | \b(?:vote|voting|voted)\s+(?:up)?on\s+(?:\w+\s+){{0,2}}{_QUESTION}
     | \b(?:on|following|after|by)\s+an?\s+(?:\w+\s+)?(?:vote|division|show\s+of\s+hands)\b(?!\s+of\s+thanks)
     | \bthere\s+voted\b | \bvoted\s+as\s+follows | \bcasting\s+vote
@@ -115,7 +115,8 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
         | ^motion\s+status: | (?:died|failed)\s+for\s+(?:lack|want)\b
         | not\s+(?:supported|agreed)\b | declared\s+(?:to\s+be\s+)?won\b
         | {_QUESTION}
-          (?: \s+(?:\w+\s+)? (?:failed|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+          (?: \s+(?:\w+\s+)?
+              (?:failed|falls|died|rejected|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
             | \b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
               (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful) )
         | (?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+
@@ -157,8 +158,10 @@ _APPLICATION_DECIDED = regex.compile(
     regex.IGNORECASE,
 )
 _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the business continued"
-    r"(?:this|it|the\s+(?:vote|change|request))\s+was\s+(?:\w+\s+){0,4}?(?:carried|lost|defeated|not\s+agreed)\b",
-    regex.IGNORECASE,
+    r"""(?:this|it|the\s+(?:vote|change|request)) \s+was\s+ (?:\w+\s+){0,4}?
+    (?: carried | lost | defeated | not\s+agreed
+      | (?:agreed|supported)\s+by\s+(?:the\s+|a\s+)?(?:council|committee|members|majority) )\b""",
+    _FLAGS,
 )
 _PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
@@ -188,11 +191,12 @@ _DECIDES_QUESTION = regex.compile(
 _APPROVAL_BEFORE = regex.compile(
     r"""
       (?:^|[.;:]\s)
-      (?: (?: (?:(?:the|these)\s+)?(?:[^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?)?
+      (?: (?: (?:(?:the|these)\s+)?
+              (?:minutes\s+|(?:[^.;:]|\.(?=\d)){1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?)?
               (?:approved|agreed|accepted|adopted|confirmed)\b          # The minutes were approved
             | [^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?
               (?:(?:re-?)?elected|(?:re-?)?appointed|co-?opted)\b       # Cllr Ash was elected
-          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;:]\s*|\s[-–—]\s*)
+          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;:]\s*|\s[-–—]\s*|\s(?:having\sbeen|being|on\s(?:a|the))\s)
         | (?:the\s+)?(?:council|committee|PC|members|councillors|all|it\s+was)\s+(?:\w+ly\s+)?
           (?:agreed|approved|resolved)\s+                               # Members agreed
       )$
@@ -332,6 +336,8 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
         return None
     result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
     result = _with_outcome(result, clause)
+    if "elected" in lower and (elected := _ELECTED.search(clause)) is not None:
+        result = replace(result, reference=replace(result.reference, nominee=elected["surname"]))
     if counted or (result.outcome is not None and (after_seconder or _ANNOUNCED.search(clause))):
         return result
     if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):

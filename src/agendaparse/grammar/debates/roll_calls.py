@@ -71,7 +71,7 @@ _OUTCOME_AFTER_NAMES = regex.compile(
     r"""(?:\s[-–—]|[,;])? \s
     (?: whereupon\s                                                     # and Oak (3) - whereupon it was carried
       | (?:and|so)\s(?:accordingly\s)?the\s(?:motion|amendment)\s(?:\w+\s)?was\s
-      | (?=(?i:carried|lost|defeated)(?:\s\d\d?[/:-]\d\d?)?\.?$) )       # and Oak CARRIED 5/3""",
+      | (?=(?i:(?:motion\s)?(?:carried|lost|defeated))(?:\s\d\d?[/:-]\d\d?)?\.?$) )  # and Oak CARRIED 5/3""",
     regex.VERBOSE,
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
@@ -181,8 +181,8 @@ def _names_after(heading: regex.Match[str], limit: int) -> tuple[str, int]:
     """
     text = heading.string
     stop = names_end(text, heading.end(), limit)
-    if (outcome := _OUTCOME_AFTER_NAMES.search(text, heading.end(), stop)) is not None:
-        stop = outcome.start()
+    if (outcome := _OUTCOME_AFTER_NAMES.search(text, len(text[: heading.end()].rstrip()), stop)) is not None:
+        stop = max(heading.end(), outcome.start())
     names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").removesuffix(" And").strip(" ;,")
     if (bracketed := _IN_BRACKETS.fullmatch(names)) and is_name_list(bracketed["names"]):
         names = bracketed["names"]

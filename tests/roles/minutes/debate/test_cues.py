@@ -7,6 +7,8 @@ from tests.extractors.minutes.build import minutes_of
 
 PRESENT = "**PRESENT: Councillors Ann Ash (Chair), Ben Elm, Cy Fir, Di Oak and Eve Yew**"
 BY_THE_CHAIR = "It was proposed by the Chairman, seconded by Councillor Oak, that the pier be let."
+LET = "Cllr Elm proposed that the pier be let, seconded by Cllr Oak."
+NOMINATIONS = "Cllr Fir was nominated by Cllr Elm, seconded by Cllr Oak. | Cllr Ivy was nominated by Cllr Yew, seconded by Cllr Ash."
 
 
 def item_of(text, title="PIER"):
@@ -140,6 +142,35 @@ def motions_in(text):
         ("Cllr Elm moved it, seconded by Cllr Oak. | Proposal: Birch in the garden - fell", "Elm/Oak"),
         ("BE approved the minutes; DO seconded.", "Elm/Oak carried"),
         ("Board Member Elm motioned to let it. Vice President Oak seconded. Approved 3-0.", "Elm/Oak carried 3-0"),
+        ("BE proposed; DO seconded; carried.", "Elm/Oak carried"),
+        ("Cllr Elm proposed and it was agreed that the pier be let.", "Elm/- carried"),
+        ("Cllr Elm proposed and members agreed to let the pier.", "Elm/- carried"),
+        ("Cllr Elm moved and it was RESOLVED: | That the pier be let.", "Elm/- carried"),
+        ("Proposed by Cllr Elm and agreed by all that the pier be let.", "Elm/- carried"),
+        ("Cllr Elm proposed that the pier be let and it was agreed.", "Elm/- carried"),
+        ("Cllr Elm proposed that the pier be let. This was agreed.", "Elm/- carried"),
+        ("Ben Elm proposes Cy Fir as harbour warden and Di Oak seconds.", "Elm/Oak"),
+        (
+            "Cllr Fir was nominated and proposed by Cllr Elm. | Cllr Fir accepted the post and Cllr Oak seconded.",
+            "Elm/Oak",
+        ),
+        (
+            "Cllr Elm spoke on the lease. He said it was fair. He proposed the motion. | Cllr Oak seconded it.",
+            "Elm/Oak",
+        ),
+        ("Cllr Elm moved the motion. In seconding, Cllr Oak praised the lease.", "Elm/Oak"),
+        (f"{LET} Cllr Fir counter-proposed a sale, seconded by Cllr Yew.", "Elm/Oak; Fir/Yew"),
+        ("Minutes approved - proposed Cllr Elm, seconded Cllr Oak.", "Elm/Oak carried"),
+        (
+            "The accounts to 31.3.31 were adopted, having been moved by Ben Elm and seconded by Di Oak.",
+            "Elm/Oak carried",
+        ),
+        (f"{LET} Carried 4 for and 1 against. Motion carried.", "Elm/Oak carried 4-1"),
+        (f"{LET} | This was agreed by the Council.", "Elm/Oak carried"),
+        (f"{LET} This was not supported by a majority.", "Elm/Oak lost"),
+        (f"{LET} All were against.", "Elm/Oak lost"),
+        (f"{LET} The majority were in favour.", "Elm/Oak carried"),
+        (f"{LET} Proposal rejected.", "Elm/Oak lost"),
     ],
 )
 def test_people_count_and_outcome_are_attached_to_the_cues(text, motions):
@@ -243,10 +274,35 @@ def test_a_roll_call_in_prose(text, motions):
         ("No amendments were moved by Cllr Elm or Cllr Oak.", ""),
         ("Cllr Elm chose not to move the motion, and Cllr Oak did not second it.", ""),
         ("Cllr Elm moved that the pier be let. The motion died for lack of a second.", "Elm/- lost"),
+        ("At the last meeting it was proposed by Cllr Elm and seconded by Cllr Oak that the pier be let.", ""),
+        ("The plan shown at the last meeting was proposed by Cllr Elm and seconded by Cllr Oak.", "Elm/Oak"),
+        (f"{LET} No vote was taken and the item was deferred until the spring.", "Elm/Oak"),
     ],
 )
 def test_what_did_not_happen_is_not_recorded(text, motions):
     assert motions_in(text) == motions
+
+
+@pytest.mark.parametrize(
+    ("text", "motions"),
+    [
+        (f"{LET} | RESOLVED not to let the pier.", "Elm/Oak"),
+        (f"{LET} | RESOLVED that the pier not be let.", "Elm/Oak"),
+        (f"{LET} | RESOLVED to take no further action.", "Elm/Oak"),
+        (f"{LET} | RESOLVED to defer the decision.", "Elm/Oak"),
+        ("Cllr Elm moved that the offer be declined, seconded by Cllr Oak. | RESOLVED not to sell.", "Elm/Oak carried"),
+        ("Cllr Elm moved that it be deferred, seconded by Cllr Oak. | RESOLVED to defer it.", "Elm/Oak carried"),
+        ("Cllr Elm moved approval, seconded by Cllr Oak. The application was refused by 4 votes to 2.", "Elm/Oak; -/- carried 4-2"),
+        (f"{NOMINATIONS} | RESOLVED that Cllr Fir be harbour warden.", "Elm/Oak carried; Yew/Ash"),
+        (f"{NOMINATIONS} | On a vote, Cllr Fir was elected by 4 votes to 1.", "Elm/Oak carried 4-1; Yew/Ash"),
+    ],
+)  # fmt: skip
+def test_a_decision_carries_only_the_motion_that_proposed_it(text, motions):
+    assert motions_in(text) == motions
+
+
+def test_a_correction_of_earlier_minutes_declares_no_interest():
+    assert not item_of("Minute 4 was amended to show that Cllr Elm declared an interest as a tenant.").declarations
 
 
 @pytest.mark.parametrize(
@@ -278,6 +334,8 @@ def test_what_did_not_happen_is_not_recorded(text, motions):
         ("Resolution: None was made.", ""),
         ("It has not yet been decided that the shelter will go.", ""),
         ("Rates were discussed and after a while it was resolved the Clerk would write.", "the Clerk would write."),
+        ("Cllr Elm proposed and it was agreed that the shelter go.", "that the shelter go."),
+        ("Cllr Elm was proposed and agreed to serve.", ""),
         ("Invoice for the hedge £40 Resolved to pay", "to pay"),
         ("RESOLVED: That it be let. (Cllr Elm proposed, Cllr Oak seconded, all were in favour)", "That it be let."),
     ],
@@ -343,6 +401,15 @@ def test_a_first_name_or_initials_that_two_members_share_stay_as_printed():
         ("QUAY", f"Councillor Ash left and Councillor Fir took the chair. | {BY_THE_CHAIR}", ["Fir", "Fir"]),
         ("QUAY", f"Councillor Fir took the chair for this item. | {BY_THE_CHAIR}", ["Fir", "Ash"]),
         ("QUAY", f"Councillor Fir took the chair. | {BY_THE_CHAIR} | The Chairman resumed the chair.", ["Fir", "Ash"]),
+        ("QUAY", f"Councillor Fir took over as Chairman. | {BY_THE_CHAIR}", ["Fir", "Fir"]),
+        ("QUAY", f"Councillor Ash handed the chair to Councillor Fir. | {BY_THE_CHAIR}", ["Fir", "Fir"]),
+        ("QUAY", f"The chair was taken by Councillor Fir for this item. | {BY_THE_CHAIR}", ["Fir", "Ash"]),
+        ("QUAY", f"Councillor Ash vacated the chair. | {BY_THE_CHAIR}", ["Chairman", "Ash"]),
+        (
+            "QUAY",
+            f"Councillor Fir took the chair when Councillor Ash vacated the chair. | {BY_THE_CHAIR}",
+            ["Fir", "Fir"],
+        ),
     ],
 )
 def test_the_chairman_is_whoever_presides_at_that_point(title, text, movers):
@@ -357,6 +424,8 @@ def test_the_chairman_is_whoever_presides_at_that_point(title, text, movers):
         ("Moved by Cllr Elm and seconded by Cllr Oak, the motion was referred to the Cabinet.", None),
         ("Cllr Elm proposed, seconded by Cllr Oak, to let the pier, all in favour.", "to let the pier"),
         ("Cllr Elm's motion to let the pier died for lack of a second.", "to let the pier"),
+        ("Proposed (CF) and seconded (DO) to let the pier; carried by a show of hands.", "to let the pier"),
+        ("Moved by Cllr Elm, seconded by Cllr Oak, and agreed unanimously to let the pier.", "to let the pier."),
     ],
 )
 def test_the_outcome_is_not_part_of_the_wording(text, wording):

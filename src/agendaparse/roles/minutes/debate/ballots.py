@@ -116,4 +116,5 @@ def _most_specific(a: QuestionReference, b: QuestionReference) -> QuestionRefere
         ordinal=a.ordinal or b.ordinal,
         part=a.part or b.part,
         group=a.group or b.group,
+        nominee=a.nominee or b.nominee,
     )

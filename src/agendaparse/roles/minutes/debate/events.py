@@ -18,6 +18,7 @@ class Question:
 
     Attributes:
         stated_aim: What it would do, where the minutes say so without its wording.
+        subject: The words before its movers that say who or what is proposed.
         group: The political group after which the minutes name it.
         formal: Whether it is certainly a motion, and not a suggestion in the discussion.
         amended: Whether an amendment to it was carried or accepted.
@@ -37,6 +38,7 @@ class Question:
     label: str | None = None
     sources: list[Block] = field(default_factory=list)
     stated_aim: Aim | None = None
+    subject: str = ""
     group: str | None = None
     formal: bool = True
     amended: bool = False

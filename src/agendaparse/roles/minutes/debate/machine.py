@@ -12,11 +12,11 @@ from functools import reduce
 from operator import add
 
 from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural
-from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, declines
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.parse import PersonText, same_person
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import folded_words
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,
@@ -133,7 +133,10 @@ class Debate:
         self._end_debate_on(question)
         question.sources += ballot.sources
         question.tally.update(ballot.tally)
-        question.formal = question.formal or ballot.reference.kind is not None or bool(ballot.tally) or ballot.put
+        is_voted_on = (
+            ballot.put or bool(ballot.tally) or (bool(question.text) and ballot.outcome in ("carried", "lost"))
+        )
+        question.formal = question.formal or is_voted_on or ballot.reference.kind is not None
         outcome = ballot.outcome or _outcome_of_decision(question, ballot.decided)
         if outcome is not None and question.outcome not in (None, outcome) and not question.inferred:
             question.conflicts += ballot.sources
@@ -185,7 +188,7 @@ class Debate:
         self._end_debate_on(question)
         if named != "amendment" and outcome in ("lost", "withdrawn"):
             self._decide(question, outcome)
-        elif not _aims_differ(question.aim, aim_of(event.text)):
+        elif not _decides_otherwise(event.text, question):
             self._decide(question, "carried")
             self._last_resolved, question.resolved_at = question, event.index
 
@@ -242,12 +245,9 @@ class Debate:
     def _question_resolved(self, text: str) -> Question | None:
         """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
         stack = [one for one in reversed(self._pending) if not (_is_closure(one) or one.unseconded)]
-        if len(stack) > 1 and all(one.kind == "original" and one.text for one in stack):
-            words = _vocabulary(text)
-            return max(
-                stack,
-                key=lambda one: len(words & _vocabulary(one.text or "")) / len(words | _vocabulary(one.text or "")),
-            )
+        if len(stack) > 1 and all(one.kind == "original" and _words_of(one) for one in stack):
+            words = set(folded_words(text))
+            return max(stack, key=lambda one: len(words & _words_of(one)) / len(words | _words_of(one)))
         return stack[0] if stack else None
 
     def _question_put(self, ballot: Ballot) -> Question | None:
@@ -296,7 +296,7 @@ class Debate:
             yield rivals[0]
 
     def _named(self, reference: QuestionReference) -> list[Question]:
-        """Return the questions that a reference identifies by paragraph, mover, group or number, the latest first."""
+        """Return the questions that a reference identifies by a name or a number, the latest first."""
         questions = [
             one for one in reversed(self._questions) if _matches_reference(one, reference) or reference.kind == "motion"
         ]
@@ -306,6 +306,8 @@ class Debate:
             mover = reference.mover.split()[-1]
             named = [one for one in questions if one.proposer and one.proposer.name.split()[-1] == mover]
             return sorted(named, key=lambda one: one not in self._pending)
+        if reference.nominee is not None:
+            return [one for one in self._pending[::-1] if _words_of(one).issuperset(folded_words(reference.nominee))]
         if reference.group is not None and (named := [one for one in questions if one.group == reference.group]):
             return sorted(named, key=lambda one: one not in self._pending)
         if reference.ordinal is not None:
@@ -358,8 +360,8 @@ def _is_consistent(question: Question, ballot: Ballot) -> bool:
     """Return whether a ballot is consistent with what is already known about a question."""
     if question.unseconded and (ballot.put or ballot.tally or ballot.outcome == "carried"):
         return False
-    if ballot.decided is not None and not ballot.tally and _outcome_of_decision(question, ballot.decided) is None:
-        return False
+    if _aims_differ(question.aim, ballot.decided) and (not ballot.tally or ballot.tally.majority == "carried"):
+        return False  # such counts are those of the decision that was taken instead
     return question.tally.is_completed_by(ballot.tally)
 
 
@@ -377,8 +379,18 @@ def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | N
     return "carried" if decided is not None and not _aims_differ(question.aim, decided) else None
 
 
-def _vocabulary(text: str) -> set[str]:
-    return set(fold(text).rstrip(".").split(" "))
+def _decides_otherwise(decision: str, question: Question) -> bool:
+    """Return whether a decision is not what a question proposes: it has another aim, or is to wait or not to act."""
+    aim = aim_of(decision)
+    if _aims_differ(question.aim, aim):
+        return True
+    if question.text is None or question.text in decision:
+        return False
+    return declines(decision, question.text) or (aim == "defer" and question.aim is None)
+
+
+def _words_of(question: Question) -> set[str]:
+    return set(folded_words(question.text or question.subject))
 
 
 def _aims_differ(a: Aim | None, b: Aim | None) -> bool:

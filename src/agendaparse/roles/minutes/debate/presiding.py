@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import find_move_cues
-from agendaparse.grammar.debates.movers import subject_at
+from agendaparse.grammar.debates.movers import person_at, subject_at
 from agendaparse.grammar.debates.voters import OFFICE
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.names.known import find_same
@@ -24,9 +24,11 @@ _ELECTION_TITLE = regex.compile(  # of this meeting's own chair, not that of ano
 _ELECTED = regex.compile(r"\b(?:be|was|is)\s(?:\w{2,20}ly\s|hereby\s|declared\s){0,2}(?:re-?)?(?:elect|appoint)ed\b")
 _DECIDED = regex.compile(r"\b(?:resolved|agreed|(?<!not\s)carried|unanimous\w*|all\sin\sfavour)\b", _FLAGS)
 _AGAIN = regex.compile(r"\bre-?(?:elect|appoint)", _FLAGS)
-_TOOK_CHAIR = regex.compile(
+_CHANGE_OF_CHAIR = regex.compile(
     r"""\b(?: (?:took(?:\sover)?|assumed|resumed|returned\sto|(?<=\s)in(?=\sthe\schair\W*$))\sthe\schair\b
-            | chaired\s(?:this|the\s(?:rest|remainder))\b )""",
+            | took\sover\sas\schair | chaired\s(?:this|the\s(?:rest|remainder))\b
+            | (?P<before_name> chair\swas\staken\sby\s | handed\s(?:over\s|back\s)?the\schair\s(?:over\s|back\s)?to\s )
+            | (?P<vacated> vacated\sthe\schair\b ) )""",
     _FLAGS,
 )
 _FOR_ONE_ITEM = regex.compile(
@@ -54,12 +56,26 @@ class Presiding:
                 if at is not None and self._in_office[at].role == "chair" and not _AGAIN.search(text):
                     changes[0] = _with_chair(self._in_office, None)  # the list does not say who the retiring chair is
                 self._in_office = self._now = changes[index + 1] = _with_chair(self._in_office, elected)
-            for taken in _TOOK_CHAIR.finditer(text) if "chair" in text.lower() else ():
-                if not is_denied(text, taken.start()) and (chair := subject_at(text, taken.start(), self._in_office)):
-                    is_after_motion = any(cue.start < taken.start() for cue in find_move_cues(text))
-                    now = changes[index + is_after_motion] = _with_chair(self._in_office, chair)
-                    self._now = self._now if _FOR_ONE_ITEM.search(text) else now
+            for change in _CHANGE_OF_CHAIR.finditer(text) if "chair" in text.lower() else ():
+                if (now := self._after(change, changes[max(changes)])) is not None:
+                    is_after_motion = any(cue.start < change.start() for cue in find_move_cues(text))
+                    changes[index + is_after_motion] = now
+                    self._now = self._now if change["vacated"] or _FOR_ONE_ITEM.search(text) else now
         return changes
+
+    def _after(self, change: regex.Match[str], before: Sequence[PersonText]) -> list[PersonText] | None:
+        """Return the attendees after a change of chair; None if the words change nothing."""
+        text = change.string
+        if change["before_name"]:
+            person = person_at(text, change.end(), self._in_office)
+        else:
+            person = subject_at(text, change.start(), self._in_office)
+        if person is None or is_denied(text, change.start()):
+            return None
+        if not change["vacated"]:
+            return _with_chair(self._in_office, person)
+        at = find_same(person, before)
+        return _with_chair(self._in_office, None) if at is not None and before[at].role == "chair" else None
 
     def _elected(self, text: str) -> PersonText | None:
         """Return who is elected. A motion that somebody be elected may yet be lost."""

@@ -214,6 +214,7 @@ class EventReader:
             label=self._labels.get(id(block)),
             sources=list(block.sources),
             stated_aim=move.aim,
+            subject=move.subject,
             group=move.group,
             formal=move.formal,
         )
@@ -236,8 +237,9 @@ class EventReader:
         return decision if _STARTS_WITH_MOVER.match(self._body[index].text) and not own_movers else None
 
     def _implied_outcome(self, move: Move, text: str, index: int) -> Outcome | None:
-        """Return an outcome that is a single word after the movers, or an approval reported before them."""
-        if (outcome := outcome_after(text, move.end)) is not None:
+        """Return an outcome that is a single word after the movers or the wording, or an approval before them."""
+        after_wording = text[move.end :].partition(move.text)[2] if move.text else ""
+        if outcome := outcome_after(text, move.end) or outcome_after(after_wording, 0):
             return outcome
         if move.approved or approved_before(text, move.start) or elected_after(text, move.start, move.end):
             return "carried"
