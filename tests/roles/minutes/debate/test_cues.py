@@ -274,6 +274,7 @@ def test_a_roll_call_in_prose(text, motions):
         ("No amendments were moved by Cllr Elm or Cllr Oak.", ""),
         ("Cllr Elm chose not to move the motion, and Cllr Oak did not second it.", ""),
         ("Cllr Elm moved that the pier be let. The motion died for lack of a second.", "Elm/- lost"),
+        ("Cllr Elm proposed looking at the pier. This was agreed.", ""),
         ("At the last meeting it was proposed by Cllr Elm and seconded by Cllr Oak that the pier be let.", ""),
         ("The plan shown at the last meeting was proposed by Cllr Elm and seconded by Cllr Oak.", "Elm/Oak"),
         (f"{LET} No vote was taken and the item was deferred until the spring.", "Elm/Oak"),

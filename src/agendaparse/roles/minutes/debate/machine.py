@@ -133,10 +133,7 @@ class Debate:
         self._end_debate_on(question)
         question.sources += ballot.sources
         question.tally.update(ballot.tally)
-        is_voted_on = (
-            ballot.put or bool(ballot.tally) or (bool(question.text) and ballot.outcome in ("carried", "lost"))
-        )
-        question.formal = question.formal or is_voted_on or ballot.reference.kind is not None
+        question.formal = question.formal or _shows_motion(ballot, question)
         outcome = ballot.outcome or _outcome_of_decision(question, ballot.decided)
         if outcome is not None and question.outcome not in (None, outcome) and not question.inferred:
             question.conflicts += ballot.sources
@@ -363,6 +360,13 @@ def _is_consistent(question: Question, ballot: Ballot) -> bool:
     if _aims_differ(question.aim, ballot.decided) and (not ballot.tally or ballot.tally.majority == "carried"):
         return False  # such counts are those of the decision that was taken instead
     return question.tally.is_completed_by(ballot.tally)
+
+
+def _shows_motion(ballot: Ballot, question: Question) -> bool:
+    """Return whether a ballot makes a motion of a suggestion. An outcome alone does so only after "proposed that"."""
+    if ballot.put or ballot.tally or ballot.reference.kind is not None:
+        return True
+    return ballot.outcome in ("carried", "lost") and (question.text or "").startswith("that ")
 
 
 def _restates(question: Question, ballot: Ballot) -> bool:
