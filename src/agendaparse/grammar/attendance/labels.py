@@ -11,7 +11,7 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLES
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
 from agendaparse.grammar.vocabulary import WordList, cached
 
 AttendanceKind = Literal[
@@ -36,7 +36,7 @@ _ABSENCE_WORDS: dict[str, AttendanceKind] = {
 """Words of absence."""
 
 _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
-    ("virtual", "virtual virtually remote remotely online zoom teams video electronically bell"),
+    ("virtual", "virtual virtually remote remotely online zoom teams video electronically"),
     ("parties", "applicant applicants objector objectors parties speakers"),
     ("public", "public press media residents parishioners"),
     ("substitutes", "substitute substitutes substitutions subs reserves reserve alternates eilyddion"),
@@ -57,6 +57,7 @@ _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
 """Words of presence, the more specific ones first."""
 
 _KINDS: dict[str, AttendanceKind] = {word: kind for kind, words in _PRESENCE_WORDS for word in words.split()}
+_KINDS["o bell"] = "virtual"  # Welsh; "Bell" alone is a surname
 LABEL_WORDS: WordList[AttendanceKind] = WordList("attendance", _KINDS | _ABSENCE_WORDS)
 """The built-in words, from which labels are composed, and the whole labels that a profile adds."""
 _ORDER: list[AttendanceKind] = [kind for kind, _ in _PRESENCE_WORDS]
@@ -76,7 +77,8 @@ _JOINING = _VERBS | frozenset(
     committee council board panel cabinet forum authority commission sub trust parish town community county district
     borough city unitary ward responsible finance financial rfo minute minutes vice deputy via link ms microsoft gallery
     yn am y o office bearers tenant tenants leaseholder leaseholders support supporting joining joined ex
-    officio leas executive portfolio expert advisory hybrid physically leave approved recording""".split()
+    officio leas executive portfolio expert advisory hybrid physically leave approved recording did authorised
+    unauthorised unexplained additional""".split()
 )
 """Other words that a label may contain."""
 _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official secretary".split())
@@ -86,7 +88,7 @@ _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
     rf"""(?ix) \bother\b | \bnon\s (?:(?:committee|cabinet|executive|panel|board)\s)? members?\b
     | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
-_WORD = regex.compile(r"(?:[\s&/]*|-|(?<=Also),\s)(?P<word>\p{L}+)(?:\([sS]\))?")
+_WORD = regex.compile(r"(?:[\s&/]*|-|(?<=Also),\s)(?P<word>[Oo] (?i:bell)\b|\p{L}+)(?:\([sS]\))?")
 _LABEL_END = regex.compile(
     rf"""(?x) (?: \s* \( (?!{ANY_TITLE}\.?\s\p{{Lu}}) (?P<note>[^()]{{1,40}}) \)
           (?=\s*(?:[:;–—-]|$)) )?                                            # "Present (remotely):"
@@ -120,25 +122,32 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
 _IRREGULAR_LABEL = regex.compile("|".join(f"({form})" for _, form in _IRREGULAR_LABELS))
 MAX_LABEL_LENGTH = 90  # characters
 _MEMBERS_OF_BODY = regex.compile(r"(?:\p{Lu}\p{L}+\s){1,4}(?i:(?:board|committee|panel)\smembers)\s*")
-_OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/. \-]{8,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
+_OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/., \-]{4,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
 _GROUPS = frozenset(
     "members member councillors officers officer representatives advisers advisors persons leaders".split()
 )
 _NOT_IN_LABELS = frozenset(
     "that agreed resolved noted voted asked all no mr mrs ms and allowances record".split()
 ) | frozenset(map(str.lower, MEMBER_TITLES))
+_STEMS = {
+    "apol": "apologies", "appol": "apologies", "ymddih": "apologies", "unable": "apologies",
+    "absen": "absent", "absc": "absent", "attend": "attending",
+}  # fmt: skip
+"""The starts of words in a label of absence, and the usual word that each stands for."""
+_NOT_IN_ABSENCE = frozenset("late lateness early present".split())
+_BEFORE_NAME = MEMBER_TITLE_WORDS | {"from", "by"}
 _BY_RIGHT = regex.compile(
     r"standing\s+order|procedure\s+rule|to\s+speak|non-|opposition|other\s+bodies", regex.IGNORECASE
 )
 _POST_BEFORE = regex.compile(
-    r"(?:clerk|secretary|councillor|chair\p{L}*)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.IGNORECASE
+    r"(?:clerk|secretary|councillor|chair\p{L}*|ward)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.I
 )
 _QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
 _STRAY_MARK = regex.compile(r"[.,–-]\s*\p{Lu}")  # instead of a colon: "Present. Cllrs Ash and Elm"
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
 _UPPER_CASE_WORD = regex.compile(r"(?<!\S)(?:\p{Lu}{2,}|&)(?!\S)")
-_LETTERS = regex.compile(r"\p{L}+")
+_LETTERS = regex.compile(r"[Oo] (?i:bell)\b|\p{L}+")
 _WEAK_WORDS = _POSTS | _JOINING
 _VOCABULARY = _JOINING | LABEL_WORDS.built_in.keys()
 
@@ -201,6 +210,8 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
     if match is None:
         return None
     words = [word.lower() for word in _LETTERS.findall(match["label"])]
+    if match["colon"] and (absence := _absence_in(words)) is not None:
+        return absence, match.end()
     if _GROUPS.isdisjoint(words) or not _NOT_IN_LABELS.isdisjoint(words) or words[0] in _NEVER_FIRST:
         return None
     if "voting" in words and "non" not in words:
@@ -212,6 +223,18 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
         return None
     kind = "also_present" if _BY_RIGHT.search(match["label"]) else _kind([one for one in words if one in _VOCABULARY])
     return (kind, match.end()) if kind is not None else None
+
+
+def _absence_in(words: Sequence[str]) -> AttendanceKind | None:
+    """What a label of absence announces if it is misspelt or has one unknown word: "Apologies and reasons:"."""
+    usual = [next((known for start, known in _STEMS.items() if word.startswith(start)), word) for word in words]
+    unknown = [word for word in usual if word not in _VOCABULARY]
+    if len(unknown) > 1 or usual[0] in (*unknown, *_NEVER_FIRST) or not _NOT_IN_ABSENCE.isdisjoint(usual):
+        return None
+    if any(before in _BEFORE_NAME and word in unknown for before, word in pairwise(usual)):  # "... from Cllrs Ash:"
+        return None
+    kind = _kind(usual)
+    return kind if kind in ("apologies", "absent") else None
 
 
 def is_label(text: str) -> bool:
@@ -286,6 +309,7 @@ def _split_at_built_in_labels(text: str) -> list[str]:
         if before in ("-", "–") and words.lower() in _POSTS:  # "Ann Ash - Chairman: Bo Elm"
             continue
         is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
+        is_set_apart = is_set_apart or (text[colon.end() :].strip(" .").isdigit() and words.lower() not in _POSTS)
         if label is not None and (is_set_apart or _has_word(words, _UNMISTAKABLE)):
             parts.append(text[start:begin].rstrip(" ("))
             start, names = begin, begin + label[1]
@@ -314,9 +338,9 @@ def _kind(words: Sequence[str]) -> AttendanceKind | None:
     """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
     absence = {_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS}
     if absence:  # "Absent with apologies", "Leave of absence", but "Absent without apologies"
-        is_excused = ("apologies" in absence or "leave" in words) and "without" not in words
+        is_excused = ("apologies" in absence or "leave" in words) and "without" not in words and "no" not in words
         return "apologies" if is_excused else "absent"
-    if "not" in words:
+    if "not" in words or ("non", "attendance") in pairwise(words):
         return "absent" if not _STATUS_WORDS.isdisjoint(words) else None
     if "attendance" in words and "in" not in words:
         words = [*words, "present"]  # "Attendance:" heads those who were there

@@ -159,7 +159,7 @@ def _class_of(word: str, following: str) -> str:
     if lower == "vice" or parse_role(word) in ("chair", "vice_chair"):
         return "R"
     if lower in JOB_WORDS or lower.partition("-")[0] in _ONLY_POSTS:
-        return "Q" if lower in SURNAMES_TOO else "P"
+        return "Q" if lower in SURNAMES_TOO and following != "of" else "P"  # "Acting Head of Parks"
     if lower in SURNAMES_TOO:
         return "P" if following.lower() in JOB_WORDS and starts_post([word, following], after_full_name=True) else "S"
     if lower in NEVER_NAMES or lower in PARTIES:

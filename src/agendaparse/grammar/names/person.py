@@ -32,7 +32,8 @@ from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import WordList, cached
 
-_CHAIR = r"(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|ch?athaoirleach"
+_MISSPELT_CHAIR = r"(?=\S{8})(?:chairman|chairwoman|chairperson){e<=2}|(?:chairman){d<=1}"  # not "Chapman", "Harman"
+_CHAIR = rf"{_MISSPELT_CHAIR}|chair|conven[eo]r|ch?athaoirleach"
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
     ("vice_chair", rf"(?:vice|v[./]?|deputy|depute|is|dirprwy|leas)[\s\-]*(?:{_CHAIR}|[gc]adeirydd)"),
@@ -114,9 +115,8 @@ INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
 """An initial with its stop, English or Welsh."""
 _PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
 _DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
-_TOKEN = (
-    rf"(?:(?:{INITIAL}){{1,4}}(?:\p{{Lu}}\b)?(?!\p{{Ll}})|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
-)
+_INITIALS = rf"(?:{INITIAL}){{1,4}}(?:\p{{Lu}}\b(?!['’]))?(?!\p{{Ll}})"  # "A.B", but only "A." of "A.O'Dwyer"
+_TOKEN = rf"(?:{_INITIALS}|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
 _SMALL = "de del della van der den ter von da di du dos das la le ap ab ferch bin bint binti ibn al el ul".split()
 PARTICLE = rf"(?:(?:{'|'.join(_SMALL)})\s+)"
 """A lower-case part of a surname, with the space after it."""

@@ -35,7 +35,7 @@ ANY_CLLR = f"(?:{_PLURAL}|{_SINGULAR})"
 ANY_TITLE = f"(?:{_PLURAL}|{_SINGULAR}|Mrs|Mr|Ms|Miss|Dr)"
 """The title of one member or several, or a common honorific."""
 
-SHORT_TITLE = "(?:Cllrs|Cllr|Crs|Cr|Cyng|Gyng|Ald|Mrs|Mr|Ms|Dr)"
+SHORT_TITLE = "(?:Cllrs|Cllr|Crs|Cr|Cyng|Gyng|Ald|Clr|Mrs|Mr|Ms|Mx|Dr|Revd|Sgt)"
 """An abbreviated title. A full stop after it does not end a sentence."""
 
 CIVIC_STYLE = (

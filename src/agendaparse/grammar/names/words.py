@@ -120,8 +120,8 @@ _POSTS: dict[PostKind, str] = {
         democratic services, democratic support, democratic team, governance services, governance support,
         governance team, legal services, legal support, legal team, member services, member support, members
         services, members support""",
-    "external": """chaplain, constable, coroner, editor, guest, independent person, invitee, journalist, member of
-        the public, minister, observer, ombudsman, pcso, police, reporter, resident, sergeant""",
+    "external": """chaplain, commander, constable, coroner, editor, guest, independent person, invitee, journalist,
+        member of the public, minister, observer, ombudsman, pcso, police, reporter, resident, sergeant""",
 }
 POST_KINDS: dict[str, PostKind] = {
     " ".join(post.split()): kind for kind, posts in _POSTS.items() for post in posts.split(",")
@@ -169,11 +169,11 @@ NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     government group groups guest guests health heritage highways history home homes hospital housing human
     in information integrated interest interests interim international invitation ireland item items joint key
     land legal leisure libraries library licensing limited local ltd maintenance management media meeting
-    meetings member members memorial minerals minute minutes monitoring motion museum national nations
+    meetings member members memorial minerals minute minutes monitoring motion museum name national nations
     natural networks next nhs no none north northern note notes notice observers of office officers on open operations
     opposition organisation organisations other others pact panel pack paper papers part participation partners
     partnership party pay pensions people performance petition petitions places plan planning plans plc police policy
-    pool portfolio practice present presentation press procedure procurement professional programme project
+    pool portfolio position practice present presentation press procedure procurement professional programme project
     projects property protection provision public pwyllgor quality questions recommendations records recreation
     regeneration register regulation regulatory report reports resident residents resolution resources
     response revenue review road roads rural safeguarding safer safety scheme school schools scotland scrutiny
@@ -214,6 +214,7 @@ NON_NAME_WORDS: frozenset[str] = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
 """Words that show a phrase not to be a name."""
 
 RARE_SURNAMES: frozenset[str] = frozenset(
-    "england ireland scotland wales south western land key press town home homes downs commons pay pack worship".split()
+    """england ireland scotland wales south western land key press town home homes downs commons pay pack worship
+    child early human""".split()
 )
 """Words of `NEVER_NAMES` that are accepted as a surname after an office or honorific: "Councillor England"."""

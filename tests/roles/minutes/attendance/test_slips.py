@@ -127,3 +127,81 @@ def test_the_members_of_a_committee_in_an_election_are_not_those_present():
         "Finance Committee Chairman – Di Fir\nFootpaths Ed Yew\n**2. Pond**\nNoted."
     )
     assert [one.person.name for one in minutes.attendance] == ["Ann Ash", "Bo Elm", "Cy Oak"]
+
+
+@pytest.mark.parametrize(
+    ("label", "status"),
+    [
+        ("Apologises", "apologies"),
+        ("Apoligies", "apologies"),
+        ("Apologies & reasons for absence", "apologies"),
+        ("Councillors unable to attend", "apologies"),
+        ("Ymddiheiriadau/Apologise", "apologies"),
+        ("Did not attend", "absent"),
+        ("Non-attendance", "absent"),
+        ("Unexplained absence", "absent"),
+        ("Absent, no apologies", "absent"),
+        ("Yn bresennol o bell", "virtual"),
+        ("Apologies for lateness", None),
+        ("Otherwise engaged", None),
+    ],
+)
+def test_an_odd_label_never_adds_to_the_list_above_it(label, status):
+    found = attendees(f"Present: Cllr Ann Ash, Cllr Bo Elm and Cllr Cy Oak\n{label}: Cllr Di Fir, Cllr Ed Yew")
+    others = {("Di Fir", status), ("Ed Yew", status)} if status else set()
+    assert found == {("Ann Ash", "present"), ("Bo Elm", "present"), ("Cy Oak", "present")} | others
+
+
+def test_a_name_before_a_stray_colon_is_not_part_of_the_label():
+    found = attendees(OTHERS, "Apologies were received from Cllrs Ash: Elm and Oak.")
+    assert {name for name, status in found if status == "apologies"} == {"Ash", "Elm", "Oak"}
+
+
+@pytest.mark.parametrize(
+    ("top", "names"),
+    [
+        ("Present: Cllrs Ash, Chapman, Elm and Harman", "Ash, Chapman, Elm, Harman"),
+        ("Present:\nCouncillors\nAsh\nBell\nElm", "Ash, Bell, Elm"),
+        ("Present: Ann Ash, Bo Elm, Cy Ward Apologies: None", "Ann Ash, Bo Elm, Cy Ward"),
+        ("Present: Cllrs A Ash, B Elm, C Oak Residents: 4", "A Ash, B Elm, C Oak"),
+        ("Present: Mr A Ash, Mrs B Child and C.O’Larch", "Mr A Ash, Mrs B Child, C. O’Larch"),
+        ("Present: Mr. Ash, Mx. Elm, Mr. Oak, who was late, and Mr. Fir", "Mr. Ash, Mx. Elm, Mr. Oak, Mr. Fir"),
+        ("Present: Ann Ash, Acting Head of Parks, Bo Elm", "Ann Ash, Bo Elm"),
+        ("Mr A Ash, Mrs B Elm, Dr C Oak, Ms D Fir, Mr E Yew", "Mr A Ash, Mrs B Elm, Dr C Oak, Ms D Fir, Mr E Yew"),
+    ],
+)
+def test_a_name_is_not_taken_for_a_label_role_or_post(top, names):
+    found = minutes_of(MINUTES.format(top=top, item="None.")).attendance
+    assert [(one.person.name, one.status, one.role) for one in found] == [
+        (name, "present", None) for name in names.split(", ")
+    ]
+
+
+def test_a_table_whose_cells_became_lines_keeps_each_post_with_its_name():
+    top = "Present:\nName\nPosition\nAnn Ash\nChair\nBo Elm\nCouncillor\nCy Oak\nCouncillor\nDi Fir\nClerk"
+    found = minutes_of(MINUTES.format(top=top, item="None.")).attendance
+    assert [(one.person.name, one.role or one.status) for one in found] == [
+        ("Ann Ash", "chair"), ("Bo Elm", "present"), ("Cy Oak", "present"), ("Di Fir", "officer"),
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("listed", "later", "names"),
+    [
+        ("Councillors Ash, Elm and Oak, Hazelmoor", "", "Ash, Elm, Oak"),
+        ("Councillors Ash & Elm, Hazelmoor; Councillors Oak and Fir, Alderby.", "", "Ash, Elm, Oak, Fir"),
+        ("Councillors Ash, Elm and Oak, Fir", "", "Ash, Elm, Oak, Fir"),
+        ("Councillors Ash, Elm and Oak, Alderby", "The road to Alderby is shut.", "Ash, Elm, Oak"),
+        ("Councillors Ash, Elm and Oak, Alderby", "Cllr Alderby lives in Alderby.", "Ash, Elm, Oak, Alderby"),
+        ("Councillors Ash and Elm, Oak, Fir", "", "Ash, Elm, Oak, Fir"),
+        ("Councillors Ash and Elm, Oak (Chair)", "", "Ash, Elm, Oak"),
+        ("Cllrs Ash Elm", "Cllr Ash spoke.", "Ash, Elm"),
+        ("Cllrs Oak, Ash Elm and Fir", "Cllr Ash spoke.", "Oak, Ash, Elm, Fir"),
+        ("Cllrs Oak, Ash Elm and Fir", "Cllr Ash Elm spoke.", "Oak, Ash Elm, Fir"),
+        ("Cllrs Ash, Ash Elm and Fir", "Cllr Ash spoke.", "Ash, Ash Elm, Fir"),
+        ("Cllrs Ann Ash, Hal Elm and Cy Oak", "Cllr Hal spoke.", "Ann Ash, Hal Elm, Cy Oak"),
+    ],
+)
+def test_the_rest_of_the_minutes_decide_a_doubtful_word_among_surnames(listed, later, names):
+    found = minutes_of(MINUTES.format(top=f"Present: {listed}", item="None.") + later).attendance
+    assert [one.person.name for one in found] == names.split(", ")

@@ -160,7 +160,7 @@ def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
             continue
         at = roster.find(people[0])
         if at is None and roster.entries:  # the list names those present besides the chair
-            roster.put_first(Attendee(people[0], "present", "chair", sources=list(block.sources)))
+            roster.set_entries([Attendee(people[0], "present", "chair", sources=list(block.sources)), *roster.entries])
             return
         if at is not None and roster.entries[at].status == "present":
             roster.entries[at].role = "chair"

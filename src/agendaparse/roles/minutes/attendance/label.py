@@ -43,6 +43,7 @@ from agendaparse.roles.minutes.attendance.score import unaccounted_names
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.status import status_of
 from agendaparse.roles.minutes.attendance.substitute_table import read_substitute_table
+from agendaparse.roles.minutes.attendance.surnames import resolve_surnames
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Outline, OutlineItem
@@ -112,6 +113,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
         elections.extend(elections_in(heading, roster.people))
     if not any(one.status == "present" for one in roster.entries):
         _read_list_at_end(outline, tables, roster)
+    resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)

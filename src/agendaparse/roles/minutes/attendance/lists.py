@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import islice, takewhile
 
 from agendaparse.document import RoleName
 from agendaparse.grammar import lazy_regex as regex
@@ -44,7 +45,7 @@ from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, 
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
 MAX_SKIPPED = 3  # consecutive lines without a name, after which only a name with a title continues a list
-MIN_COLUMN = 5  # consecutive lines, each a name with a title or initial, that are a list without a label
+MIN_COLUMN = 5  # consecutive names, each with a title or initial, that are a list without a label
 MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
@@ -261,8 +262,7 @@ class _ListReader:
         line = self._lines[at]
         if line.status == "present" or names_chair_and_members(line.text) or self._is_chair_above_list(at):
             return True
-        column = self._lines[at : at + MIN_COLUMN]
-        if not self._has_present_label and len(column) == MIN_COLUMN and all(map(_is_formal_entry, column)):
+        if not self._has_present_label and _starts_with_formal_names(self._lines[at : at + MIN_COLUMN]):
             return True
         lines = self._lines[at : at + MIN_COUNCILLORS]
         one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
@@ -294,9 +294,10 @@ class _ListReader:
         self._list = None
 
 
-def _is_formal_entry(line: ListLine) -> bool:
-    people = people_listed(line.text) if line.is_names else []
-    return len(people) == 1 and (people[0].office is not None or is_formal(people[0]))
+def _starts_with_formal_names(lines: Sequence[ListLine]) -> bool:
+    """Whether some lines start with enough names that have a title or an initial, in a column or in running text."""
+    people = (one for line in takewhile(lambda line: line.is_names, lines) for one in people_listed(line.text))
+    return sum(one.office is not None or is_formal(one) for one in islice(people, MIN_COLUMN)) == MIN_COLUMN
 
 
 def _holds_office(person: PersonText) -> bool:

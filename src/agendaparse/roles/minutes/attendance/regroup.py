@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import takewhile, zip_longest
+from itertools import dropwhile, takewhile, zip_longest
 
-from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
-from agendaparse.grammar.names.cells import is_description, is_one_person, is_titled
+from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, split_at_labels
+from agendaparse.grammar.names.cells import is_column_header, is_description, is_one_person, is_titled
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
-from agendaparse.roles.minutes.attendance.list_lines import has_verb
+from agendaparse.roles.minutes.attendance.list_lines import has_verb, is_unknown_label
 from agendaparse.roles.minutes.attendance.sections import ListSection
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
@@ -52,6 +52,8 @@ def _runs_on(above: str, row: ListRow, *, is_last: bool) -> bool:
     text = row.text
     if _starts_paragraph(row) or has_verb(above) or has_verb(text):
         return False
+    if is_unknown_label(text) and len(split_at_labels(text)) == 1:  # its names may have any status
+        return False
     if text.startswith(("(", ",")) or has_open_bracket(above) or starts_in_brackets(text):
         return True
     if above.endswith((")", ".", ";")) or is_titled(text) or (is_one_person(above) and " " in above and " " in text):
@@ -63,13 +65,14 @@ def as_pairs(sections: Sequence[ListSection]) -> list[ListSection]:
     """Put alternate lines side by side, where a table of names and organisations became one line for each cell."""
     if any(len(row.spans) > 1 for section in sections for row in section.rows):
         return list(sections)
-    pairs = [_leading_pairs(section.rows) for section in sections]
+    bodies = [list(dropwhile(lambda row: is_column_header(row.text), section.rows)) for section in sections]
+    pairs = [_leading_pairs(rows) for rows in bodies]
     described = [is_description(post.text) for own in pairs for _, post in own]
     if sum(described) < max(MIN_PAIRS, len(described) / 2):
         return list(sections)
     return [
-        replace(section, rows=[*map(_side_by_side, own), *section.rows[2 * len(own) :]])
-        for section, own in zip(sections, pairs, strict=True)
+        replace(section, rows=[*map(_side_by_side, own), *rows[2 * len(own) :]]) if own else section
+        for section, rows, own in zip(sections, bodies, pairs, strict=True)
     ]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
@@ -83,10 +84,10 @@ class Roster:
         found = find_same(person, [self.entries[at].person for at in indexes])
         return None if found is None else indexes[found]
 
-    def put_first(self, new: Attendee) -> None:
-        """Add a person who is in no list before all others."""
-        others, self.entries, self._by_surname = self.entries, [], {}
-        for one in (new, *others):
+    def set_entries(self, entries: Sequence[Attendee]) -> None:
+        """Replace the entries, without merging any."""
+        self.entries, self._by_surname = [], {}
+        for one in entries:
             self._append(one)
 
     def _append(self, new: Attendee) -> None:
