@@ -177,6 +177,23 @@ def test_a_name_is_not_taken_for_a_label_role_or_post(top, names):
     ]
 
 
+@pytest.mark.parametrize(
+    ("top", "statuses"),
+    [
+        ("Councillors and officers present: Cllr Ann Ash, Cllr Bo Elm, Cy Oak (Director)", "present present officer"),
+        ("Members & Clerk present: Ann Ash, Bo Elm, Cy Oak (Clerk)", "present present officer"),
+        ("Parish Councillors and public present: Cllrs Ash and Elm", "present present"),
+        ("Present and apologies: Cllrs Ash (Chair) and Elm. Apologies from Cllr Oak", "present present apologies"),
+        ("Officers: Ann Ash (Chair), Bo Elm (Treasurer)\nMembers: Cy Oak", "present present present"),
+        ("Attendance and apologies: Cllr Ash", "apologies"),
+        ("Officers: Ann Ash (Director)\nMembers: Cy Oak", "officer present"),
+        ("Present: Cllr Ash\nMembers and officers in attendance: Cllr Elm", "present also_present"),
+    ],
+)
+def test_a_first_label_for_members_and_others_heads_the_members(top, statuses):
+    assert [one.status for one in minutes_of(MINUTES.format(top=top, item="None.")).attendance] == statuses.split()
+
+
 def test_a_table_whose_cells_became_lines_keeps_each_post_with_its_name():
     top = "Present:\nName\nPosition\nAnn Ash\nChair\nBo Elm\nCouncillor\nCy Oak\nCouncillor\nDi Fir\nClerk"
     found = minutes_of(MINUTES.format(top=top, item="None.")).attendance

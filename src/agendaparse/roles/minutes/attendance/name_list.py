@@ -11,7 +11,8 @@ from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, people_listed, split_long_name
 from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people
-from agendaparse.grammar.names.person import ANY_NAME, is_plural_office, singular_office
+from agendaparse.grammar.names.person import ANY_NAME, HONORARY_POST, is_plural_office, singular_office
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine, is_staff_label
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
@@ -21,6 +22,7 @@ from agendaparse.roles.minutes.attendance.status import Listed, is_employee, pos
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s\([^()]*\))?+")
 _SURNAMES = regex.compile(rf"{_SURNAME.pattern}(?:(?:,?\s(?:and|&)|[,;])\s{_SURNAME.pattern})*+\.?")
+_MEMBERS_AND = regex.compile(rf"(?:\p{{L}}+\s)?(?:members|{CLLRS}|present|attendance)\s(?:and|&)\s", regex.IGNORECASE)
 _CLERK_LABEL = regex.compile(r"(?:the\s+)?(?P<title>[\p{L} ]*clerk|clerc)\b", regex.IGNORECASE)
 
 
@@ -80,10 +82,12 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         roster.rejected += [person.name for person in people]
         return
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
+    is_mixed = _starts_with_members(names, people, roster)
+    kind = "present" if is_mixed else kind
     clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
-    list_start = len(roster.entries)
+    list_start, all_members = len(roster.entries), names.all_members and not is_mixed
     entries = [Listed(person, lines[0].status or kind, _has_staff_label(person, lines)) for person, lines in found]
-    for (person, lines), status in zip(found, statuses_of(entries, all_members=names.all_members), strict=True):
+    for (person, lines), status in zip(found, statuses_of(entries, all_members=all_members), strict=True):
         if status is None:
             continue
         own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
@@ -198,6 +202,19 @@ def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present
     if (not members_known and councillors >= MIN_COUNCILLORS) or (not anybody_present and is_only_list):
         return "present"
     return "officer" if 2 * employees >= len(people) - councillors else "attending"
+
+
+def _starts_with_members(names: NameList, people: Sequence[PersonText], roster: Roster) -> bool:
+    """Whether the first list holds the members although its label names others too: "Councillors and officers".
+
+    A community council's "Officers" are its chair, secretary and treasurer.
+    """
+    if names.kind not in ("officer", "public", "apologies") or any(one.status == "present" for one in roster.entries):
+        return False
+    has_chair = any(one.role == "chair" for one in people[:1])
+    if _MEMBERS_AND.match(names.label) is None:
+        return has_chair and names.kind == "officer" and any(HONORARY_POST.match(one.position or "") for one in people)
+    return has_chair or names.kind != "apologies"
 
 
 def _has_staff_label(person: PersonText, lines: Sequence[ListLine]) -> bool:
