@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
+from functools import cached_property
 from itertools import takewhile, zip_longest
 
 from agendaparse.document import Block
@@ -72,7 +73,7 @@ _HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGN
 MAX_CAPTION_CHARS = 100
 
 
-@dataclass(slots=True)
+@dataclass
 class Decision:
     """A decision in the body of a minute.
 
@@ -100,7 +101,7 @@ class Decision:
         """The words of its block before its text."""
         return self.first.text[: self.cue.end]
 
-    @property
+    @cached_property  # first read when its blocks are complete
     def text(self) -> str:
         """The whole decision, without the cue and without a vote or reasons run into its last block."""
         below = text_of_blocks(self.continuation)
