@@ -71,10 +71,11 @@ def _with_hyphen_fixed(hyphen: regex.Match[str]) -> str:
 
 def _with_post_apart(line: str) -> str:
     """Put a tab before the post in a line that is one entry: "Ann Ash Head of Parks and Clean Air"."""
-    apart = separate_post(line)
+    if (apart := separate_post(line)) == line:
+        return line
     post = apart.partition("\t")[2]
     has_more_names = ("," in post or tokenise(post).names) and not _SUBJECT_OF_POST.match(post)
-    return line if apart == line or has_more_names or is_run_on(line) else apart
+    return line if has_more_names or is_run_on(line) else apart
 
 
 def _without_firms(text: str, people: list[PersonText]) -> list[PersonText]:

@@ -72,6 +72,10 @@ def is_titled(text: str) -> bool:
     return titled is not None and build_person(titled, 0, titled=True) is not None
 
 
+def _without_brackets(text: str) -> str:
+    return _BRACKETS.sub("", text) if "(" in text else text
+
+
 def is_titled_as_chair(text: str) -> bool:
     """Whether a text mentions the chair, the mayor or the leader."""
     return _PRESIDES.search(text) is not None
@@ -103,7 +107,7 @@ def _has_common_word(text: str, name: str, words: list[str]) -> bool:
 
 def is_description(text: str) -> bool:
     """Whether a text is no name, and so can be the post, organisation or ward of the person beside it."""
-    if is_name_cell(text) or name_shaped(_BRACKETS.sub("", text)):
+    if is_name_cell(text) or name_shaped(_without_brackets(text)):
         return False
     return is_job_title(text) or not parse_people(text, listed=True)
 
@@ -111,7 +115,7 @@ def is_description(text: str) -> bool:
 @cached(maxsize=1024)
 def is_prose(text: str) -> bool:
     """Whether a text is a sentence, or lists several people with commas or "and"."""
-    plain = _BRACKETS.sub("", text)
+    plain = _without_brackets(text)
     if (_SENTENCE.search(plain) and not is_job_title(plain)) or is_run_on(text):
         return True
     if _surname_first(text) is not None and plain.count(",") == 1:
@@ -191,17 +195,17 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
 
 
 def _is_sentence(text: str) -> bool:
-    return _SENTENCE.search(_BRACKETS.sub("", text)) is not None and not is_job_title(text) and not is_name_cell(text)
+    return _SENTENCE.search(_without_brackets(text)) is not None and not is_job_title(text) and not is_name_cell(text)
 
 
 def _continues_list(above: str, below: str) -> bool:
     """Whether a line continues a list in running text, and is not a person or a sentence on a line of its own."""
-    if _SENTENCE.search(_BRACKETS.sub("", below)):
-        return _SENTENCE.search(_BRACKETS.sub("", above)) is not None
-    last = _TWO_NAMES.findall(_BRACKETS.sub("", above))[-1:]
+    if _SENTENCE.search(_without_brackets(below)):
+        return _SENTENCE.search(_without_brackets(above)) is not None
+    last = _TWO_NAMES.findall(_without_brackets(above))[-1:]
     first = _NAME_END.split(below, maxsplit=1)[0]
     ends_with_name = above.endswith(")") or (bool(last) and not _is_one_word(last[0]) and is_name_cell(last[0]))
-    closed = regex.search(r"\s(?:and|&)\s[^,;]*$", _BRACKETS.sub("", above)) is not None
+    closed = regex.search(r"\s(?:and|&)\s[^,;]*$", _without_brackets(above)) is not None
     return not ((ends_with_name or closed) and " " in first and is_name_cell(below))
 
 
@@ -209,7 +213,7 @@ def _continues_post(above: str, below: str) -> bool:
     """Whether words that are no name continue the post at the end of the line above."""
     if _SENTENCE.search(below) or people_listed(below) or has_digits(below[:3]):
         return False
-    has_post = is_name_cell(above) and _NAME_END.search(_BRACKETS.sub("", above)) is not None
+    has_post = is_name_cell(above) and _NAME_END.search(_without_brackets(above)) is not None
     return has_post and (
         above.endswith(",") or not is_job_title(below) or " " not in below or names_organisation(below)
     )

@@ -181,12 +181,13 @@ def is_job_title(text: str) -> bool:
     article = words[:1] == ["the"]
     words = words[1:] if article or words[:1] == ["The"] else words
     named = words and (words[0][0].isupper() or (article and words[-1] in JOB_WORDS))  # "the temporary clerk"
-    if not named or len(words) > _MAX_TITLE_WORDS or MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
+    if not named or len(words) > _MAX_TITLE_WORDS:
         return False
     plain = [word.strip(",.&") for word in words]
-    if not POSTS.find_added(text) and not any(
-        word.lower() in JOB_WORDS or any(part.lower() in JOB_WORDS for part in _JOB_PARTS.split(word)) for word in plain
-    ):
+    parts = [part for word in plain if not word.isalpha() for part in _JOB_PARTS.split(word)]
+    if JOB_WORDS.isdisjoint(map(str.lower, plain + parts)) and not POSTS.find_added(text):
+        return False
+    if MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
         return False
     return len(words) > 1 or words[0].lower().strip(",.") not in ("member", "proper", "prif")
 

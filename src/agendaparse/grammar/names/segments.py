@@ -165,7 +165,8 @@ def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
 def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
     """Read a segment that starts with an office, role or post as its label ("Clerk: J Ash"); otherwise None."""
     words = unclassified.value
-    if words.count(":") + words.count(" ") > _MAX_LABELLED_WORDS or (label := LABEL.match(words)) is None:
+    is_searched = contains_any(words, ":-–—") and words.count(":") + words.count(" ") <= _MAX_LABELLED_WORDS
+    if not is_searched or (label := LABEL.match(words)) is None:
         return None
     name = label["label"].strip()
     office, role, is_label = OFFICE_ALONE.fullmatch(name), parse_role(name), _is_certain_label(label)
@@ -218,14 +219,12 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     unknown words follow without punctuation ("Ann Ash Elm+Fir Ltd"), because the end of the name is then unknown.
     """
     part, start = unclassified.value, unclassified.start
-    words = without_note(part.strip(" ."))
-    job = unclassified._replace(kind="job", value=words) if is_job_title(words) else None
     match, is_titled, role, position = _find_name(part)
     built = build_person(match, start + match.start(), titled=is_titled) if match is not None else None
     if match is None or built is None:
-        return job or unclassified
+        return _as_job(unclassified) or unclassified
     name_end = match.start() + built[1]
-    if job is not None and not is_titled and not match.start() and not _POST_NEXT.match(part, name_end):
+    if not is_titled and not match.start() and (job := _as_job(unclassified)) and not _POST_NEXT.match(part, name_end):
         return job
     name_end += _closes_bracket(part, 0, name_end)
     person, consumed, prose_follows, confirmed = read_trailing(built[0], part[name_end:])
@@ -244,6 +243,11 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
         untitled=not is_titled,
         prose_follows=prose_follows,
     )
+
+
+def _as_job(unclassified: NameSegment) -> NameSegment | None:
+    words = without_note(unclassified.value.strip(" ."))
+    return unclassified._replace(kind="job", value=words) if is_job_title(words) else None
 
 
 def _find_name(part: str) -> tuple[regex.Match[str] | None, bool, str | None, str | None]:
@@ -357,6 +361,8 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
     Returns:
         The person, the characters used, whether other text follows, and whether a qualifier confirmed the person.
     """
+    if not rest:
+        return person, 0, False, False
     person, position = _with_initials(person, rest)
     confirmed = False
     while (stripped := _next_qualifier(tail := rest[position:])) not in ("", ".", ":", "-"):

@@ -30,6 +30,7 @@ from agendaparse.grammar.names.person import (
 )
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
 LABEL: regex.Pattern[str] = regex.compile(
@@ -126,8 +127,9 @@ def _run_on_lines(last: str, part: str, following: str, style: ListStyle) -> Bou
 
 
 def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:
-    closed = (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text))
-    inside = {at for match in closed for at in range(match.start() + 1, match.end())}
+    inside: set[int] = set()
+    for closed in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text)) if contains_any(text, "([{\t") else ():
+        inside.update(range(closed.start() + 1, closed.end()))
     start, separator = 0, ""
     for match in _SEPARATOR.finditer(text):
         if match.start() in inside:
