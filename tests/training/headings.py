@@ -70,7 +70,8 @@ def fit(examples: Sequence[Example]) -> Weights:
     unseen = unseen.round(DECIMALS)
     ends = np.cumsum([len(one.labels) for one in examples])
     pairs = zip(examples, np.split(unseen, ends[:-1]), strict=True)
-    added, context = _matrix([row for one, part in pairs for row in context_features(one.candidates, part.tolist())])
+    contexts = (context_features(one.candidates, part.tolist()) for one, part in pairs)
+    added, context = _matrix([row for rows in contexts for row in rows.values()])
     kept = (unseen > 0) | labels
     second = _boost(np.hstack([rows, context])[kept], labels[kept], shares[kept], names + added, SECOND_TREES)
     return Weights(votes.odds(), _trees(first, names), _trees(second, names + added))

@@ -63,7 +63,7 @@ def test_the_converted_trees_agree_with_lightgbm():
 def test_the_weights_are_small_and_fit_the_features():
     candidates = example("Ash").candidates
     score(candidates)
-    known = candidates[0].features | context_features(candidates, [0.5] * len(candidates))[0]
+    known = candidates[0].features | context_features(candidates, [0.5] * len(candidates))[candidates[0].heading.index]
     assert {*weights().first_pass.features, *weights().second_pass.features} <= set(known)
     assert training.HEADING_WEIGHTS.stat().st_size < 1_000_000
 

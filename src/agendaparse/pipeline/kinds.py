@@ -22,7 +22,7 @@ from agendaparse.roles.rag import has_rag_table
 from agendaparse.roles.readings import Choice, Reading, choose
 from agendaparse.roles.workplans.find import find_plans
 from agendaparse.split import Paper, revise_papers
-from agendaparse.split.pages.first_pages import is_briefing, is_slide_deck, is_standing_notice
+from agendaparse.split.pages.first_pages import has_report_title_block, is_briefing, is_slide_deck, is_standing_notice
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 
 if TYPE_CHECKING:
@@ -80,9 +80,9 @@ class KindEvidence:
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
 
     def is_plausible(self, kind: SectionKind) -> bool:
-        """Whether the paper can give a record of a kind. Only one that has no title to say so is labelled to see."""
+        """Whether the paper can give a record of a kind. It is labelled to see only if its first page does not say so."""
         paper = self.paper
-        if kind == "report" and paper.title is None and self._report is not None:
+        if kind == "report" and paper.title is None and not has_report_title_block(paper.pages[0]) and self._report:
             block = self._report.title_block
             return bool(self._report.evidence or block.title or block.site or block.committee or block.date)
         if kind == "minutes" and not claims_to_be_minutes(paper.pages, paper.title):

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 
 _TOKEN = regex.compile(
-    r"""(?<![\w/.£$-])(?:
+    r"""\m(?=[A-Z\d])(?<![/.£$-])(?:
           (?:[A-Z]{1,3}\.)?[A-Z\d]{1,10}(?:[/_](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)){1,6}  # 31/00412/FUL
         | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
         | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31

@@ -169,7 +169,7 @@ def is_agenda_heading(text: str) -> bool:
     """Whether a text is the heading of the list of items ("AGENDA", "A G E N D A")."""
     if len(text) > _MAX_HEADING_CHARS:
         return False
-    return "".join(c for c in text if c.isalnum()).casefold() in AGENDA_HEADINGS
+    return "".join(filter(str.isalnum, text)).casefold() in AGENDA_HEADINGS
 
 
 _KEY_LEGEND = regex.compile(r" \(?[k*] ?[=-]? ?key decisions?\)?$")  # "Item No K=Key Decision"

@@ -57,7 +57,7 @@ _PLACES = (  # "Elm and Ashham", "Queen's Elm & West Ashby"
 )
 _COUNCIL = regex.compile(
     rf"""
-    (?<![\p{{L}}\-'’])
+    \m (?=[\p{{Lu}}t]) (?<![\-'’])
     (?: (?!C(?:yngor|YNGOR)\b) {_PLACE} \s+ (?i:{_KINDS}) \s+ C(?:ouncil|OUNCIL)\b      # Ambry District Council
         (?!\s*(?i:tax|of\b))
       | (?:(?i:the)\s+(?!Corporation))?

@@ -19,6 +19,8 @@ def named_item(text: str, following: str = "") -> str | None:
         text: The line.
         following: The next text, which may be the number in a cell of its own.
     """
+    if "item" not in text.lower():
+        return None
     match = _NAMED.fullmatch(text.strip())
     if match is not None:
         return "".join(match["number"].split())

@@ -17,6 +17,7 @@ from agendaparse.grammar.numbers.labels import read_number
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import contains_any
 
 PartKind = Literal[
     "recommendations", "reason", "summary", "purpose", "implications", "implication", "topic",
@@ -242,7 +243,7 @@ def read_heading(text: str) -> HeadingText | None:
     addressed = _ADDRESSED.fullmatch(plain)
     if addressed is not None and _KINDS.read(words_of(addressed["head"])) == "recommendations":
         return None if text.endswith(".") else HeadingText("recommendations", addressed["to"].strip())
-    rest = _LAW.sub("", plain)
+    rest = _LAW.sub("", plain) if contains_any(plain.lower(), ("section", "government")) else plain
     rest = plain if rest == plain else rest.strip(" :()–-") or "background papers"
     kind = _KINDS.read(words_of(rest))
     if _GROUP_HEADING.fullmatch(rest):

@@ -47,7 +47,7 @@ _ONLY_PERIOD = regex.compile(
     _FLAGS,
 )
 _NAMED_PERIOD = regex.compile(
-    rf"""\b(?P<name>
+    rf"""\m(?P<name>
         (?:{_TWO_YEARS}[\s,:(–-]*)?                             # 2031/32 Quarter 2
         {_PART_OF_YEAR}
         (?:[\s,:(–-]*(?:of\ |for\ )?{_TWO_YEARS}\)?)?           # Quarter 2 (2031/32)

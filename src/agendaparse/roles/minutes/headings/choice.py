@@ -26,7 +26,7 @@ from agendaparse.roles.outlines.examples import propose_by_example
 from agendaparse.roles.outlines.series import NEXT_NUMBER, SMALL_GAP
 
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
-HOPELESS = 0.005  # a probability in the first pass that the second is not worth running for
+MIN_FOR_SECOND_PASS = 0.006  # the probability in the first pass from which the second is worth running
 
 
 class ScoredBlock(NamedTuple):
@@ -89,9 +89,10 @@ def score(candidates: Sequence[Candidate]) -> dict[int, float]:
     fitted = weights()
     add_word_features(candidates, fitted.words)
     first = [fitted.first_pass.probability(one.features) for one in candidates]
+    contexts = context_features(candidates, first, MIN_FOR_SECOND_PASS)
     return {
-        one.heading.index: fitted.second_pass.probability(one.features | context) if probability > HOPELESS else 0.0
-        for one, probability, context in zip(candidates, first, context_features(candidates, first), strict=True)
+        index: fitted.second_pass.probability(one.features | contexts[index]) if index in contexts else 0.0
+        for index, one in ((one.heading.index, one) for one in candidates)
     }
 
 

@@ -11,7 +11,8 @@ from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import accumulate, pairwise
+from itertools import accumulate, compress, pairwise
+from operator import itemgetter
 from statistics import median
 
 from agendaparse.document import Block, RoleName
@@ -55,9 +56,11 @@ _NOT_HEADINGS = (
 )  # fmt: skip
 _ENDINGS = {")": 1, "?": 1, ":": 2, "-": 2, "–": 2, ".": 3, ",": 4, ";": 4}
 _OF_NEIGHBOURS = ("emphasis", "length", "number kind", "ending", "left", "business", "table", "bullet", "attendance")
+_neighbour_features = itemgetter(*_OF_NEIGHBOURS)
 _NEIGHBOUR_NAMES = {side: [f"{side}: {name}" for name in _OF_NEIGHBOURS] for side in ("above", "below")}
 _ROLE_NAMES = {f"role: {name.value}": name for name in _UNLIKELY_ROLES}
 _OF_GROUPS = ("usual words", "standing title", "sentence", "emphasis", "above same style", "title repeats", "no text")
+_group_features = itemgetter(*_OF_GROUPS)
 
 
 @dataclass(slots=True, eq=False)
@@ -86,6 +89,7 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
     margin = _text_margin(blocks)
     headings = [_as_heading(block, at, is_ruled_out=at in business.not_headings) for at, block in enumerate(blocks)]
     styles = [_style_key(block, one) for block, one in zip(blocks, headings, strict=True)]
+    first_words = [next(iter(words_in(block.text[:20])), "") for block in blocks]
     looks = [_look(block, one, body, margin, business) for block, one in zip(blocks, headings, strict=True)]
     gaps = _gaps(blocks)
     nothing = dict.fromkeys(_OF_NEIGHBOURS, -1.0)
@@ -93,11 +97,12 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
     for index, (block, heading) in enumerate(zip(blocks, headings, strict=True)):
         if index in business.not_headings or not _may_be_heading(block, heading):
             continue
-        features = looks[index] | _wording(block, heading) | _numbering(block, heading.number)
+        features = {**looks[index], **_wording(block, heading), **_numbering(block, heading.number)}
         for side, at in (("above", index - 1), ("below", index + 1)):
             look = looks[at] if 0 <= at < len(blocks) else nothing
-            features.update(zip(_NEIGHBOUR_NAMES[side], map(look.__getitem__, _OF_NEIGHBOURS), strict=True))
-        above, below = blocks[max(0, index - 1)], blocks[min(index + 1, len(blocks) - 1)]
+            features.update(zip(_NEIGHBOUR_NAMES[side], _neighbour_features(look), strict=True))
+        before, after = max(0, index - 1), min(index + 1, len(blocks) - 1)
+        above, below = blocks[before], blocks[after]
         features |= {
             "quoted in a motion": index in business.in_motions,
             "numbered paragraph": index in business.numbered_paragraphs,
@@ -110,7 +115,8 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
             "above narrative": below.table is None and is_narrative(below.text),
             "no text": features["run-in length"] < 2 and features["below: emphasis"] != 0,
         }
-        candidates.append(Candidate(heading, features, _words(heading, block, above, below), styles[index], index))
+        words = _words(heading.title or block.text, first_words[before], first_words[after])
+        candidates.append(Candidate(heading, features, words, styles[index], index))
     _add_positions(candidates, blocks, business)
     _add_chains(candidates)
     _add_groups(candidates, blocks, business)
@@ -128,7 +134,7 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
         block = block.copy(block.position)
         set_heading_number(block, number)
     number, emphasis = block.number, emphasis_of(block)
-    title = "" if is_ruled_out or block.has_role(*_NOT_HEADINGS) else block.text[: title_end(block)]
+    title = "" if is_ruled_out or block.has_role(*_NOT_HEADINGS) else block.text[: title_end(block, emphasis)]
     bold, underlined, capitals, marked = (kind in emphasis for kind in ("bold", "underlined", "capitals", "marked"))
     style = BlockStyle(block.size, bold, block.italic, underlined, capitals, marked=marked)
     return HeadingCandidate(index, number, title.strip(), style, block.number_left or block.indent)
@@ -236,11 +242,10 @@ def _numbering(block: Block, number: Label | None) -> Features:
     }
 
 
-def _words(heading: HeadingCandidate, block: Block, above: Block, below: Block) -> tuple[str, ...]:
-    """The keys for the first and last word of a title, the words before and after its block, and each of its words."""
-    words = words_in((heading.title or block.text)[:OPENING_CHARS]) or [""]
-    before, after = words_in(above.text[:20]) or [""], words_in(below.text[:20]) or [""]
-    places = (f"first {words[0]}", f"last {words[-1]}", f"above {before[0]}", f"below {after[0]}")
+def _words(title: str, above: str, below: str) -> tuple[str, ...]:
+    """The keys for the first and last word of a title, the first words of its neighbours, and each of its words."""
+    words = words_in(title[:OPENING_CHARS]) or [""]
+    places = (f"first {words[0]}", f"last {words[-1]}", f"above {above}", f"below {below}")
     return (*places, *(f"in {word}" for word in words[:MAX_TITLE_WORDS]))
 
 
@@ -356,13 +361,15 @@ def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], busine
         for group in groups:
             indices = [one.heading.index for one in group]
             decided = business.under(indices)
-            shared = {f"{name}: {key}": _mean(one.features[key] for one in group) for key in _OF_GROUPS} | {
+            columns = zip(*(_group_features(one.features) for one in group), strict=True)
+            totals = dict(zip(_OF_GROUPS, map(sum, columns), strict=True))
+            shared = {f"{name}: {key}": round(total / len(group), 2) for key, total in totals.items()} | {
                 f"{name}: size": len(group),
                 f"{name}: against longest": round(len(group) / (longest or len(group)), 2),
                 f"{name}: span": round((offsets[indices[-1]] - offsets[indices[0]]) / (offsets[-1] or 1), 2),
                 f"{name}: start": round(offsets[indices[0]] / (offsets[-1] or 1), 2),
                 f"{name}: decided": round(len(decided) / len(group), 2),
-                f"{name}: usual lead": sum(one.features["usual words"] for one in group) - most_usual,
+                f"{name}: usual lead": totals["usual words"] - most_usual,
                 f"{name}: counting": _mean(min(one.features["step"], one.features["next step"]) == 1 for one in group),
             }
             own_business, to_next = f"{name}: own business", f"{name}: to next"
@@ -377,8 +384,14 @@ def _mean(values: Iterable[float]) -> float:
     return round(sum(listed) / len(listed), 2) if listed else 0.0
 
 
-def context_features(candidates: Sequence[Candidate], probabilities: Sequence[float]) -> list[Features]:
-    """Compare each candidate with the outline that the probabilities of the first pass suggest."""
+def context_features(
+    candidates: Sequence[Candidate], probabilities: Sequence[float], minimum: float = 0.0
+) -> dict[int, Features]:
+    """Compare candidates with the outline that the probabilities of the first pass suggest.
+
+    Returns:
+        The features of each candidate that has at least the `minimum` probability, by its position among the blocks.
+    """
     pairs = zip(candidates, probabilities, strict=True)
     chance = {one.heading.index: max(value, one.features["stated"]) for one, value in pairs}
     likely = [one for one in candidates if chance[one.heading.index] >= LIKELY]
@@ -397,7 +410,7 @@ def context_features(candidates: Sequence[Candidate], probabilities: Sequence[fl
         "best probability": max(probabilities, default=0.0),
     }
     found: dict[int, Features] = {}
-    for one in candidates:
+    for one in compress(candidates, (value >= minimum for value in probabilities)):
         heading, index = one.heading, one.heading.index
         start, end = bisect_left(indices, index), bisect_right(indices, index)
         before, after = outline[start - 1] if start else None, outline[end] if end < len(outline) else None
@@ -433,13 +446,13 @@ def context_features(candidates: Sequence[Candidate], probabilities: Sequence[fl
         totals = [sum(chance[one.heading.index] for one in group) for group in groups]
         greatest = max(totals, default=0.0) or 1.0
         for group, total in zip(groups, totals, strict=True):
-            for one in group:
+            for one in (one for one in group if one.heading.index in found):
                 others = (total - chance[one.heading.index]) / (len(group) - 1) if len(group) > 1 else -1.0
                 found[one.heading.index] |= {
                     f"{name}: probability": round(others, 2),
                     f"{name}: against best": round(total / greatest, 2),
                 }
-    return list(found.values())
+    return found
 
 
 def best_series(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:

@@ -25,6 +25,7 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
 """Verbs that no title has."""
 _PUNCTUATED_TITLE = regex.compile(
     r"""
+      (?= [^.:;…–—-]*+ [.:…–—-] . )                                                     # a quick test for the next line
       (?P<title>\p{Lu}[^.:;…]{2,110}?) (?: \s*[:.…]+[-–—]?\s+ | \s+[-–—]\s+ ) (?=\S)    # Finance: The bills were paid.
     | (?P<title>\p{Lu}[^.:;]{2,110}) [:.]?$                                             # Finance.
     """,
@@ -48,7 +49,7 @@ _UPPER_CASE_TITLE = regex.compile(
     """,
     regex.VERBOSE,
 )
-_FIRST_STOP = regex.compile(r"(?:\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
+_FIRST_STOP = regex.compile(r"[.:](?<=\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
     r"""
     (?=\s[\p{Lu}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
@@ -69,9 +70,9 @@ def emphasis_of(block: Block) -> frozenset[str]:
     return found or frozenset(("marked",) if block.kind == "heading" else ())
 
 
-def title_end(block: Block) -> int:
-    """The length in characters of the title that a block starts with; 0 if it has no title."""
-    text, is_emphasised = block.text, bool(emphasis_of(block))
+def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
+    """The length in characters of the title that a block starts with, or 0. Pass its `emphasis_of` if that is known."""
+    text, is_emphasised = block.text, bool(emphasis_of(block) if emphasis is None else emphasis)
     if item_reference(text) is not None or (is_emphasised and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
         end = len(text)
     elif is_emphasised:
