@@ -13,8 +13,6 @@ from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.layout import TableReader, reread
-from agendaparse.merge import merge_packs
-from agendaparse.merge.mail import parse_mail
 from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
@@ -114,6 +112,8 @@ def parse(
     def parse_file(file: SourceLike | Source) -> AgendaPack:
         opened = open_source(file)
         if form is None and is_mail(opened):
+            from agendaparse.merge.mail import parse_mail  # slow to import, like all of `merge`
+
             return parse_mail(opened, parse_file)
         table_reader = camelot_reader(opened, password) if tables == "camelot" else None
 
@@ -138,6 +138,8 @@ def parse(
             return only_parts(parse_file(cast("SourceLike", source)), wanted)
         if not source:
             raise UsageError("There is no file to parse.", remedy="Give at least one.")
+        from agendaparse.merge import merge_packs
+
         return only_parts(merge_packs([parse_file(file) for file in source]), wanted)
 
 

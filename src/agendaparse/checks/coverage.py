@@ -5,6 +5,7 @@ The check compares text, not citations: a record may cite a block and still leav
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
@@ -33,6 +34,7 @@ MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(("front_sheet", "supplem
 FEW_WORDS = 100
 QUOTED_WORDS = 8
 
+_COMMON_SIGNS = re.compile("[£‘’“”–•]")
 _PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
@@ -179,7 +181,9 @@ class RecordIndex:
 
 def _lower_case_words(text: str) -> list[str]:
     """The words of a text in lower case. Splitting ASCII is three times as fast as the pattern."""
-    text = text.casefold().replace("’", " ")
+    text = text.casefold()
+    if not text.isascii():
+        text = _COMMON_SIGNS.sub(" ", text)
     return text.encode().translate(_PUNCTUATION_TO_SPACE).decode().split() if text.isascii() else words_in(text)
 
 

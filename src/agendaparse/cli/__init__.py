@@ -18,7 +18,7 @@ from agendaparse import __version__
 from agendaparse.cli import archive, batch, check, explain, inspect, parse, review, timeline
 from agendaparse.version import PARSER_VERSION
 
-ALLOCATIONS_PER_COLLECTION = 100_000
+ALLOCATIONS_PER_COLLECTION = 200_000  # more than the imports for one paper leave
 
 app = typer.Typer(
     name="agendaparse",

@@ -31,8 +31,7 @@ def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
     program = _stored_programs().get(key)
     if program is None:
         return regex.compile(*key)
-    constructor, _ = _reduce(regex.compile(""))
-    return constructor(*program)
+    return _constructor()(*program)
 
 
 def write(keys: Iterable[PatternKey], path: Path) -> None:
@@ -57,6 +56,11 @@ def _checksum(data: bytes) -> bytes:
     """Cover the data and the versions it depends on: a program is only valid for the engine that made it."""
     versions = f"{regex.__version__} {marshal.version} {sys.byteorder}".encode()
     return zlib.crc32(data, zlib.crc32(versions)).to_bytes(_CHECKSUM_BYTES)
+
+
+@cache
+def _constructor() -> Callable[..., regex.Pattern[str]]:
+    return _reduce(regex.compile(""))[0]
 
 
 def _reduce(pattern: regex.Pattern[str]) -> tuple[Callable[..., regex.Pattern[str]], tuple[Any, ...]]:

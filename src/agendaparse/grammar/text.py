@@ -15,6 +15,7 @@ import re
 import unicodedata
 from collections.abc import Collection, Iterable
 from functools import lru_cache
+from string import ascii_lowercase
 
 from agendaparse.grammar import lazy_regex as regex
 
@@ -78,6 +79,7 @@ WORD = re.compile(r"[^\W_]+")
 UPPER_CASE_SHARE = 0.9  # of the letters of a text that counts as upper case
 MAX_LOWER_CASE_SHARE = 0.1  # of its characters
 
+_ASCII_LOWER_CASE = ascii_lowercase.encode()
 _UNUSUAL_CHARACTER = re.compile("[^ -~£‘’“”–—•…]")  # a text without one only needs its spaces tidied
 _SURROGATE = regex.compile("[\ud800-\udfff]")
 _LIGATURE = regex.compile("[" + "".join(LIGATURES) + "]")
@@ -284,8 +286,8 @@ def welsh_words(text: str) -> int:
 
 def in_capitals(text: str) -> bool:
     """Whether nearly all letters of a text are upper case."""
-    for length in (16, 80):  # the start of a lower-case paragraph decides, without a scan of the rest
-        if sum(map(str.islower, text[:length])) > MAX_LOWER_CASE_SHARE * len(text):
-            return False
+    not_lower_case = text.encode("ascii", "replace").translate(None, _ASCII_LOWER_CASE)  # far quicker than counting
+    if len(text) - len(not_lower_case) > MAX_LOWER_CASE_SHARE * len(text) or text == text.lower():
+        return False
     letters = sum(map(str.isalpha, text))
     return letters > 1 and sum(map(str.isupper, text)) >= UPPER_CASE_SHARE * letters

@@ -34,10 +34,10 @@ def count_pdf_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wordin
     row = rows[index]
     if len(row.chunks) < MIN_COLUMNS or is_label(row.chunks[0].text):  # an agenda item with its title and pages
         return 0
-    known = sum(wording.may_be_header(chunk.text) for chunk in row.chunks)
+    known = (wording.may_be_header(chunk.text) for chunk in row.chunks)
     if is_bold(row):  # parties above lists of their members are bold too, so one header must be known
-        return known > 0 and not any(map(is_bold, rows[index + 1 : index + 2]))
-    return known >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks)) and _could_be_headers(row, wording)
+        return not any(map(is_bold, rows[index + 1 : index + 2])) and any(known)
+    return _could_be_headers(row, wording) and sum(known) >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks))
 
 
 def count_text_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wording) -> int:
