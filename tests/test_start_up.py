@@ -37,6 +37,6 @@ def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     modules = modules_after("parse", str(FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf"))
     assert "agendaparse.roles.front" in modules
     unused = {"roles.minutes", "roles.report", "extractors.minutes", "extractors.reports", "archive", "batch"}
-    unused |= {"merge", "matching"}
+    unused |= {"merge", "matching", "roles.rag.tables"}
     assert modules.isdisjoint({"openai", "agendaparse.model_reader", "agendaparse.pipeline.model"})
     assert modules.isdisjoint({"pdfplumber", "numpy", "duckdb", *(f"agendaparse.{name}" for name in unused)})

@@ -1,4 +1,4 @@
-"""Low confidence in the headings of minutes is a warning that cites the doubtful ones."""
+"""Low confidence in the headings of minutes is a warning that cites the uncertain ones."""
 
 from dataclasses import replace
 
@@ -39,12 +39,12 @@ def test_the_confidence_decides(probabilities, severities):
     assert [one.severity for one in diagnostics(*probabilities)] == severities
 
 
-def test_doubt_about_sub_items_is_no_reason_for_review():
+def test_uncertainty_about_sub_items_is_no_reason_for_review():
     assert [one.severity for one in diagnostics(0.99, 0.6, 0.45, 0.7, number=parse_number("5.1"))] == ["info"]
 
 
-def test_the_most_doubtful_headings_are_cited_first():
+def test_the_least_certain_headings_are_cited_first():
     (found,) = diagnostics(0.99, 0.6, 0.45, 0.02)
-    assert (found.code, dict(found.counts)) == ("outline-uncertain", {"items": 2, "doubtful": 2})
+    assert (found.code, dict(found.counts)) == ("outline-uncertain", {"items": 2, "uncertain": 2})
     assert [where.page for where in found.where] == [3, 2]
     assert "“Line 3” (not an item), “Line 2” (an item)" in found.message

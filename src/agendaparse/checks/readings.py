@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
 WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 0.8, 1.5  # most outlines that score less are wrong or incomplete
 MIN_CONFIDENCE = 0.9  # in the headings of minutes; chosen on bodies that were left out of training
-MIN_DOUBT = 0.2  # the probability that the decision on a heading is wrong, from which it is cited
+MIN_CITED_ERROR = 0.2  # the probability that the decision on a heading is wrong, from which it is cited
 MIN_UNHEADED_PARAGRAPHS = 4  # fewer may be the whole of a meeting with one item
 HEADINGS_SHOWN = 4
 NAMES_SHOWN = 6
@@ -29,7 +29,7 @@ NAMES_SHOWN = 6
 def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
     """Report `items-unreadable` for business without headings, and `outline-uncertain` for a low confidence.
 
-    Doubt about sub-items and at most one item is only `info`, because most of the result then holds either way.
+    Uncertainty about sub-items and at most one item is only `info`, because most of the result then holds either way.
     """
     candidates, confidence = outline.scores.candidates, outline.scores.confidence
     found = sum(one.chosen for one in candidates)
@@ -39,19 +39,19 @@ def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[
         return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
     if not found or confidence >= MIN_CONFIDENCE:
         return []
-    by_doubt = sorted(candidates, key=lambda one: -one.doubt)
-    doubtful = [one for one in by_doubt if one.doubt >= MIN_DOUBT] or by_doubt[:1]
-    main = sum(one.block.number is None or not one.block.number.depth for one in doubtful)
-    shown = doubtful[:HEADINGS_SHOWN]
+    worst_first = sorted(candidates, key=lambda one: -one.error_probability)
+    uncertain = [one for one in worst_first if one.error_probability >= MIN_CITED_ERROR] or worst_first[:1]
+    main = sum(one.block.number is None or not one.block.number.depth for one in uncertain)
+    shown = uncertain[:HEADINGS_SHOWN]
     named = (f"{quoted(one.block.full_text)} ({'an item' if one.chosen else 'not an item'})" for one in shown)
     return [
         Diagnostic(
             code="outline-uncertain",
             severity="info" if main <= 1 < found else "warning",
             message=f"The confidence in the items of the minutes is {confidence:.2f}. "
-            f"Most doubtful: {', '.join(named)}.",
+            f"Least certain: {', '.join(named)}.",
             where=tuple(dict.fromkeys(where for one in shown for where in ctx.where(one.block.sources))),
-            counts={"items": found, "doubtful": len(doubtful)},
+            counts={"items": found, "uncertain": len(uncertain)},
         )
     ]
 

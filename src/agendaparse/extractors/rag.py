@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 from agendaparse.extractors.context import Context
 from agendaparse.models.rag import RagPeriod, RagRow, RagTable
 from agendaparse.roles.rag import LabelledRagTable
-from agendaparse.roles.rag.values import PeriodValues, RowValues, read_rows
+
+if TYPE_CHECKING:
+    from agendaparse.roles.rag.values import PeriodValues, RowValues
 
 
 def extract_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tuple[RagTable, ...]:
@@ -17,6 +20,8 @@ def extract_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tupl
 
 
 def _build_table(table: LabelledRagTable, ctx: Context) -> RagTable:
+    from agendaparse.roles.rag.values import read_rows  # slow to import
+
     rows, findings = read_rows(table.structure)
     for finding in findings:
         ctx.add_diagnostic(finding.code, finding.message, finding.cells)

@@ -99,7 +99,10 @@ class TextPage:
         """Whether the producer wrote a space at these indices, which lie between two characters of a line."""
         if not 0 <= end - start <= _MAX_SPACES or end in self.after_space:
             return True
-        return not all(self.chars[index] == REMOVED or self.is_generated(index) for index in range(start, end))
+        for index in range(start, end):  # noqa: SIM110 (this runs for most words, and `any` takes twice as long)
+            if self.chars[index] != REMOVED and not bindings.is_generated(self.address, index):
+                return True
+        return False
 
     def _collect(self) -> dict[int, tuple[str, int]]:
         texts: dict[int, tuple[str, int]] = {}

@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
+from typing import TYPE_CHECKING
 
 from agendaparse.document import Item, Role, RoleName, Table
 from agendaparse.roles.paper_like import PaperLike
-from agendaparse.roles.rag.legend import read_key
-from agendaparse.roles.rag.period import PeriodFinder
-from agendaparse.roles.rag.structure import RagStructure
-from agendaparse.roles.rag.tables import FoundRagTable, find_tables
-from agendaparse.roles.rag.totals import Totals, read_totals
+
+if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
+    from agendaparse.roles.rag.structure import RagStructure
+    from agendaparse.roles.rag.tables import FoundRagTable
+    from agendaparse.roles.rag.totals import Totals
 
 NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
 """Papers that report no performance. An action list in minutes belongs to the minutes."""
@@ -41,6 +42,7 @@ class LabelledRagTable:
 
 def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
     """Return a test of whether a table is in one of these or counts statuses, and so is not an ordinary table."""
+    from agendaparse.roles.rag.totals import read_totals
 
     def blocks_of(table: Table) -> Iterator[int]:  # a part that was cut from a table has the same blocks
         return (id(block) for cell in table.cells for block in cell.blocks)
@@ -69,6 +71,9 @@ def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
 def _found_tables(items: Sequence[Item]) -> list[FoundRagTable]:
     if not any(isinstance(item, Table) for item in items):
         return []
+    from agendaparse.roles.rag.legend import read_key
+    from agendaparse.roles.rag.tables import FoundRagTable, find_tables
+
     return [found for found in find_tables(items, read_key(items)) if isinstance(found, FoundRagTable)]
 
 
@@ -83,6 +88,11 @@ def _tables_of_item(papers: Sequence[PaperLike]) -> Iterator[LabelledRagTable]:
     """The RAG tables in the papers of one agenda item, which share a key and a reporting period."""
     if not any(isinstance(item, Table) for paper in papers for item in paper.items):
         return
+    from agendaparse.roles.rag.legend import read_key
+    from agendaparse.roles.rag.period import PeriodFinder
+    from agendaparse.roles.rag.tables import find_tables
+    from agendaparse.roles.rag.totals import Totals
+
     key = read_key(item for paper in papers for item in paper.items)
     periods = PeriodFinder(papers)
     totals: list[Totals] = []

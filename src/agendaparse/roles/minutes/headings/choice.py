@@ -37,7 +37,7 @@ class ScoredBlock(NamedTuple):
     chosen: bool
 
     @property
-    def doubt(self) -> float:
+    def error_probability(self) -> float:
         """The probability that the decision on it is wrong."""
         return 1 - self.probability if self.chosen else self.probability
 
