@@ -157,8 +157,9 @@ def parsing_tables(trees: Sequence[Tree], workloads: Sequence[Workload]) -> Iter
         ]
         first = ours.runs[name][0]
         faster = f"{first['pdfplumber'] / first['parse']:.1f} ×" if "pdfplumber" in first else ""
-        ratios = [f"{times_pdfium(tree, name, 'parse'):.1f} ×" for tree in trees]
-        return [name, pages[name], *(f"{cost:.1f}" for cost in per_page), ratios[0], faster, *ratios[1:]]
+        ratio = times_pdfium(ours, name, "parse")
+        against = (f"{ratio / times_pdfium(tree, name, 'parse'):.2f} ×" for tree in others)
+        return [name, pages[name], *(f"{cost:.1f}" for cost in per_page), f"{ratio:.1f} ×", faster, *against]
 
     def stages(name: str) -> list[str]:
         ratios = [times_pdfium(ours, name, stage) for stage in measure.STAGES]
@@ -177,7 +178,7 @@ def parsing_tables(trees: Sequence[Tree], workloads: Sequence[Workload]) -> Iter
         "parse ÷ PDFium",
         "pdfplumber ÷ parse",
     ]
-    yield table([*header, *(f"{tree.name} ÷ PDFium" for tree in others)], map(summary, pages))
+    yield table([*header, *(f"parse ÷ {tree.name}" for tree in others)], map(summary, pages))
     yield table(["stage ÷ PDFium", *measure.STAGES, "other"], map(stages, pages))
 
 
