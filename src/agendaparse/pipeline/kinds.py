@@ -80,7 +80,7 @@ class KindEvidence:
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
 
     def is_plausible(self, kind: SectionKind) -> bool:
-        """Whether the paper can give a record of a kind. It is labelled to see only if its first page does not say so."""
+        """Whether the paper can give a record of a kind. Only one whose first page does not say so is labelled."""
         paper = self.paper
         if kind == "report" and paper.title is None and not has_report_title_block(paper.pages[0]) and self._report:
             block = self._report.title_block

@@ -11,7 +11,6 @@ import zlib
 from collections.abc import Iterable, Iterator
 from collections.abc import Set as AbstractSet
 from contextlib import suppress
-from functools import cached_property
 from itertools import chain
 
 import pikepdf
@@ -50,14 +49,14 @@ class Guard:
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         """The caller closes the file."""
-        self._pdf = pdf
+        self._pages = pdf.pages
         self._problems: dict[tuple[ObjectId, bool], str | None] = {}
         self._harmless: set[ObjectId] = set()  # fonts and forms that pages share
 
     def check(self, index: int) -> tuple[str | None, bool]:
         """Return a sentence on what is wrong with the page at `index` (from 0), and whether it must not be opened."""
         try:
-            page = self._pages[index]
+            page = self._pages[index].obj
             damage: str | None = None
             for stream in _contents(page):
                 problem = self._inflate(stream)
@@ -67,11 +66,6 @@ class Guard:
             return (TOO_LARGE, True) if self._has_oversized_resource(page) else (damage, False)
         except STRUCTURE_ERRORS:
             return None, False  # qpdf does not understand the page; PDFium may
-
-    @cached_property
-    def _pages(self) -> list[pikepdf.Object]:
-        """The page objects. pikepdf takes time in proportion to the number of pages to find one by its index."""
-        return [page.obj for page in self._pdf.pages]
 
     def _has_oversized_resource(self, page: pikepdf.Object) -> bool:
         checked: set[ObjectId] = set()

@@ -99,7 +99,7 @@ class TextPage:
         """Whether the producer wrote a space at these indices, which lie between two characters of a line."""
         if not 0 <= end - start <= _MAX_SPACES or end in self.after_space:
             return True
-        for index in range(start, end):  # noqa: SIM110 (this runs for most words, and `any` takes twice as long)
+        for index in range(start, end):  # this runs for most words, and `any` takes twice as long
             if self.chars[index] != REMOVED and not bindings.is_generated(self.address, index):
                 return True
         return False
