@@ -11,7 +11,8 @@ _COMMON_HEADER = regex.compile(
     r"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
         # money
         | cost | amount.* | sum | fee | year | total | budget | forecast | outturn | variance | actual | payee | net
-        | vat | gross | band | (?:current\s+|proposed\s+)?charges? | increase | grant(?:\s+\w+)?
+        | vat | gross | income | expenditure | receipts | payments | paid\s+(?:in|out)
+        | band | (?:current\s+|proposed\s+)?charges? | increase | grant(?:\s+\w+)?
         # business
         | project(?:\s+summary)? | recommendation | item(?:\s+no\.?)? | pages? | report | subject | minute | date | time
         | venue | action | discussion | decision | type | no\.? | works | impact | likelihood

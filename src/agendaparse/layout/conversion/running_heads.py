@@ -25,6 +25,7 @@ MIN_COPIES = 3  # that must be out of place, unless the line has a number or nam
 MIN_SENTENCE_CHARS = 31  # of a block that may be an interrupted sentence
 
 _FINAL_NUMBER = regex.compile(r"(?<!\d)\d++\s*$")
+_PRICE = regex.compile(r"£ ?\d|^[\d,]{1,12}\.\d\d$")  # a list may have the same amount twice
 _ADDRESS = regex.compile(r"[^\s@]++@[^\s@]+\.[^\s@]+|(?:https?://|www\.)\S+")
 
 
@@ -48,7 +49,7 @@ def take_running_heads(found: FoundFurniture, wording: Wording) -> None:
 
 def _may_be_head(block: Block) -> bool:
     text = block.text
-    if block.label is not None or block.tag == "Item" or len(text) < MIN_CHARS:
+    if block.label is not None or block.tag == "Item" or len(text) < MIN_CHARS or _PRICE.search(text):
         return False
     return len(text.split()) <= MAX_WORDS and not ends_clause(text)
 

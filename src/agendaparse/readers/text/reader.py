@@ -17,11 +17,10 @@ from agendaparse.readers.text.headings import heading_rows, right_margin
 from agendaparse.readers.text.pseudo_markdown import as_columns
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
+from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS, TAB, with_rows_of_amounts
 
 WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # of a character cell and of the font, in points
-TAB = 8
 MARGIN_LINES = 1  # above and below the text of a page
-COLUMN_GAP_CHARS = 3  # the words of a justified line may be two spaces apart
 
 # On a grid each character has a column, so characters without width must be removed.
 _INVISIBLE = dict.fromkeys(map(ord, ZERO_WIDTH)) | {
@@ -46,7 +45,7 @@ def read_text(text: str) -> Document:
     """
     text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
     text = _with_layout_restored(text) if lacks_layout(text) else text
-    page_texts = text.split("\f")
+    page_texts = with_rows_of_amounts(text).split("\f")
     while len(page_texts) > 1 and not page_texts[-1].strip():
         page_texts.pop()
     document = Document("", "", "text/plain", paged="\f" in text, measured=False, drawn=False)
