@@ -12,7 +12,7 @@ ENTRIES = (
     CatalogueEntry(
         "payments-unclaimed",
         "warning",
-        "Amounts are printed under a heading about payments, but are in no list of payments. They may be in sentences.",
+        "Amounts appear to be payments, but are in no list of payments. They may be in sentences, or have no heading.",
         "Read them on the page. A sum of the cells with `is_payment` leaves them out.",
     ),
     CatalogueEntry(

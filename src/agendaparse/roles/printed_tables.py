@@ -11,8 +11,11 @@ from typing import NamedTuple
 from agendaparse.document import Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
+from agendaparse.grammar.tables.money_columns import names_money
+from agendaparse.grammar.tables.payments import has_money
 from agendaparse.grammar.tables.periods import is_period
 from agendaparse.grammar.tables.status import COLOUR_WORDS
+from agendaparse.grammar.values import has_digits
 
 _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE
@@ -137,7 +140,7 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
     """How many rows at the top are captions or name the columns."""
     count = _count_marked_rows(rows)
     first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
-    if count <= first < len(rows) - 1 and _names_columns(rows[first]):
+    if count <= first < len(rows) - 1 and (_names_columns(rows[first]) or _heads_money(rows[first:])):
         count = first + 1
     count = max(count, _count_rows_above_numbers(rows))
     while count and is_heading_row(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
@@ -226,6 +229,14 @@ def _names_columns(row: Sequence[Cell]) -> bool:
         len(text.split()) <= MAX_HEADER_WORDS and column_role(text) is not None for text in filled
     )
     return len(filled) > 2 and (2 * known > len(filled) or all_recognised)
+
+
+def _heads_money(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether the first row has no numbers, and a usual header of money above an amount in the next rows."""
+    if any(has_digits(cell.text) for cell in rows[0]):
+        return False
+    below = {cell.column for row in rows[1 : MAX_HEADER_ROWS + 1] for cell in row if has_money(cell.text)}
+    return any(cell.column in below and names_money(cell.text) for cell in rows[0][1:])
 
 
 def _column_name(texts: Sequence[str]) -> str:

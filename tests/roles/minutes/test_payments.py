@@ -90,7 +90,39 @@ def table(*rows):
         ),
         ("Payments\n" + table("Payee|Amount", "Oak Ltd|£50.00", "Elm Ltd|£6.00 (with VAT)"), [50, 6]),
         ("Payments\n" + table("Payee|Amount", "Oak Ltd<br>Elm Ltd|£50.00<br>£6.00"), [50, 6]),
+        ("Chq No. Payee Details Amount\n101 Oak Ltd gate 12.50\n102 Elm Ltd seat 30.00", [12.5, 30]),
+        ("Chq 101 Oak Ltd £12.50\nDD Elm Ltd £30.00", [12.5, 30]),
+        ("Oak Ltd £12.50\nElm Ltd £30.00\nIt was agreed that these be paid.", [12.5, 30]),
+        ("It was agreed to settle the undernoted accounts:\nOak Ltd £12.50", [12.5]),
+        ("Expenses approved:\nA Ash, paint £12.50", [12.5]),
+        (
+            "The following items of expenditure were agreed:\n(a) £12.50 to Oak Ltd; and\n(b) £30.00 to Elm Ltd.",
+            [12.5, 30],
+        ),
+        (table("Date|Name|Paid in|Paid out|Balance", "1 May|Oak Ltd||12.50|87.50", "2 May|Rent|5.00||92.50"), [12.5]),
+        (
+            "Payments\n" + table("Code|Bank|Details|Supplier|Total", "Grounds|Current account|Gate|Oak Ltd|12.50"),
+            [12.5],
+        ),
+        (
+            "Payments\n"
+            + table("Name|Details|£", "Oak Ltd|Gate|12.50", "Elm Ltd||30.00", "Receipts||£", "Hall|Rent|5.00"),
+            [12.5, 30],
+        ),
         # Other amounts are not payments.
+        ("Money in: rent £5.00\nMoney out: Oak Ltd £12.50", [12.5]),
+        ("Debits\nOak Ltd £12.50\nCredits\nRent £5.00", [12.5]),
+        ("The fees payable next year are as follows:\nPlot £40.00\nBurial £240.00", []),
+        ("Outgoings:\nOak Ltd £12.50\nIncomings:\nRent £5.00", [12.5]),
+        ("Payments\nOak Ltd £12.50\nCredit - interest £5.00", [12.5]),
+        (
+            "Payments\n"
+            + table("Name|£", "Oak Ltd|12.50", "The following sums had been received since April:|", "Rent|5.00"),
+            [12.5],
+        ),
+        ("The following budget was set:\nExpenditure\nWages £900.00\nMowing £300.00", []),
+        (table("Service|Income|Expenditure", "Hall|£900.00|", "Mowing||£300.00"), []),
+        ("Prices from DD - Oak Ltd £12.50, Elm Ltd £30.00, by invoice", []),
         ("Payments\nOak Ltd £12.50\nReceipts\nPrecept £9,000.00\nInterest £2.00", [12.5]),
         ("Receipts: Precept £9,000.00\nPayments: Oak Ltd £12.50", [12.5]),
         ("Payments in\nPrecept £9,000.00\nPayments out\nOak Ltd £12.50", [12.5]),
@@ -128,10 +160,54 @@ def test_payments_are_found_whatever_separates_the_columns(text, paid):
         ("Payments\nIt was agreed that £30.00 be paid to Elm Ltd.", ["payments-unclaimed"]),
         ("Payments\nOak Ltd £12.50\nAfter this payment the account will stand at £900.00.", []),
         ("Payments\nOak Ltd £12.50\nReceipts\nPrecept £9,000.00\nTotal £9,500.00", []),
+        ("Clerk, salary £301.15\nOak Ltd £12.50", ["payments-unclaimed"]),
+        (
+            "Receipts and payments\n" + table("Name|Amount", "Clerk, salary|-£301.15", "Rent|£5.00"),
+            ["payments-unclaimed"],
+        ),
+        ("New salary £301.15", []),
+        ("Budget\nClerk, salary £3,001.15\nMowing £300.00", []),
+        ("Unpresented cheques\nChq 101 Oak Ltd £12.50\nChq 102 Elm Ltd £30.00", []),
     ],
 )
 def test_incomplete_payments_are_reported(text, codes):
     assert warnings(parsed(text)) == codes
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "101\tOak Ltd\tGate\t£12.50\n102\tElm and Willow Limited\tSeat\t£30.00\n103\tAsh\tPaint for the hall\t£5.00",
+        "Oak Ltd\t12.50\nElm and Willow Limited\t\t30.00\nAsh\t\t\t\t\t\t5.00\nTotal\t\t47.50",
+        "Oak Ltd      Gate      12.50\nElm and Willow Limited      Seat      30.00\nAsh      Hall paint      5.00",
+        "Name\tReceipts\tPayments\nOak Ltd\t\t12.50\nRent of the field\t9.00\t\nElm and Willow\t\t30.00\nAsh\t\t5.00",
+    ],
+)
+def test_rows_of_plain_text_stay_together(rows):
+    text = f"{START}Payments approved:\n\n{rows}\n{END}".replace("## ", "\n").replace("# ", "")
+    pack = agendaparse.parse(text.encode())
+    assert (pack.source.media_type, payments(pack), warnings(pack)) == ("text/plain", [12.5, 30, 5], [])
+
+
+def test_an_amount_that_is_paid_twice_is_not_a_running_head():
+    assert payments(parsed("Payments\ni) Clerk, April\n£300.00\nii) Clerk, May\n£300.00\niii) Oak Ltd\n£12.50")) == [300, 300, 12.5]  # fmt: skip
+
+
+def test_a_header_that_is_run_in_is_no_part_of_the_first_row():
+    pack = parsed("Bills to pay: Payee Details Net VAT Total Oak Ltd gate 10.00 2.00 12.00 Elm Ltd 5.00 0.00 5.00")
+    assert pack.minutes[0].items[1].tables[0].rows[0] == ("Oak Ltd gate", "10.00", "2.00", "12.00")
+
+
+def test_a_header_in_plain_cells_names_the_columns():
+    rows = ("Day|Name|Receipts|Payments", "1 May|Oak Ltd||12.50", "2 May|Rent|5.00|")
+    cells = "".join(f"<tr><td>{row.replace('|', '</td><td>')}</td></tr>" for row in rows)
+    start, end = ("".join(f"<p>{line.lstrip('# ')}</p>" for line in text.split("\n")) for text in (START, END))
+    assert payments(agendaparse.parse(f"<html><body>{start}<table>{cells}</table>{end}</body></html>".encode())) == [12.5]  # fmt: skip
+
+
+def test_expenditure_under_a_budget_is_not_paid():
+    pack = parsed("Nothing to report.\n## 3. Budget\nExpenditure\nWages £900.00\nMowing £300.00")
+    assert (payments(pack), warnings(pack)) == ([], [])
 
 
 def test_a_wrong_total_is_reported_under_its_own_heading():

@@ -19,13 +19,16 @@ from agendaparse.grammar.tables.payments import (
     is_receipt_label,
     is_sentence,
     is_sum_of_last,
+    looks_like_payment,
     may_mention_payments,
     money_in,
     pounds_of,
     read_entries,
+    rules_out_payments,
     sentence_on_money,
     split_heading,
     subject_of,
+    subject_under,
 )
 from agendaparse.models import Diagnostic, Minutes, SectionBlock, Table
 
@@ -38,11 +41,13 @@ _BANK = regex.compile(r"(?i)\b(?:balances?|bank|account)\b")
 
 
 def check_payments(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
-    """Report totals that differ from their rows, and amounts under a heading about payments that are in no table."""
+    """Report totals that differ from their rows, and amounts that appear to be payments but are in no list."""
     tables = [(table, item.title) for item in minutes.items for table in item.tables]
     yield from check_totals(tables)
     titles = {item.title for item in minutes.items}
-    if listed := list(_under_payment_headings(blocks, titles)):
+    listed = list(_under_payment_headings(blocks, titles))
+    seen = {id(block) for block, _ in listed}
+    if listed := listed + [one for one in _like_payments(blocks, titles) if id(one[0]) not in seen]:
         yield from _check_unclaimed(listed, tables)
 
 
@@ -82,7 +87,9 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
     """Yield each sentence, line or row with an amount that follows a heading about payments."""
     priced = [block.table is not None or has_money(block.text) for block in blocks]
     remaining = 0  # words without an amount that the heading still covers
+    title = None
     for index, block in enumerate(blocks):
+        title = block.text if block.text in titles else title
         may_be_heading = block.table is not None or may_mention_payments(block.text)
         if remaining <= 0 and not (may_be_heading and any(priced[index : index + MAX_BLOCKS_TO_AMOUNT])):
             continue
@@ -91,7 +98,7 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
         if has_words and (block.text in titles or (is_numbered and not read_entries(block.text))):
             remaining = 0
         for text, is_row in _texts(block):
-            subject = subject_of(text) if remaining > 0 or not is_row else None
+            subject = subject_under(text, title) if remaining > 0 or not is_row else None
             if subject and not is_row and (introduces_list(sentence_on_money(text)) or _is_heading(text)):
                 remaining = MAX_WORDS_WITHOUT_AMOUNT if subject == "payments" else 0
             elif not has_money(text):
@@ -103,11 +110,38 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
                     yield block, text
 
 
+def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
+    """Yield each row of a list that looks like a payment, unless its item or its heading is about other amounts."""
+    start = 0
+    for index, block in enumerate(blocks):
+        start = index if block.text in titles else start
+        if block.table is None and not _is_listed_payment(blocks, index):
+            continue
+        texts = [text for text, _ in _texts(block)]
+        rows = [text for text in texts if has_money(text) and looks_like_payment(text) and read_entries(text)]
+        if not rows or rules_out_payments(blocks[start].text):
+            continue
+        above = [one.text for one in blocks[max(start, index - MAX_BLOCKS_TO_AMOUNT) : index]]
+        above += [" ".join(block.table.columns)] if block.table is not None else []
+        above += texts[: texts.index(rows[0])]
+        heading = next((text for text in reversed(above) if subject_of(text) and not read_entries(text)), "")
+        if not rules_out_payments(heading):
+            yield from ((block, row) for row in rows)
+
+
+def _is_listed_payment(blocks: Blocks, index: int) -> bool:
+    """Whether a paragraph looks like a payment, and it or its neighbours have another."""
+    text = blocks[index].text
+    if not (has_money(text) and looks_like_payment(text)):
+        return False
+    return sum(len(read_entries(one.text)) for one in blocks[max(index - 1, 0) : index + 2]) > 1
+
+
 def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
     """The rows or the sentences of a block, each with whether it is a row with an amount."""
     if block.table is not None:
         rows = [block.table.title or "", *("\t".join(filter(None, row)) for row in block.table.rows)]
-        return [(row, has_money(row)) for row in rows]
+        return [(row, has_money(row) and not row.endswith(":")) for row in rows]
     if not has_money(block.text):
         return [(block.text, False)]
     heading, rest = split_heading(block.text, in_list=False)
@@ -126,16 +160,18 @@ def _is_about_paying(sentence: str) -> bool:
 def _check_unclaimed(
     listed: Sequence[tuple[SectionBlock, str]], tables: Sequence[tuple[Table, str | None]]
 ) -> Iterator[Diagnostic]:
-    """Report the texts whose amounts are not payments, totals or the sum of a list."""
+    """Report the texts whose amounts are not payments, receipts, totals or the sum of a list."""
     paid: list[float] = []
     totals: set[float] = set()
     remarks = [cell for table, _ in tables for row in table.rows for cell in row if cell.endswith(")")]
     for table, title in tables:
         money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
-        cells = [(cell, cell.amount.number) for row in money for cell in row if cell.amount]
-        own = [number for cell, number in cells if cell.payment]
+        received = {column for column, header in enumerate(table.columns) if subject_of(header) == "receipts"}
+        cells = [(at, cell, cell.amount.number) for row in money for at, cell in enumerate(row) if cell.amount]
+        own = [number for _, cell, number in cells if cell.payment]
         paid += own
-        totals.update(round(abs(one), 2) for one in (sum(own), sum(paid), *(n for cell, n in cells if cell.total)))
+        others = (number for column, cell, number in cells if cell.total or column in received)
+        totals.update(round(abs(one), 2) for one in (sum(own), sum(paid), *others))
     unused = Counter(map(abs, paid))
     missed = [
         (block, text)
@@ -146,7 +182,7 @@ def _check_unclaimed(
     if missed:
         block, text = missed[0]
         more = f" and {len(missed) - 1} more" if len(missed) > 1 else ""
-        message = f"Amounts under a heading about payments are in no list of payments: {quoted(text)}{more}."
+        message = f"Amounts that appear to be payments are in no list of payments: {quoted(text)}{more}."
         yield Diagnostic(code="payments-unclaimed", message=message, where=block.where, counts={"lines": len(missed)})
 
 

@@ -9,14 +9,20 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import SCALE, Amount, Unit, read_amount, unit_of
 from agendaparse.grammar.tables.payments import (
     Subject,
+    has_money,
+    introduces_list,
     is_balance_label,
     is_receipt_label,
+    is_sentence,
     is_sum_of_last,
     is_total_label,
     subject_of,
+    subject_under,
 )
 
 MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
+MAX_HEADER_CHARS = 150  # of a line of column headers, with any title before it
+MAX_BALANCE_CELLS = 3  # with words: a date, a bank and an account
 MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
 
 _IDENTIFIER_HEADER = regex.compile(
@@ -46,6 +52,17 @@ _PAID_HEADERS = (  # the column that has the amount paid, best first
     regex.compile(r"(?i)\b(?:gross|total|cyfanswm|inc\w*\W*vat)\b"),
     regex.compile(r"(?i)\b(?:amount|amt|payments?|paid|payable|debits?|out|expenditure|value|cost|sum|swm)\b"),
     regex.compile(r"(?i)\bnett?\b"),
+)
+_CASH_BOOK_HEADERS = (  # without dates, income and expenditure may be a budget or a year's accounts
+    regex.compile(r"(?i)date"),
+    regex.compile(r"(?i)(?:(?:paid\s|money\s|payments?\s)?in|credits?|income|receipts?)[\s£()]*"),
+    regex.compile(r"(?i)(?:(?:paid\s|money\s|payments?\s)?out|debits?|expenditure|outgoings?)[\s£()]*"),
+)
+_STARTS_HEADING = regex.compile(r"(?:\(?[a-z]\)|To) \p{L}")  # "b) Receipts", "To note income"
+_TYPED_HEADER = regex.compile(  # the end of a header whose cells only spaces separate
+    r"""(?x) \b(?: (?= (?i: payee | cheque | chq )\b ) \p{Lu} [^\d£]{2,60}? \  (?&money) | (?&money) \  (?&money) )
+        (?: \  (?&money) ){0,3}+ (?: \ \(?£\)?(?!\ ?\d) )? (?= \  | $ )
+        (?(DEFINE) (?<money> (?=\p{Lu}) (?i: amount | nett? | vat | gross | total )\b ) )"""
 )
 _WITH_VAT = regex.compile(r"(?i)\b(?:inc|ex|of)\w*\W*vat\b")
 _PENCE = regex.compile(r"\d\.\d\d(?!\d)")
@@ -102,10 +119,10 @@ def read_money(
     for index, row in enumerate(rows, 1):
         amounts = [read_amount(text, unit) for text, unit in zip(row, grid.units, strict=False)]
         labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
-        subject = heading_subject(row) or subject
+        subject = heading_subject(row, *captions, *context) or subject
         summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
         pounds = summed.pounds if summed else None
-        total = any(is_total_label(label) or is_balance_label(label) for label in labels)
+        total = any(map(is_total_label, labels)) or is_balance_row(labels)
         if pounds is not None and not total:
             unlabelled = not labels and all(amount.unit for amount in amounts if amount)
             if not labels or "total" in " ".join(labels).casefold():  # "Total Gas Ltd" is a payee, unless the sum fits
@@ -122,11 +139,22 @@ def read_money(
         yield [MoneyCell(amount, total, paid and column == paid_column) for column, amount in enumerate(amounts)]
 
 
-def heading_subject(row: Sequence[str]) -> Subject | None:
-    """The subject of the rows below, if a row is a heading such as "Receipts"."""
-    texts = [text for text in row if text]
-    is_heading = len(texts) == 1 and texts[0] == row[0] and len(texts[0].split()) <= MAX_HEADING_WORDS
-    return subject_of(texts[0]) if is_heading and not is_total_label(texts[0]) else None
+def is_balance_row(cells: Sequence[str]) -> bool:
+    """Whether a row is a balance. In one with many details, "Current account" is only where the money came from."""
+    words = [cell for cell in cells if any(map(str.isalpha, cell))]
+    return len(words) <= MAX_BALANCE_CELLS and any(map(is_balance_label, words))
+
+
+def heading_subject(row: Sequence[str], *above: str | None) -> Subject | None:
+    """The subject of the rows below, if a row is a heading such as "Receipts"; `above` are the table's own headings."""
+    if not row or not row[0] or any(map(read_amount, reversed(row))):
+        return None
+    others = [cell for cell in row[1:] if cell and (subject_of(cell) or not names_money(cell))]  # "Receipts", "£"
+    if others and not _STARTS_HEADING.match(row[0]):  # columns may cut a heading
+        return None
+    text = " ".join((row[0], *others))
+    is_heading = len(text.split()) <= MAX_HEADING_WORDS or introduces_list(text)
+    return subject_under(text, *above) if is_heading and not is_total_label(text) else None
 
 
 def names_payees(headers: Sequence[str]) -> bool:
@@ -134,17 +162,35 @@ def names_payees(headers: Sequence[str]) -> bool:
     return any(map(_PAYEE_HEADER.search, headers))
 
 
+def names_money(cell: str) -> bool:
+    """Whether a cell is a usual header of a column of money."""
+    return bool(_MONEY_HEADER.match(cell) or _TOTAL_HEADER.fullmatch(cell) or unit_of(cell))
+
+
+def split_header(line: str) -> tuple[str, str]:
+    """Split a line after a header that has no tabs: "Payee Details Net VAT Total". It is empty if there is none."""
+    match = _TYPED_HEADER.search(line, 0, MAX_HEADER_CHARS) if "\t" not in line else None
+    if match is None or match[0].count(" ") < 2:
+        return "", line
+    header, rest = line[: match.end()], line[match.end() :].strip()
+    is_header = (
+        not has_money(header) and not is_sentence(header) and (not rest or (rest[0].isalnum() and has_money(rest)))
+    )
+    return (header, rest) if is_header and read_amount(rest) is None else ("", line)
+
+
 def are_payment_headers(cells: Sequence[str]) -> bool:
     """Whether the cells of a line are the headers of a list of payments: one for the payee, another for the amount."""
-    amounts = [one for one in cells if _MONEY_HEADER.match(one) or _TOTAL_HEADER.fullmatch(one) or unit_of(one)]
+    amounts = [one for one in cells if names_money(one)]
     return bool(amounts) and names_payees([one for one in cells if one not in amounts])
 
 
 def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Sequence[str | None]) -> Subject | None:
     """What a table lists, according to its headers and the nearest text that says so."""
-    if any(header.casefold().rstrip("s £()") == "payment" for header in headers):
+    is_cash_book = all(any(map(pattern.fullmatch, headers)) for pattern in _CASH_BOOK_HEADERS)
+    if is_cash_book or any(header.casefold().rstrip("s £()") == "payment" for header in headers):
         return "payments"
-    if own := next(filter(None, map(subject_of, captions)), None):
+    if own := next(filter(None, (subject_under(one, *context) for one in captions)), None):
         return own
     around = next(filter(None, map(subject_of, context)), None)
     return "payments" if around in (None, "balances") and names_payees(headers) else around
@@ -168,7 +214,8 @@ class _MoneyColumns:
         self._captions = captions
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
         self.subject = _subject(headers, captions, context)
-        self._payments = self.subject == "payments" or any(heading_subject(row) == "payments" for row in rows)
+        subjects = (heading_subject(row, *captions, *context) for row in rows)
+        self._payments = self.subject == "payments" or "payments" in subjects
         self.units = [self._unit(column) for column in range(width)]
         unnamed = [column for column in range(width) if self._numbers[column] and not self._is_identifier(column)]
         if self._payments and unnamed and self.last_money_column() is None:

@@ -23,32 +23,45 @@ MAX_LIST_ROWS = 500  # rows that one total can cover
 
 _PAYING_STEMS = (
     "pay", "paid", "cheque", "chq", "invoice", "bill", "debit", "disburs", "outgoing", "spend", "expenditure",
-    "accounts", "talu", "taliad", "creditor", "voucher",
+    "accounts", "talu", "taliad", "creditor", "voucher", "expenses", "bacs", "money out", "monies out",
 )  # fmt: skip
 _SUBJECT = regex.compile(
     r"""(?ix) \b(?:
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
     | (?P<receipts> (?: payments? | cheques? | paid | money | monies ) \s+ (?: (?: was | were | ha[sv]e?\s+been ) \s+ )?
                     (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
-                  | receipts | income | deposits | ^credits (?= \W*$ ) | derbyniadau )
+                  | receipts | income | incomings | deposits | ^credits (?= \W*$ ) | derbyniadau )
     | (?P<other> budgets? | quotes | quotations | tenders | estimates | unpresented | uncleared
+               | (?: charges | fees | rents? | allowances ) \s+ payable
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
     | (?P<balances> balances? | reconciliations? | reserves )
     | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
-                  | (?: schedule | list | following ) \s+ (?: of\s+ )? (?: expenditure | accounts | cheque | invoice )
-                  | (?: spend\w* | expenditure ) \s+ (?: over | since | approved | authorised | to \s+ be )
+                  | (?: schedule | list | items | following ) \s+ (?: of\s+ )?
+                    (?: expenditure | accounts | cheque | invoice )
+                  | (?: spend\w* | expenditure | expenses ) \s+ (?: over | since | approved | authorised | to \s+ be )
                   | expenditure \s+ (?: for | in | during ) \s+ (?: the \s+ )? (?: month | period )
                   | (?: approve | authorise ) \s+ expenditure | accounts \s+ for \s+ (?: approval | authorisation )
-                  | outgoings | invoice \s+ received | ^expenditure (?= \W*$ ) | taliadau | talu )
+                  | (?: money | monies ) \s+ out | settle \s+ the \s+ (?: \w+ \s+ )? accounts
+                  | outgoings | invoice \s+ received | ^(?: expenditure | debits ) (?= \W*$ ) | taliadau | talu )
     | (?P<received> received )
     )(?!\w)"""
 )
+_EXPENDITURE = regex.compile(r"(?i)(?:expenditure|outgoings)\W*")
+_BUDGET = regex.compile(r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates)\b")
 _POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below)\b")
-_POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills)\b")
+_POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
+_METHOD = regex.compile(
+    r"""(?x) \b(?i: (?: chq | cheque ) \.? (?: \s (?: no | number )\b \.? )? \s? \d{3} | direct \s debit\b )
+    | \b(?: BACS | D/D | S/O )\b
+    | ^DD (?= \s \p{Lu} ) | (?<= [\t(] ) DD\b                                   # elsewhere they may be initials
+    """
+)
+_PAYROLL = regex.compile(r"(?i)\b(?:salary|wages|PAYE)\b")
+_ODD_PENCE = regex.compile(r"\d\.(?!00)\d\d")
 _ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bills)|(?:for|in)\s+payment|to\s+pay)\b")
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
-_RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^receipts?\s*(?:[:–-]|$)")
+_RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^(?:receipt|credit)s?\s*(?:[:–-]|$)")
 _TOTAL = regex.compile(
     r"""(?ix)
       ^(?: (?: grand | sub | net | gross | monthly | running ) [\s-]* )? (?: totals? | cyfanswm )
@@ -150,6 +163,12 @@ def subject_of(text: str | None) -> Subject | None:
     return cast("Subject", next((one for one in found if one != "received"), "receipts" if found else None))
 
 
+def subject_under(heading: str | None, *above: str | None) -> Subject | None:
+    """The subject of a heading under some others. In a budget, "Expenditure" is planned and not paid."""
+    is_planned = _EXPENDITURE.fullmatch(heading or "") and any(_BUDGET.search(one) for one in above if one)
+    return "other" if is_planned else subject_of(heading)
+
+
 @lru_cache(maxsize=256)
 def sentence_on_money(text: str) -> str:
     """The last sentence of a text that mentions a kind of money; empty if none does."""
@@ -175,6 +194,22 @@ def may_introduce_payments(sentence: str) -> bool:
 def reference_to_list_above(text: str) -> str:
     """The words by which a text calls the list above it payments; empty if it has none."""
     return match[0] if (match := _POINTS_UP.search(text)) else ""
+
+
+def says_how_paid(row: str) -> bool:
+    """Whether a row has the number of a cheque, or a mark such as "BACS" or "DD"."""
+    return _METHOD.search(row) is not None
+
+
+def looks_like_payment(row: str) -> bool:
+    """Whether a row says how it was paid, or is pay to the penny, which a budget would round."""
+    return says_how_paid(row) or (_PAYROLL.search(row) is not None and _ODD_PENCE.search(row) is not None)
+
+
+def rules_out_payments(heading: str) -> bool:
+    """Whether a heading is about a budget, quotations or receipts. "Receipts and payments" leaves it open."""
+    found = _subjects(heading)
+    return "other" in found or (subject_of(heading) == "receipts" and not may_mention_payments(heading))
 
 
 def is_sentence(text: str) -> bool:

@@ -19,7 +19,13 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket
-from agendaparse.grammar.tables.money_columns import are_payment_headers, heading_subject, names_payees, read_money
+from agendaparse.grammar.tables.money_columns import (
+    are_payment_headers,
+    heading_subject,
+    names_payees,
+    read_money,
+    split_header,
+)
 from agendaparse.grammar.tables.payments import (
     Entry,
     Subject,
@@ -33,9 +39,11 @@ from agendaparse.grammar.tables.payments import (
     may_mention_payments,
     read_entries,
     reference_to_list_above,
+    says_how_paid,
     sentence_on_money,
     split_heading,
     subject_of,
+    subject_under,
 )
 from agendaparse.layout.labels import split_label
 from agendaparse.roles.printed_tables import TableText, read_printed
@@ -275,6 +283,7 @@ class _Reader:
 
     def __init__(self) -> None:
         self._tables: list[MinuteTable] = []
+        self._title = ""
         self._subject: Subject | None = None  # of the amounts that come next
         self._heading = ""  # the words that gave the subject
         self._heading_blocks: Sequence[Block] = ()
@@ -284,9 +293,11 @@ class _Reader:
         self._gap: list[_Line] = []  # the lines since the heading or the last row
         self._list: _List | None = None
         self._row_style: object = None  # of the number of the last row
+        self._payee_style: object = None  # of the number of its first line, if its amount was on another
         self._paid: list[float] = []
 
     def read_title(self, title: str, blocks: Sequence[Block]) -> None:
+        self._title = title
         heading, rest = split_heading(title, in_list=False)
         self._set_subject(heading or title, blocks)
         self._in_title = self._subject == "payments"
@@ -302,6 +313,12 @@ class _Reader:
         heading, text = split_heading(line.text, in_list=self._subject == "payments")
         if heading:
             self._set_subject(heading, line.blocks)
+        header, rest = split_header(text)
+        if header and (self._subject == "payments" or names_payees([header]) or subject_of(header) == "payments"):
+            self._read_header(line._replace(text=header))
+            heading, text = header, rest
+        elif self._subject is None and has_money(text) and says_how_paid(text) and read_entries(text):
+            self._subject, self._heading, self._is_announced = "payments", "", False
         entries = read_entries(text) if self._subject == "payments" else []
         if entries and self._follows_total(entries[0]):
             self._set_subject("")
@@ -327,14 +344,12 @@ class _Reader:
         is_short = _is_short(text)
         sentence = sentence_on_money(text)
         if _is_header(text):
-            if self._subject in (None, "balances"):
-                self._set_subject("Payments")
-                self._heading = ""
-            self._gap = [line]
-            self._close()
+            self._read_header(line)
         elif sentence and self._is_heading(line, sentence, is_short=is_short):
             self._set_subject(text, line.blocks)
         else:
+            if line.starts_section and _list_style(line.blocks[0]) == self._payee_style:
+                line = line._replace(starts_section=False)
             self._gap.append(line)
             if not is_short or line.starts_section or len(self._gap) > MAX_LINES_BETWEEN_ROWS:
                 self._close()
@@ -344,6 +359,13 @@ class _Reader:
             leaves_heading = line.starts_section and not is_like_row if self._has_rows else is_far
             if starts_other_list or (leaves_heading and not self._in_title):
                 self._set_subject("")
+
+    def _read_header(self, line: _Line) -> None:
+        if self._subject in (None, "balances"):
+            self._set_subject("Payments")
+            self._heading = ""
+        self._gap = [line]
+        self._close()
 
     def _is_heading(self, line: _Line, sentence: str, *, is_short: bool) -> bool:
         """Whether a line that mentions money is about the amounts below it, and not a remark or part of a row."""
@@ -360,10 +382,8 @@ class _Reader:
     def _set_subject(self, heading: str, blocks: Sequence[Block] = ()) -> None:
         self._close()
         self._heading_blocks = blocks
-        self._subject, self._heading = (
-            subject_of(heading),
-            sentence_on_money(heading).rstrip(" :;-–").replace("\t", " "),
-        )
+        self._subject = subject_under(heading, self._title, self._heading if self._is_announced else None)
+        self._heading = sentence_on_money(heading).rstrip(" :;-–").replace("\t", " ")
         self._is_announced = introduces_list(heading) or _is_short(self._heading)
         self._in_title &= self._subject == "payments"
         self._has_rows, self._gap = False, []
@@ -372,10 +392,12 @@ class _Reader:
         gap = [line for line in self._gap[-MAX_LINES_BETWEEN_ROWS:] if any(map(str.isalpha, line.text))]
         first, *others = entries
         is_bare_total = is_sum_of_last(first.pounds, self._paid) and not (gap and is_total_label(gap[-1].text))
+        self._payee_style = None
         if not (first.before or first.after or is_bare_total):
             payee = [line for line in gap if not is_sentence(line.text)]  # the amount is on a line of its own
             first = first._replace(before=(" ".join(" ".join(line.text for line in payee).split()),) if payee else ())
             blocks, gap = [*(block for line in payee for block in line.blocks), *blocks], []
+            self._payee_style = _list_style(blocks[0]) if payee and blocks[0].number else None
         if self._list is None:
             is_announced = self._in_title or self._has_rows or self._is_announced
             self._list = _List(self._heading or None, gap[-1].text.split("\t") if gap else (), is_announced)
@@ -482,12 +504,14 @@ def _fitted(found: _List, table: TableText) -> TableText:
         for column, cells in enumerate(columns)
         if column != paid and cells and 2 * sum(read_amount(cell) is None for cell in cells) >= len(cells)
     ]
+    # Without headers, one amount in each row is one column, however far the words before it have pushed it.
+    is_ragged = not table.columns and all(sum(map(_is_amount, row)) < 2 for row in table.rows)
     rows: list[tuple[str, ...]] = []
     for row in found.rows:
         if isinstance(row, Entry):
             rows.append(_fitted_row(row, len(columns), paid, of_words))
             continue
-        strayed = any(_is_amount(row[column]) for column in of_words)
+        strayed = any(map(_is_amount, row if is_ragged else (row[column] for column in of_words)))
         is_misread = not read_amount(row[paid]) and (strayed or has_money(row[paid]))
         entries = read_entries("\t".join(filter(None, row))) if is_misread else []
         rows += [_fitted_row(entry, len(columns), paid, of_words) for entry in entries] or [row]
