@@ -45,6 +45,8 @@ def check_payments(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     tables = [(table, item.title) for item in minutes.items for table in item.tables]
     yield from check_totals(tables)
     titles = {item.title for item in minutes.items}
+    if not any(block.table is not None or has_money(block.text) for block in blocks):
+        return
     listed = list(_under_payment_headings(blocks, titles))
     seen = {id(block) for block, _ in listed}
     if listed := listed + [one for one in _like_payments(blocks, titles) if id(one[0]) not in seen]:

@@ -147,12 +147,13 @@ def is_balance_row(cells: Sequence[str]) -> bool:
 
 def heading_subject(row: Sequence[str], *above: str | None) -> Subject | None:
     """The subject of the rows below, if a row is a heading such as "Receipts"; `above` are the table's own headings."""
-    if not row or not row[0] or any(map(read_amount, reversed(row))):
+    if not row or not row[0]:
         return None
-    others = [cell for cell in row[1:] if cell and (subject_of(cell) or not names_money(cell))]  # "Receipts", "£"
-    if others and not _STARTS_HEADING.match(row[0]):  # columns may cut a heading
+    text, *others = filter(None, row)
+    if _STARTS_HEADING.match(text) and not any(map(read_amount, others)):  # columns may cut a heading
+        text = " ".join((text, *others))
+    elif not all(names_money(cell) and not has_money(cell) and not subject_of(cell) for cell in others):  # "£", "Net"
         return None
-    text = " ".join((row[0], *others))
     is_heading = len(text.split()) <= MAX_HEADING_WORDS or introduces_list(text)
     return subject_under(text, *above) if is_heading and not is_total_label(text) else None
 

@@ -14,6 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 
 TAB = 8
 COLUMN_GAP_CHARS = 3  # the words of a justified line may be two spaces apart
+MAX_COLUMN_CHARS = 120  # so that one huge cell does not widen every row
 MAX_ROW_STEP_LINES = 4  # from one amount of a list to the next
 MIN_ALIGNED_ROWS = 3  # for layout to find a table
 MIN_HEADER_CELLS = 3  # for layout to find a table by its header
@@ -52,8 +53,8 @@ def _is_row(line: str) -> bool:
 def _in_columns(lines: Sequence[str]) -> list[str]:
     """Set lines that have equally many tabs in columns, each as wide as its longest cell."""
     rows = [line.split("\t") for line in lines]
-    widths = [max(map(len, cells)) + COLUMN_GAP_CHARS for cells in zip(*rows, strict=True)]
-    return ["".join(map(str.ljust, row, widths)) for row in rows]
+    widths = [min(max(map(len, cells)), MAX_COLUMN_CHARS) for cells in zip(*rows, strict=True)]
+    return [(" " * COLUMN_GAP_CHARS).join(map(str.ljust, row, widths)) for row in rows]
 
 
 def _line_up(lines: Sequence[str]) -> bool:
