@@ -214,7 +214,7 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
         return absence, match.end()
     if _GROUPS.isdisjoint(words) or not _NOT_IN_LABELS.isdisjoint(words) or words[0] in _NEVER_FIRST:
         return None
-    if "voting" in words and "non" not in words:
+    if "," in match["label"] or ("voting" in words and "non" not in words):
         return None
     if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
         return None

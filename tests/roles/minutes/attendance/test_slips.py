@@ -163,6 +163,7 @@ def test_a_name_before_a_stray_colon_is_not_part_of_the_label():
         ("Present: Cllrs Ash, Chapman, Elm and Harman", "Ash, Chapman, Elm, Harman"),
         ("Present:\nCouncillors\nAsh\nBell\nElm", "Ash, Bell, Elm"),
         ("Present: Ann Ash, Bo Elm, Cy Ward Apologies: None", "Ann Ash, Bo Elm, Cy Ward"),
+        ("Present:\nAnn Ash, Bo Elm, Officers present: None", "Ann Ash, Bo Elm"),
         ("Present: Cllrs A Ash, B Elm, C Oak Residents: 4", "A Ash, B Elm, C Oak"),
         ("Present: Mr A Ash, Mrs B Child and C.O’Larch", "Mr A Ash, Mrs B Child, C. O’Larch"),
         ("Present: Mr. Ash, Mx. Elm, Mr. Oak, who was late, and Mr. Fir", "Mr. Ash, Mx. Elm, Mr. Oak, Mr. Fir"),

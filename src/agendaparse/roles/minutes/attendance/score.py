@@ -133,13 +133,13 @@ def unaccounted_names(
     `started` says that a heading above the lines is their label.
     """
     known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
-    known_words = {word.strip("(),;.*") for word in known.split()} | {""}
+    known_words = {word.strip("(),;.*") for word in known.split()}
     attendees = {one.person.name for one in roster.entries}
     found: list[str] = []
     for line in lines:
         started = started or (line.label is not None and not line.text[line.label[1] - 1].isdigit())  # a page number
         text = line.text[line.label[1] if line.label else 0 :]
-        if not started or all(word.islower() or word.strip("(),;.*&") in known_words for word in text.split()):
+        if not started or all(word.islower() or word.strip("(),;.*") in known_words for word in text.split()):
             continue
         if line.label is not None or line.is_names or not has_verb(line.text):
             found.extend(name for name in _name_like(text) if not _is_known(name, known_words, attendees))
