@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from itertools import islice
 from math import ceil
 from typing import NamedTuple
@@ -207,7 +208,11 @@ def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:
 
 
 def _is_numeric(cell: Cell) -> bool:
-    text = cell.text
+    return _is_figure(cell.text)
+
+
+@lru_cache(maxsize=4096)  # the header of a table is read for its section, its report and its statuses
+def _is_figure(text: str) -> bool:
     return not (FIGURE.fullmatch(text) is None or _YEAR.fullmatch(text) or names_unit(text))
 
 

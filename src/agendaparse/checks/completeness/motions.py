@@ -10,7 +10,7 @@ from agendaparse.checks.completeness.findings import implausible, unclaimed
 from agendaparse.checks.completeness.printed import Blocks, count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
-from agendaparse.grammar.debates.move_cues import MoveCue, find_move_cues
+from agendaparse.grammar.debates.move_cues import MoveCue, find_seconder_cues
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
@@ -90,7 +90,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
     """Report minutes whose motions or votes are printed in a style that is mostly not understood."""
     motions = [motion for item in minutes.items for motion in item.motions]
     for code, what, cues, records in (
-        ("motion-unclaimed", "a seconder", sum(len(_seconding(line)) for line in lines), "seconder"),
+        ("motion-unclaimed", "a seconder", sum(len(find_seconder_cues(line)) for line in lines), "seconder"),
         ("motion-unclaimed", "an outcome", count_cues(_ANY_CARRIED, lines, ("carried", "motion")), "outcome"),
         ("vote-unclaimed", "a vote", count_cues(_ANY_AYES, lines, ("yea", "aye", "favo")), "vote"),
     ):
@@ -102,7 +102,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
 
 def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     seconded = sum(motion.seconder is not None for motion in item.motions)
-    if (cues := sum(_is_named(cue, text) for text in texts for cue in _seconding(text))) > seconded:
+    if (cues := sum(_is_named(cue, text) for text in texts for cue in find_seconder_cues(text))) > seconded:
         yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
     elif (cues := sum(map(_is_declared, texts))) and not (item.motions or item.resolutions):
         yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, 0)
@@ -116,11 +116,6 @@ def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterat
     for motion in item.motions:
         if motion.proposer and motion.seconder and motion.proposer.name == motion.seconder.name:
             yield implausible("seconder", motion.seconder.name, "is also the proposer", motion.where)
-
-
-def _seconding(text: str) -> list[MoveCue]:
-    """The reader's cues for a seconder, without those that may mean something else or only refer back."""
-    return [cue for cue in find_move_cues(text) if cue.seconds and cue.form in ("verb", "label")]
 
 
 def _is_named(cue: MoveCue, text: str) -> bool:

@@ -21,13 +21,14 @@ NO_SECONDER: str = r"""
 """The words which say that nobody seconded a motion, as a verbose pattern."""
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
-_STEMS = ("second", "2nd", "mov", "prop", "pro-p", "p:", "nominat", "motion", "amendment", "eili", "eily", "cynig")
+_SECONDER_STEMS = ("second", "2nd", "p:", "eili", "eily")  # "p:" because "S:" only counts after it
+_STEMS = (*_SECONDER_STEMS, "mov", "prop", "pro-p", "nominat", "motion", "amendment", "cynig")
 _NOUN = r"(?:motion|amendment|proposal|proposition|nomination)"
 _SUBMITTED = r"(?:made|put\sforward|submitted|tabled|presented|introduced|offered)"
 _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
 _CUE = regex.compile(
     rf"""
-    \b (?: ^ | (?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou) )  # how the cues start: a cheap test
+    \m (?: ^ | (?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou) )  # how the cues start: a cheap test
     (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd
                          | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)\s?[.;,]) )
       | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )
@@ -107,6 +108,12 @@ def find_move_cues(text: str) -> tuple[MoveCue, ...]:
         elif not _has_other_sense(match):
             cues.append(_cue(match))
     return tuple(cues)
+
+
+def find_seconder_cues(text: str) -> list[MoveCue]:
+    """Return the cues for a seconder, without those that may mean something else or only refer back."""
+    cues = find_move_cues(text) if contains_any(text.lower(), _SECONDER_STEMS) else ()
+    return [cue for cue in cues if cue.seconds and cue.form in ("verb", "label")]
 
 
 def stand_ins(text: str, start: int, end: int) -> list[MoveCue]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import contains_any
 
@@ -31,7 +33,7 @@ BODY_ALONE: regex.Pattern[str] = regex.compile(
 )
 """The name of a body in upper or lower case."""
 
-STANDING_ITEMS: regex.Pattern[str] = regex.compile(
+_STANDING_ITEMS = re.compile(  # in lower case, for which `re` is three times as fast as `regex` ignoring case
     r"""
     # Opening business
       welcome | present | apolog | substitut | declar\w*\s+of | disclos\w*\s+of | dispensation | election\s+of
@@ -42,14 +44,13 @@ STANDING_ITEMS: regex.Pattern[str] = regex.compile(
     | reports?\b | update | clerk['’]?s | correspondence | letters\s+received | planning | highways
     | finance | financial | payments? | accounts? | budget | precept | work\s+(?:plan|programme)
     # Closing business
-    | urgent | (?:any\s+)?other\s+business | \bA\.?O\.?(?:\w\.?){0,2}B\b | next\s+meeting | exclusion\s+of | re-?admi
-    | adjournment
+    | urgent | (?:any\s+)?other\s+business | a(?<!\w.)\.?o\.?(?:\w\.?){0,2}b\b | next\s+meeting | exclusion\s+of
+    | re-?admi | adjournment
     # Welsh: apologies, declarations, minutes, finance, planning, correspondence, matters
     | ymddiheuriadau | datgan | cofnodion | cyllid | cynllunio | gohebiaeth | materion
     """,
-    _FLAGS,
+    re.VERBOSE,
 )
-"""Words in the titles of the items that most meetings have."""
 
 GROUP_HEADING: regex.Pattern[str] = regex.compile(
     r"""
@@ -194,6 +195,11 @@ APOLOGIES_TITLE: regex.Pattern[str] = regex.compile(
     regex.IGNORECASE,
 )
 """The title of an item that records attendance."""
+
+
+def has_standing_words(title: str) -> bool:
+    """Whether a title has words of the items that most meetings have."""
+    return _STANDING_ITEMS.search(title.lower()) is not None
 
 
 def item_reference(text: str) -> str | None:

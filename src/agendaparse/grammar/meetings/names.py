@@ -81,6 +81,7 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
     """,
     regex.IGNORECASE,
 )
+_SUFFIX_ENDS = ("agenda", "minutes", "meeting", "summons", "supplement", "session", "public", "open", "draft")
 _MEETING_KIND = regex.compile(
     r"""(?x)
       ^ (?: annual | ordinary | extra-?ordinary | special | emergency | budget | regular | inaugural ) \s+
@@ -151,7 +152,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
     if not may_name_body(text):
         return None
     text = text.strip(" .,:-–")
-    if (shortened := _DOCUMENT_SUFFIX.sub("", text)) != text:
+    if (shortened := _without_document_suffix(text)) != text:
         text = without_meeting_kind(shortened)
     if len(text) > MAX_HEADING_CHARS or _OFFICE.search(text):
         return None
@@ -161,7 +162,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
         if is_committee(name):
             return name
     if dates := find_dates(text, default_year=LEAP_YEAR):
-        head = _DOCUMENT_SUFFIX.sub("", text[: dates[0].start].strip(" -–—,:"))
+        head = _without_document_suffix(text[: dates[0].start].strip(" -–—,:"))
         return head if is_committee(head) else None
     body, _, owner = text.rpartition(", ")
     if is_council_name(owner) and not is_council_name(text):
@@ -178,6 +179,10 @@ def _only_body_among(parts: list[str]) -> str | None:
 def is_welsh(name: str) -> bool:
     """Whether the name of a body is in Welsh."""
     return fold(name).startswith(WELSH_HEADS)
+
+
+def _without_document_suffix(text: str) -> str:
+    return _DOCUMENT_SUFFIX.sub("", text) if text.rstrip().lower().endswith(_SUFFIX_ENDS) else text
 
 
 def without_meeting_kind(name: str) -> str:

@@ -175,7 +175,7 @@ _LAW = regex.compile(  # that requires the list of background papers
 _MISSPELT = re.compile(r"rec+om+end", re.IGNORECASE)
 _REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # advice to whoever fills in the form
 _IN_BRACKETS = regex.compile(r"\((?P<heading>[^()]+)\)$")  # "Description of Decision (Recommendations)"
-_TRAILING_PUNCTUATION = regex.compile(r"(?<![\s.:;\-–—*¹²³⁴-⁹])[\s.:;\-–—*¹²³⁴-⁹]+$")
+_TRAILING_PUNCTUATION = " \t\n.:;-–—*¹²³⁴⁵⁶⁷⁸⁹"
 _RUN_IN = regex.compile(r"(?P<head>[^:?!\n]{3,130}?)\s*(?:\s[-–—]|:\s*[-–—]?)\s*(?P<rest>[^\w\s]*\w.*)", regex.DOTALL)
 _PLURAL = regex.compile(r"\s*(?:\(s\)|/s\b)", regex.IGNORECASE)  # "Recommendation(s)", "REASON/S"
 _OPENING = regex.compile(
@@ -328,7 +328,7 @@ def split_number(text: str) -> tuple[str | None, str]:
 
 def tidy_heading(text: str) -> str:
     """A heading without the stop, colon or dash at its end."""
-    return text.strip() if text[-1:].isalpha() else _TRAILING_PUNCTUATION.sub("", text).strip()
+    return text.rstrip(_TRAILING_PUNCTUATION).strip()
 
 
 def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | None:

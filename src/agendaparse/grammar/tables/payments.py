@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import accumulate, pairwise
@@ -82,6 +83,7 @@ _BALANCE = regex.compile(
     """
 )
 _POUND_OR_PENCE = regex.compile(r"£|\.\d\d")
+_PENCE = re.compile(r"\.\d\d")  # `re` finds a single first character much faster
 _POUNDS = r"(?: \d{1,3} (?: ,\d{3} ){1,3} | \d{1,9} )"
 _MONEY = regex.compile(
     rf"""(?x)
@@ -240,7 +242,7 @@ def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
 
 def has_money(text: str) -> bool:
     """Whether a text has an amount with a pound sign or with pence."""
-    return _first_amount(text) is not None
+    return ("£" in text or _PENCE.search(text) is not None) and _first_amount(text) is not None
 
 
 def _first_amount(text: str) -> regex.Match[str] | None:

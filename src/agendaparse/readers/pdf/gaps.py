@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Box, Run
 from agendaparse.readers.pdf.geometry import VerticalEdge, has_edge_between, text_middle
-from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.matrix import Matrix, box_of, left_of, right_of
 from agendaparse.readers.pdf.textpage import REMOVED, TextPage, clean
 
 # Without a written space, a gap is between columns if it is this wide, or this much wider than the other gaps.
@@ -119,7 +119,7 @@ def _gaps_in(part: Part, characters: TextPage, to_page: Matrix) -> Iterator[_Gap
         before, after = characters.box(start + low - 1), characters.box(start + high)
         if before is not None and after is not None:
             written = not all(map(characters.is_generated, range(start + low, start + high)))
-            yield _Gap(high, box_of(to_page, *before).x1, box_of(to_page, *after).x0, written)
+            yield _Gap(high, right_of(to_page, *before), left_of(to_page, *after), written)
 
 
 def _column_gaps(run: Run, raw: str, gaps: Sequence[_Gap], edges: Sequence[VerticalEdge]) -> list[_Gap]:

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Run
 from agendaparse.readers.pdf.gaps import Part
-from agendaparse.readers.pdf.matrix import Matrix, apply, box_of
+from agendaparse.readers.pdf.matrix import Matrix, apply, right_of
 from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
 
 MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
@@ -163,7 +163,7 @@ def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright:
     extent, origin = characters.advance_box(left), characters.origin(right)
     if extent is None or origin is None:
         return MAX_TRACKING
-    gap = (apply(upright, *origin)[0] - box_of(upright, *extent).x1) / run.style.size
+    gap = (apply(upright, *origin)[0] - right_of(upright, *extent)) / run.style.size
     # PDFium widens the advance box to include the ink.
     return gap + OVERHANG if run.style.italic or characters.chars[left] == "f" else gap
 

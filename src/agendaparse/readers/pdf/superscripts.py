@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from agendaparse.document import Box
 from agendaparse.readers.pdf.gaps import Part
-from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.matrix import Matrix, box_of, left_of, right_of
 from agendaparse.readers.pdf.textpage import TextPage, clean
 
 MIN_RISE, MAX_HEIGHT = 0.2, 0.5  # of the ink of a superscript, in ems
@@ -67,4 +67,4 @@ def _box_of_offsets(part: Part, offsets: range, characters: TextPage, to_page: M
     first, last = (characters.box(printed[0]), characters.box(printed[-1])) if printed else (None, None)
     if first is None or last is None:
         return None
-    return Box(box_of(to_page, *first).x0, run.box.top, box_of(to_page, *last).x1, run.box.bottom)
+    return Box(left_of(to_page, *first), run.box.top, right_of(to_page, *last), run.box.bottom)

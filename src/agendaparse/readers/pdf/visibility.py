@@ -19,7 +19,7 @@ import pypdfium2.raw as c
 from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.gaps import Part
-from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.matrix import Matrix, left_of, right_of
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.textpage import TextPage, clean
 
@@ -150,7 +150,7 @@ def _word_boxes(part: Part, characters: TextPage, to_page: Matrix) -> list[tuple
         last = characters.box(start + match.start() + len(match.group().rstrip()) - 1)
         if first is None or last is None or run.rotation or run.askew:
             return [(0, len(raw), run.box)]
-        left, right = box_of(to_page, *first).x0, box_of(to_page, *last).x1
+        left, right = left_of(to_page, *first), right_of(to_page, *last)
         words.append((*match.span(), Box(min(left, right), run.box.top, max(left, right), run.box.bottom)))
     return words
 

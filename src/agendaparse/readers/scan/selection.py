@@ -38,7 +38,7 @@ def is_garbled(page: Page) -> bool:
     text = "".join([run.text for run in page.runs])
     if len(text) < MIN_CHARACTERS or (text.isprintable() and "\ufffd" not in text):
         return False  # fast path for most pages
-    return len(_UNMAPPED.findall(text)) > GARBLED * len(text)
+    return sum(map(text.count, _UNMAPPED.findall("".join(set(text))))) > GARBLED * len(text)
 
 
 def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:

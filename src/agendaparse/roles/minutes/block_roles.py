@@ -22,7 +22,7 @@ from agendaparse.grammar.meetings.minutes_words import (
     GROUP_HEADING,
     ITEM_REFERENCE,
     SIGNATURE,
-    STANDING_ITEMS,
+    has_standing_words,
     item_reference,
 )
 from agendaparse.grammar.names.parse import starts_with_person
@@ -114,7 +114,7 @@ def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | 
     if not labelled and _TITLE.match(block.text):
         return Role(RoleName.TITLE)
     title = block.text if block.emphasised else block.lead  # "COUNCILLORS' REPORTS: none"
-    if len(block.text) <= MAX_HEADING_CHARS and starts_with_person(block.text) and not STANDING_ITEMS.search(title):
+    if len(block.text) <= MAX_HEADING_CHARS and starts_with_person(block.text) and not has_standing_words(title):
         return Role(RoleName.PARAGRAPH, "starts with a person's name")
     return None
 

@@ -17,6 +17,7 @@ from agendaparse.grammar.tables.columns import FIGURE, ColumnRole, column_role, 
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
+from agendaparse.layout.tables.stitch import moved
 from agendaparse.roles.printed_tables import (
     BodyRow,
     TableHeader,
@@ -219,7 +220,13 @@ def _remove_banding(rows: Sequence[BodyRow]) -> None:
     if len(banded) == 1:  # rows in several tints are coloured by their status
         ((tint, shaded),) = banded.items()
         for row in shaded:
-            row.cells = {n: replace(cell, fill=None) if cell.fill == tint else cell for n, cell in row.cells.items()}
+            row.cells = {n: _without_fill(cell) if cell.fill == tint else cell for n, cell in row.cells.items()}
+
+
+def _without_fill(cell: Cell) -> Cell:
+    plain = moved(cell, cell.row, cell.column)
+    plain.fill = None
+    return plain
 
 
 def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list[BodyRow]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from copy import copy
 from dataclasses import replace
 from itertools import takewhile
 from typing import TYPE_CHECKING
@@ -178,7 +179,7 @@ def _is_column_with_chair(blocks: Sequence[Block]) -> bool:
 def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
     """The roster of the best reading of the block before the first item."""
     choice = choose_attendance(blocks, _tables_of(blocks, tables))
-    roster = choice.best.value.roster
+    roster = copy(choice.best.value.roster)  # the choice holds the original, so that would make a reference cycle
     roster.choice = choice
     return roster
 

@@ -11,7 +11,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.rows import filled_rows
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
+from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, step_between
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.roles.applications.lines import schedule_columns
@@ -147,7 +147,7 @@ def _lists_sites(table: Table) -> bool:
 def names_items(rows: Sequence[Sequence[Cell]]) -> bool:
     """Whether most rows start with a usual item title and have text beside or under it."""
     first_cells = [first_cell for row in rows if row and 0 < len(first_cell := _title_of(row)) <= MAX_TITLE_CHARS]
-    known = sum(STANDING_ITEMS.search(first_cell) is not None for first_cell in first_cells)
+    known = sum(map(has_standing_words, first_cells))
     return known >= MIN_STANDING_ITEMS and 2 * known >= len(first_cells) and 2 * len(first_cells) >= len(rows)
 
 

@@ -20,7 +20,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
-from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, STANDING_ITEMS, item_reference
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, has_standing_words, item_reference
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
@@ -220,7 +220,7 @@ def _wording(block: Block, heading: HeadingCandidate) -> Features:
         "letters": round(sum(map(str.isalpha, title)) / (len(title) or 1), 1),
         "amount": "£" in block.text or "$" in block.text,
         "sentence": SENTENCE_WORD.search(title) is not None,
-        "usual words": STANDING_ITEMS.search(title) is not None,
+        "usual words": has_standing_words(title),
         "standing title": is_standing_title(title),
         "group title": GROUP_HEADING.match(title.strip(" :")) is not None,
         "decision cue": (opening_cue(title, emphasised=True) is not None) + states_decision(title),

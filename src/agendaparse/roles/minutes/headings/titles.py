@@ -6,7 +6,12 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.debates.narrative import is_narrative
-from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
+from agendaparse.grammar.meetings.minutes_words import (
+    ITEM_REFERENCE,
+    PAGE_REFERENCE,
+    has_standing_words,
+    item_reference,
+)
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.text import in_capitals
@@ -171,4 +176,4 @@ def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
         return False
     if _STANDING_SUBJECT.search(title["title"]):
         return len(words) > 1 and rest[0].isupper() and not starts_with_person(rest)
-    return not STANDING_ITEMS.search(title["title"])
+    return not has_standing_words(title["title"])
