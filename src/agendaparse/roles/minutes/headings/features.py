@@ -11,6 +11,7 @@ from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache, partial
 from itertools import accumulate, compress, pairwise
 from operator import itemgetter
 from statistics import median
@@ -355,24 +356,28 @@ def _groupings(candidates: Sequence[Candidate]) -> dict[str, Iterable[list[Candi
 def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], business: Business) -> None:
     """Add how each group of candidates would do as the outline of the paper."""
     offsets = [0, *accumulate(len(block.text) for block in blocks)]
+    length = offsets[-1] or 1
     for name, groups in _groupings(candidates).items():
         most_usual = max((sum(one.features["usual words"] for one in group) for group in groups), default=0)
         longest = max((len(group) for group in groups if group[0].heading.number), default=0)
+        own_business, to_next = f"{name}: own business", f"{name}: to next"
+        full_name = cache(partial("{}: {}".format, name))  # most groups have one member, so the names cost the most
         for group in groups:
-            indices = [one.heading.index for one in group]
+            size, indices = len(group), [one.heading.index for one in group]
             decided = business.under(indices)
             columns = zip(*(_group_features(one.features) for one in group), strict=True)
             totals = dict(zip(_OF_GROUPS, map(sum, columns), strict=True))
-            shared = {f"{name}: {key}": round(total / len(group), 2) for key, total in totals.items()} | {
-                f"{name}: size": len(group),
-                f"{name}: against longest": round(len(group) / (longest or len(group)), 2),
-                f"{name}: span": round((offsets[indices[-1]] - offsets[indices[0]]) / (offsets[-1] or 1), 2),
-                f"{name}: start": round(offsets[indices[0]] / (offsets[-1] or 1), 2),
-                f"{name}: decided": round(len(decided) / len(group), 2),
-                f"{name}: usual lead": totals["usual words"] - most_usual,
-                f"{name}: counting": _mean(min(one.features["step"], one.features["next step"]) == 1 for one in group),
+            totals["decided"] = len(decided)
+            totals["counting"] = sum(min(one.features["step"], one.features["next step"]) == 1 for one in group)
+            means = totals if size == 1 else {key: round(total / size, 2) for key, total in totals.items()}
+            values = means | {
+                "size": size,
+                "against longest": round(size / (longest or size), 2),
+                "span": round((offsets[indices[-1]] - offsets[indices[0]]) / length, 2),
+                "start": round(offsets[indices[0]] / length, 2),
+                "usual lead": totals["usual words"] - most_usual,
             }
-            own_business, to_next = f"{name}: own business", f"{name}: to next"
+            shared = dict(zip(map(full_name, values), values.values(), strict=True))
             for one, following in zip(group, [*indices[1:], len(blocks)], strict=True):
                 one.features |= shared
                 one.features[own_business] = one.heading.index in decided
