@@ -77,8 +77,7 @@ def test_the_file_may_be_missing(stored):
     assert not stored.exists()
 
 
-def test_a_repeated_search_returns_the_cached_match() -> None:
+def test_a_search_takes_a_position() -> None:
     pattern = lazy_regex.compile(r"\d+")
-    assert pattern.search("item 12") is pattern.search("item 12")
     assert pattern.search("item 12", 6).group() == "2"
     assert pattern.search("item") is None

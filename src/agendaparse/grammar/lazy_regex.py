@@ -7,7 +7,7 @@ this one as `regex`.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from functools import cached_property, lru_cache
+from functools import cached_property
 from itertools import groupby
 from typing import Any, cast
 
@@ -39,11 +39,6 @@ __all__ = [
     "any_of", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search", "split", "sub",
 ]  # fmt: skip
 
-# Competing readings and later stages test the same texts again: a third of all calls repeat a recent one. Matches are
-# immutable, so they can be shared.
-RECENT_RESULTS = 32
-_MEMOISED = ("search", "match", "fullmatch")
-
 
 class LazyPattern:
     """A pattern that is compiled on first use and then behaves like `regex.Pattern`."""
@@ -60,8 +55,6 @@ class LazyPattern:
     def __getattr__(self, name: str) -> Any:
         """Return an attribute of the compiled pattern, and cache it so that later look-ups are direct."""
         found = getattr(self._compiled, name)
-        if name in _MEMOISED:
-            found = lru_cache(RECENT_RESULTS)(found)
         setattr(self, name, found)
         return found
 
