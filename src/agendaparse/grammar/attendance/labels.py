@@ -309,7 +309,7 @@ def _split_at_built_in_labels(text: str) -> list[str]:
         if before in ("-", "–") and words.lower() in _POSTS:  # "Ann Ash - Chairman: Bo Elm"
             continue
         is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
-        is_set_apart = is_set_apart or (text[colon.end() :].strip(" .").isdigit() and words.lower() not in _POSTS)
+        is_set_apart = is_set_apart or (text[colon.end() :].strip(" .").isdecimal() and words.lower() not in _POSTS)
         if label is not None and (is_set_apart or _has_word(words, _UNMISTAKABLE)):
             parts.append(text[start:begin].rstrip(" ("))
             start, names = begin, begin + label[1]
