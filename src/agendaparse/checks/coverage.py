@@ -6,10 +6,9 @@ The check compares text, not citations: a record may cite a block and still leav
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
-from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Role, RoleName
@@ -131,11 +130,11 @@ class RecordIndex:
     def __init__(self, pack: AgendaPack) -> None:
         """Index every text of the pack."""
         self._texts = set(texts_in(pack))
-        self._pairs: set[tuple[str, str]] = set()
+        self._pairs: set[int] = set()
         self._words: set[str] = set()
         for text in self._texts:
             words = _lower_case_words(text)
-            self._pairs.update(pairwise(words))
+            self._pairs.update(_pairs_of(words))
             self._words.update(words)
 
     def lacks(self, texts: AbstractSet[str]) -> set[str]:
@@ -158,7 +157,7 @@ class RecordIndex:
     def _holds_words(self, words: list[str]) -> bool:
         if len(words) < 2:
             return not words or words[0] in self._words
-        return sum(map(self._pairs.__contains__, pairwise(words))) >= MIN_PAIR_SHARE * (len(words) - 1)
+        return sum(map(self._pairs.__contains__, _pairs_of(words))) >= MIN_PAIR_SHARE * (len(words) - 1)
 
     def _may_hold_values(self, words: list[str]) -> bool:
         """Whether a text could pass without its dates, times and lead-ins. This is much cheaper than finding them."""
@@ -168,7 +167,7 @@ class RecordIndex:
             return True
         if unknown > (1 - MIN_PAIR_SHARE) * len(words):
             return False
-        found = sum(map(self._pairs.__contains__, pairwise(remaining)))
+        found = sum(map(self._pairs.__contains__, _pairs_of(remaining)))
         best_case = found + 2 * sum(map(has_digits, words))  # a number that is no date stays, and is in two pairs
         return best_case >= MIN_PAIR_SHARE * (len(remaining) - 1)
 
@@ -177,6 +176,11 @@ class RecordIndex:
         words = words_in(text)
         capitalised = sum(word[0].isupper() for word in words)
         return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
+
+
+def _pairs_of(words: list[str]) -> Iterator[int]:
+    """The hash of each pair of neighbouring words. The pairs themselves would keep every word of a pack in memory."""
+    return map(hash, zip(words, words[1:]))  # noqa: B905, RUF007 (`zip` reuses its tuple)
 
 
 def _lower_case_words(text: str) -> list[str]:
