@@ -17,7 +17,8 @@ from agendaparse.grammar.text import contains_any
 Trie: TypeAlias = "dict[str, Trie]"
 """Phrases by their first word, then their second, and so on. The key "" holds the cues of a phrase that ends there."""
 
-_WORDS = re.compile(r"([^\W\d_]+(?:'[^\W\d_]+)?|[-:.£%])|\d[\d.,:/]*")  # the group is empty for a number
+_WORD = "[a-zß-öø-ɏḀ-ỿ]++"  # in lower-case Latin letters, which are twice as quick to find as any letters
+_WORDS = re.compile(rf" ?(?:({_WORD}(?:'{_WORD})?|[-:.£%])|[0-9][0-9.,:/]*)")  # the group is empty for a number
 _LABEL_TOKENS = frozenset({"#", ".", ":", "-"})  # the number or bullet of a block
 
 CUES: dict[str, str] = {
