@@ -41,11 +41,15 @@ def modules() -> list[str]:
 
 
 def holds_pattern(module: str) -> bool:
-    return "regex" in source(module) and any(is_pattern(one) for _, one in module_values(module))
+    return any(word in source(module) for word in ("regex", "re.compile")) and any(
+        is_pattern(one) for _, one in module_values(module)
+    )
 
 
 def is_pattern(value: object) -> bool:
-    return isinstance(value, regex.Pattern | LazyPattern)
+    return isinstance(value, regex.Pattern | LazyPattern) or (
+        isinstance(value, re.Pattern) and type(value.pattern) is str
+    )
 
 
 def module_values(module: str) -> Iterator[tuple[str, object]]:
@@ -56,8 +60,10 @@ def module_values(module: str) -> Iterator[tuple[str, object]]:
 
 
 def patterns(module: str) -> Iterator[tuple[str, regex.Pattern[str]]]:
-    """The patterns of a module, by the name that holds them."""
-    return ((name, one) for name, one in module_values(module) if is_pattern(one))
+    """The patterns of a module, by the name that holds them. Those of `re` are converted, as it has no timeout."""
+    for name, one in module_values(module):
+        if is_pattern(one):
+            yield name, regex.compile(one.pattern, one.flags & ~re.ASCII) if isinstance(one, re.Pattern) else one
 
 
 @cache
