@@ -1,6 +1,6 @@
 """Measure what users wait for, and print the tables of docs/performance.md.
 
-    python -m tests.benchmark.bench                       everything, in about three minutes
+    python -m tests.benchmark.bench                       everything, in about five minutes
     python -m tests.benchmark.bench --against HEAD~5      and the same for a commit or another source tree
     python -m tests.benchmark.bench city --instructions   one workload, in instructions counted by valgrind
     python -m tests.benchmark.bench --peers               compare with the converters to Markdown that are installed
@@ -129,10 +129,9 @@ def measure_commands(trees: Sequence[Tree], short: Workload, long_pack: Path, fo
     for _ in range(runs * (1 if trees[0].instructions else START_UP_RUNS)):
         for tree in trees:
             tree.runs["start-up"].append({"cost": tree.run("-m", "agendaparse", "parse", SHORT_PAPER)[1]})
-    for tree in trees:
-        tree.runs["first"].append(tree.measure(short=str(SHORT_PAPER), long=str(long_pack)))
     for run in range(runs):
         for index, tree in enumerate(trees):
+            tree.runs["first"].append(tree.measure(short=str(SHORT_PAPER), long=str(long_pack)))
             _, cost = tree.run(
                 "-m", "agendaparse", "parse", *sorted(papers.iterdir()), "-o", f"{folder}/{run}-{index}/"
             )
