@@ -29,7 +29,7 @@ WORDS = ("Item 12", " ", "budget1", "A  B   C", "Total:", " x ", "\\336", "\\002
 NUMBERS = (0, 0.01, 0.5, 1, -1, 2.6, 10, 60, 300, 799, -400, 30000)
 TOKENS = (
     *(b"<<", b">>", b"[", b"]", b"(", b")", b"<", b">", b"\\", b"%", b"/", b"#", b"\0", b"null", b"R", b"-1"),
-    *(b"/K", b"/S", b"/A", b"/Pg", b"/Alt", b"/MCID", b"/RowSpan", b"99999999999", b"2147483647"),
+    *(b"/K", b"/S", b"/A", b"/Pg", b"/Alt", b"/MCID", b"/RowSpan", b"/RoleMap", b"99999999999", b"2147483647"),
     *(b" %d 0 R " % number for number in range(12)),
 )
 
@@ -106,20 +106,19 @@ def check_trees(random: Random, library: ctypes.CDLL, data: bytes, count: int) -
         xref = {name: (entry.obj_stream_number or 0, entry.offset or 0) for name, entry in pdf.get_xref_table().items()}
         packed = [pdf.get_object(number, 0) for number in {stream for stream, _ in xref.values()} - {0}]
         streams = [Stream(data), *(Stream(one.read_bytes(), one.objgen[0], int(one.First)) for one in packed)]
-        root, pages = pdf.Root.StructTreeRoot.unparse(resolved=True), [page.objgen for page in pdf.pages]
+        catalog, pages = pdf.Root.unparse(), [page.objgen for page in pdf.pages]
     accepted = 0
     for _ in range(count):
         damaged = [stream._replace(data=mutated(random, stream.data)) for stream in streams]
         damaged[-1] = damaged[-1]._replace(first=damaged[-1].first + random.choice((0,) * 9 + (1, -999, 1 << 62)))
         moved = {random.choice(list(xref)): (0, random.choice((-1, 1, len(data) - 1, 1 << 62)))}
-        flat = walk_tree(
-            library, root, damaged, xref | (moved if random.random() < 0.1 else {}), pages, tagtree.MAX_ELEMENTS
-        )
+        entries = [(*name, *place) for name, place in (xref | (moved if random.random() < 0.1 else {})).items()]
+        flat = walk_tree(library, catalog, damaged, entries, pages, tagtree.MAX_ELEMENTS)
         elements = 0
-        for parent, name, *_, with_alt in flat.nodes if flat else ():
+        for parent, name, *_, alt in flat.nodes if flat else ():
             assert 0 <= parent <= elements
             assert LEAF <= name < len(flat.names)
-            assert -1 <= with_alt < len(flat.objects)
+            assert -1 <= alt < len(flat.alts)
             elements += name != LEAF
         accepted += flat is not None
     return accepted

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import os
 import re
 import shutil
@@ -82,7 +83,7 @@ def python_reads(monkeypatch: pytest.MonkeyPatch) -> list[object]:
     """A list with an entry for each structure tree that the Python reader reads."""
     reads: list[object] = []
     read = tagtree._TreeReader.read
-    monkeypatch.setattr(tagtree._TreeReader, "read", lambda self: reads.append(self) or read(self))
+    monkeypatch.setattr(tagtree._TreeReader, "read", lambda self, kids: reads.append(self) or read(self, kids))
     return reads
 
 
@@ -107,6 +108,39 @@ def test_c_reads_role_maps_spans_and_alternative_text(object_streams: bool, pyth
     expected = [Tag("H1", [(1, 0)]), Tag("Table", [Tag("TR", cells)]), figure]
     assert tags_of(tagged_pdf(object_streams=object_streams)) == expected
     assert not python_reads
+
+
+def resaved(change, **options) -> bytes:
+    with pikepdf.open(io.BytesIO(tagged_pdf())) as pdf:
+        change(pdf, pdf.Root.StructTreeRoot)
+        pdf.save(saved := io.BytesIO(), **options)
+    return saved.getvalue()
+
+
+def test_c_reads_alternative_text_that_is_encrypted_or_referred_to(python_reads: list[object]) -> None:
+    def refer(pdf: pikepdf.Pdf, root: pikepdf.Object) -> None:
+        root.K[2].Alt = pdf.make_indirect(root.K[2].Alt)
+        root.RoleMap = pdf.make_indirect(root.RoleMap)
+
+    encrypted = resaved(lambda *_: None, encryption=pikepdf.Encryption(owner="secret", user=""))
+    assert tags_of(encrypted) == tags_of(resaved(refer)) == tags_of(tagged_pdf())
+    assert not python_reads
+
+
+def test_a_role_map_with_references_falls_back_to_python(python_reads: list[object]) -> None:
+    def refer(pdf: pikepdf.Pdf, root: pikepdf.Object) -> None:
+        root.RoleMap.Unused = pdf.make_indirect(pikepdf.Array())
+
+    assert tags_of(resaved(refer)) == tags_of(tagged_pdf())
+    assert len(python_reads) == 1
+
+
+def test_a_file_that_is_marked_but_has_no_tree_has_no_tags() -> None:
+    def strip(pdf: pikepdf.Pdf, _: pikepdf.Object) -> None:
+        pdf.Root.MarkInfo = pikepdf.Dictionary(Marked=True)
+        del pdf.Root.StructTreeRoot
+
+    assert tags_of(resaved(strip)) == []
 
 
 def test_an_unusual_tree_falls_back_to_python(python_reads: list[object]) -> None:

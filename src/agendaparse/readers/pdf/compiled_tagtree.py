@@ -1,4 +1,7 @@
-"""Call `tagtree.c`, which walks the structure tree in one pass over the bytes of the file."""
+"""Call `tagtree.c`, which walks the structure tree in one pass over the bytes of the file.
+
+Nothing of the tree is fetched through qpdf, which would parse the hundreds of other objects in the same object stream.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,6 @@ from array import array
 from collections.abc import Iterator, Sequence
 from ctypes import byref, c_int64, c_void_p
 from itertools import chain
-from operator import add
 from typing import NamedTuple
 
 import pikepdf
@@ -19,6 +21,7 @@ from agendaparse.readers.source import Source
 LEAF = -1
 MAX_NAMES = 512
 _NODE = struct.Struct("5i")
+_ALT = struct.Struct("2P2q")
 
 
 class _Text(ctypes.Structure):
@@ -29,12 +32,18 @@ class _Stream(ctypes.Structure):
     _fields_ = (("text", _Text), ("number", c_int64), ("first", c_int64))
 
 
+class _Buffer(ctypes.Structure):
+    _fields_ = (("data", c_void_p), ("size", ctypes.c_size_t))
+
+
 class _Tree(ctypes.Structure):
     _fields_ = (
-        ("nodes", c_void_p),
-        ("capacity", ctypes.c_size_t),
+        ("nodes", _Buffer),
+        ("alts", _Buffer),
         ("node_count", c_int64),
+        ("alt_count", c_int64),
         ("name_count", c_int64),
+        ("role_map", _Text),
         ("names", _Text * MAX_NAMES),
     )
 
@@ -52,32 +61,33 @@ class FlatTree(NamedTuple):
 
     Attributes:
         names: The structure types in PDF syntax, such as `b"/TD"`.
-        nodes: `(parent, name, rowspan, colspan, with_alt)` for an element and `(parent, LEAF, page, mcid, -1)` for a
-            leaf. `parent` counts elements from 1, and `name` is an index in `names`.
-        objects: The numbers and generations that `with_alt` indexes. It is -1 if there is no alternative text.
+        role_map: The role map in PDF syntax; empty if there is none.
+        nodes: `(parent, name, rowspan, colspan, alt)` for an element and `(parent, LEAF, page, mcid, -1)` for a leaf.
+            `parent` counts elements from 1, `name` is an index in `names`, and `alt` is an index in `alts` or -1.
+        alts: The value of each /Alt entry in PDF syntax, with the number and generation of its element.
     """
 
     names: list[bytes]
+    role_map: bytes
     nodes: Iterator[tuple[int, ...]]
-    objects: list[tuple[int, int]]
+    alts: list[tuple[bytes, int, int]]
 
 
 def read_flat_tree(pdf: pikepdf.Pdf, source: Source, library: ctypes.CDLL, max_elements: int) -> FlatTree | None:
     """Read the structure tree of an open file; None if it is written in a way that needs qpdf."""
-    table = {name: (entry.obj_stream_number or 0, entry.offset or 0) for name, entry in pdf.get_xref_table().items()}
+    xref = [(*name, entry.obj_stream_number or 0, entry.offset or 0) for name, entry in pdf.get_xref_table().items()]
     streams = [Stream(_content(source))]
-    for number in {stream for stream, _ in table.values()} - {0}:
+    for number in {stream for _, _, stream, _ in xref} - {0}:
         stream = pdf.get_object(number, 0)
         streams.append(Stream(stream.read_bytes(), number, int(stream.First)))
-    root = pdf.Root.StructTreeRoot.unparse(resolved=True)
-    return walk_tree(library, root, streams, table, [page.obj.objgen for page in pdf.pages], max_elements)
+    return walk_tree(library, pdf.Root.unparse(), streams, xref, [page.obj.objgen for page in pdf.pages], max_elements)
 
 
 def walk_tree(
     library: ctypes.CDLL,
-    root: bytes,
+    catalog: bytes,
     streams: Sequence[Stream],
-    xref: dict[tuple[int, int], tuple[int, int]],
+    xref: Sequence[tuple[int, int, int, int]],
     pages: Sequence[tuple[int, int]],
     max_elements: int,
 ) -> FlatTree | None:
@@ -85,32 +95,43 @@ def walk_tree(
 
     Args:
         library: The C library.
-        root: The dictionary at the root of the tree, in PDF syntax.
+        catalog: The document catalog or a reference to it, in PDF syntax.
         streams: The file and its object streams.
-        xref: For the number and generation of each object, in order, its object stream (or 0) and its file offset.
+        xref: The number, generation, object stream (or 0) and file offset of each object, in order.
         pages: The number and generation of each page.
         max_elements: More elements than this are left to Python.
     """
-    objects = list(xref)
-    entries = array("q", list(chain.from_iterable(map(add, xref, xref.values()))))
+    entries = array("q", list(chain.from_iterable(xref)))
     page_numbers = array("q", [number for name in pages for number in name])
     c_streams = (_Stream * len(streams))(*[_Stream(_text(data), number, first) for data, number, first in streams])
     tree = _Tree()
     try:
         if not library.read_tree(
-            byref(_text(root)),
+            byref(_text(catalog)),
             *(c_streams, c_int64(len(streams))),
-            *(c_void_p(entries.buffer_info()[0]), c_int64(len(objects))),
+            *(c_void_p(entries.buffer_info()[0]), c_int64(len(xref))),
             *(c_void_p(page_numbers.buffer_info()[0]), c_int64(len(pages))),
             c_int64(max_elements),
             byref(tree),
         ):
             return None
-        names = [ctypes.string_at(name.at, name.end - name.at) for name in tree.names[: tree.name_count]]
-        nodes = ctypes.string_at(tree.nodes, tree.node_count * _NODE.size) if tree.node_count else b""
-        return FlatTree(names, _NODE.iter_unpack(nodes), objects)
+        alts = _unpack(_ALT, tree.alts, tree.alt_count)
+        return FlatTree(
+            [_between(name.at, name.end) for name in tree.names[: tree.name_count]],
+            _between(tree.role_map.at, tree.role_map.end),
+            _unpack(_NODE, tree.nodes, tree.node_count),
+            [(_between(at, end), number, generation) for at, end, number, generation in alts],
+        )
     finally:
         library.free_tree(byref(tree))
+
+
+def _unpack(layout: struct.Struct, buffer: _Buffer, count: int) -> Iterator[tuple[int, ...]]:
+    return layout.iter_unpack(ctypes.string_at(buffer.data, count * layout.size) if count else b"")
+
+
+def _between(at: int | None, end: int) -> bytes:
+    return ctypes.string_at(at, end - at) if at else b""
 
 
 def _text(data: bytes | ctypes.Array[ctypes.c_char]) -> _Text:

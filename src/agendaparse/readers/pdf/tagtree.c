@@ -10,7 +10,7 @@ enum { MAX_DEPTH = 100, MAX_NAMES = 512, MAX_DIGITS = 10, MAX_ROWSPAN = 1000, MA
 enum { MAX_PASSES = 16 }; /* over all input: elements that share children could otherwise take exponential time */
 enum { LEAF = -1 };
 
-/* These five structures are mirrored in `compiled_tagtree.py`. */
+/* These six structures are mirrored in `compiled_tagtree.py`. */
 typedef struct { const char *at, *end; } Text;
 typedef struct { Text text; int64_t number, first; } Stream; /* an object stream, or the file with number 0 */
 typedef struct { int64_t number, generation, stream, offset; } XrefEntry;
@@ -19,11 +19,13 @@ typedef struct {
     int32_t name;             /* index of the structure type in `names`, or LEAF */
     int32_t rowspan_or_page;  /* of an element, or of a leaf */
     int32_t colspan_or_mcid;
-    int32_t with_alt;         /* index in `xref` of an element that has alternative text, or -1 */
+    int32_t alt;              /* index of an element's alternative text in `alts`, or -1 */
 } Node;
+typedef struct { Text value; int64_t number, generation; } Alt; /* an /Alt entry, and the object that has it */
 typedef struct {
-    Buffer nodes;
-    int64_t node_count, name_count;
+    Buffer nodes, alts;
+    int64_t node_count, alt_count, name_count;
+    Text role_map;
     Text names[MAX_NAMES];
 } Tree;
 
@@ -38,7 +40,7 @@ typedef struct {
 } Walk;
 
 /* The entries of a dictionary that matter here. `at` is NULL for one that is absent. */
-typedef struct { Text type, kids, page, attributes, alt, mcid, stream, rowspan, colspan; } Entries;
+typedef struct { Text tree_root, role_map, type, kids, page, attributes, alt, mcid, stream, rowspan, colspan; } Entries;
 
 /* ---- PDF syntax ---- */
 
@@ -134,6 +136,8 @@ static Entries read_entries(Walk *walk, Text *text) {
         else if (equals(key, "/Stm")) entries.stream = value;
         else if (equals(key, "/RowSpan")) entries.rowspan = value;
         else if (equals(key, "/ColSpan")) entries.colspan = value;
+        else if (equals(key, "/StructTreeRoot")) entries.tree_root = value;
+        else if (equals(key, "/RoleMap")) entries.role_map = value;
     }
     return entries;
 }
@@ -197,6 +201,15 @@ static int read_natural(Walk *walk, Text value) {
     return (int)number;
 }
 
+/* The entries of a value that must be a dictionary. */
+static Entries read_dictionary(Walk *walk, Text value) {
+    walk->failed |= !value.at;
+    if (walk->failed) return (Entries){0};
+    resolve(walk, &value);
+    walk->failed |= !equals(next_token(walk, &value), "<<");
+    return read_entries(walk, &value);
+}
+
 /* The PDF page that a /Pg entry refers to, or else the inherited one. */
 static int page_of(Walk *walk, Text reference, int inherited) {
     if (!reference.at) return inherited;
@@ -225,6 +238,14 @@ static void add_leaf(Walk *walk, int parent, int page, int mcid) {
     if (page) add_node(walk, (Node){parent, LEAF, page, mcid, -1});
 }
 
+/* Add the alternative text of the element at `index` in `xref`, and return its index in `alts`. */
+static int add_alt(Walk *walk, Text value, int64_t index) {
+    Alt *alts = reserve(&walk->tree->alts, (size_t)walk->tree->alt_count + 1, sizeof(Alt));
+    if (!alts || index < 0) return walk->failed = 1, -1; /* to decrypt the text, qpdf needs an object to look it up */
+    alts[walk->tree->alt_count] = (Alt){value, walk->xref[index].number, walk->xref[index].generation};
+    return (int)walk->tree->alt_count++;
+}
+
 static void raise_span(Walk *walk, int32_t *span, Text value, int limit) {
     int given = value.at ? read_natural(walk, value) : 1;
     if (given > *span) *span = given < limit ? given : limit;
@@ -250,8 +271,8 @@ static void add_kids(Walk *walk, Text value, int parent, int page, int depth);
 static void add_dictionary(Walk *walk, const Entries *entries, int64_t index, int parent, int page, int depth) {
     page = page_of(walk, entries->page, page);
     if (entries->type.at) {
-        Node element = {parent, name_index(walk, entries->type), 1, 1, entries->alt.at ? (int32_t)index : -1};
-        walk->failed |= entries->alt.at && index < 0; /* qpdf decrypts the text, and needs an object to look it up */
+        Node element = {parent, name_index(walk, entries->type), 1, 1, -1};
+        if (entries->alt.at) element.alt = add_alt(walk, entries->alt, index);
         if (entries->attributes.at) read_spans(walk, entries->attributes, &element, 0);
         add_node(walk, element);
         int number = ++walk->elements;
@@ -281,15 +302,15 @@ static void add_kids(Walk *walk, Text value, int parent, int page, int depth) {
     }
 }
 
-/* Fill `tree` with the nodes under the dictionary `root`, in order. Return 0 if Python has to read the tree.
+/* Fill `tree` with the structure tree of the document `catalog`, in order. Return 0 if Python has to read the tree.
 
 `pages` has the object number and generation of each page. The caller must call `free_tree` in either case. */
-EXPORT int read_tree(const Text *root, const Stream *streams, int64_t stream_count, const XrefEntry *xref,
+EXPORT int read_tree(const Text *catalog, const Stream *streams, int64_t stream_count, const XrefEntry *xref,
                      int64_t xref_count, const int64_t *pages, int64_t page_count, int64_t max_dictionaries,
                      Tree *tree) {
     Walk walk = {xref, calloc((size_t)xref_count + 1, sizeof(Object)), xref_count, 0, max_dictionaries, 0, 0, tree};
     if (!walk.objects) return 0;
-    walk.bytes_left = MAX_PASSES * (root->end - root->at);
+    walk.bytes_left = MAX_PASSES * (catalog->end - catalog->at);
     for (int64_t i = 0; i < stream_count; i++) {
         walk.bytes_left += MAX_PASSES * (streams[i].text.end - streams[i].text.at);
         locate_objects(&walk, &streams[i]);
@@ -298,15 +319,18 @@ EXPORT int read_tree(const Text *root, const Stream *streams, int64_t stream_cou
         int64_t index = find_object(&walk, pages[2 * i], pages[2 * i + 1]);
         if (index >= 0) walk.objects[index].page = (int)i + 1;
     }
-    Text text = *root;
-    walk.failed = !equals(next_token(&walk, &text), "<<");
-    Entries entries = read_entries(&walk, &text);
-    if (entries.kids.at) add_kids(&walk, entries.kids, 0, 0, 0);
+    Entries root = read_dictionary(&walk, read_dictionary(&walk, *catalog).tree_root);
+    if (root.role_map.at) {
+        resolve(&walk, &root.role_map);
+        tree->role_map = next_value(&walk, &root.role_map);
+    }
+    if (root.kids.at) add_kids(&walk, root.kids, 0, 0, 0);
     free(walk.objects);
     return !walk.failed;
 }
 
 EXPORT void free_tree(Tree *tree) {
     free(tree->nodes.data);
-    tree->nodes = (Buffer){0};
+    free(tree->alts.data);
+    tree->nodes = tree->alts = (Buffer){0};
 }

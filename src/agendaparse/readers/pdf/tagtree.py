@@ -37,23 +37,32 @@ def read_tags(pdf: pikepdf.Pdf, source: Source, pages: range | None = None) -> l
         source: The same file.
         pages: If given, only content on these PDF pages is kept.
     """
-    root = pdf.Root.get("/StructTreeRoot")
-    if not isinstance(root, pikepdf.Dictionary) or "/K" not in root:
+    # Most tagged files have /MarkInfo, and a test for /StructTreeRoot makes qpdf parse a whole object stream.
+    if "/MarkInfo" not in pdf.Root and "/StructTreeRoot" not in pdf.Root:
         return []
-    reader = _TreeReader(pdf, _to_json(root))
-    flat = _read_in_c(pdf, source)
-    children = reader.read() if flat is None else reader.build(flat)
+    children = _read_in_c(pdf, source)
+    if children is None:
+        children = _read_in_python(pdf)
     return [child for child in (children if pages is None else _on_pages(children, pages)) if isinstance(child, Tag)]
 
 
-def _read_in_c(pdf: pikepdf.Pdf, source: Source) -> FlatTree | None:
+def _read_in_c(pdf: pikepdf.Pdf, source: Source) -> Children | None:
     compiled = library()
     if compiled is None or not hasattr(pdf, "get_xref_table"):  # older versions of pikepdf lack it
         return None
     try:
-        return read_flat_tree(pdf, source, compiled, MAX_ELEMENTS)
+        flat = read_flat_tree(pdf, source, compiled, MAX_ELEMENTS)
+        return flat and _TreeReader(pdf, flat.role_map and _parse(flat.role_map)).build(flat)
     except STRUCTURE_ERRORS:  # qpdf may be able to repair the damage
         return None
+
+
+def _read_in_python(pdf: pikepdf.Pdf) -> Children:
+    root = pdf.Root.get("/StructTreeRoot")
+    if not isinstance(root, pikepdf.Dictionary) or "/K" not in root:
+        return []
+    entries = _to_json(root)
+    return _TreeReader(pdf, entries.get("/RoleMap")).read(entries["/K"])
 
 
 def _on_pages(children: Children, pages: range) -> Children:
@@ -72,10 +81,9 @@ def _on_pages(children: Children, pages: range) -> Children:
 class _TreeReader:
     """Makes `Tag` objects. Each PDF object is fetched whole as JSON, which is much faster than entry by entry."""
 
-    def __init__(self, pdf: pikepdf.Pdf, root: Dictionary) -> None:
+    def __init__(self, pdf: pikepdf.Pdf, role_map: Any) -> None:
         self._pdf = pdf
-        self._kids = root.get("/K")
-        role_map = self._resolve(root.get("/RoleMap"))
+        role_map = self._resolve(role_map)
         entries = role_map.items() if isinstance(role_map, dict) else ()
         self._role_map = {name: role for name, role in entries if isinstance(role, str)}
         self._page_numbers: dict[str, int] = {}
@@ -83,26 +91,32 @@ class _TreeReader:
 
     def build(self, flat: FlatTree) -> Children:
         """Build the tree from the nodes that the C library found."""
-        roles = [self._standard_role(_to_json(pikepdf.Object.parse(name))) for name in flat.names]
+        roles = [self._standard_role(_parse(name)) for name in flat.names]
         children_of: list[Children] = [[]]  # of the root, and then of each element
-        for parent, name, first, second, with_alt in flat.nodes:
+        for parent, name, first, second, alt in flat.nodes:
             if name == LEAF:
                 children_of[parent].append((first, second))
             elif (role := roles[name]) in _TRANSPARENT:
                 children_of.append(children_of[parent])
             else:
                 tag = Tag(role, [], first, second) if role in _CELLS else Tag(role, [])
-                if with_alt >= 0:
-                    tag.alt = self._alt(_to_json(self._pdf.get_object(flat.objects[with_alt])))
+                if alt >= 0:
+                    tag.alt = self._listed_alt(*flat.alts[alt])
                 children_of[parent].append(tag)
                 children_of.append(tag.children)
         return children_of[0]
 
-    def read(self) -> Children:
-        """Walk the tree through qpdf."""
+    def _listed_alt(self, value: bytes, number: int, generation: int) -> str | None:
+        """The alternative text that the C library found. Only qpdf can decrypt it or follow a reference."""
+        if value.startswith((b"(", b"<")) and not self._pdf.is_encrypted:
+            return self._alt({"/Alt": _parse(value)})
+        return self._alt(_to_json(self._pdf.get_object(number, generation)))
+
+    def read(self, kids: Any) -> Children:
+        """Walk the tree through qpdf, from the /K entry of its root."""
         self._page_numbers = {"{} {} R".format(*page.objgen): number for number, page in enumerate(self._pdf.pages, 1)}
         children: Children = []
-        self._add_kids(children, self._kids, None, 0)
+        self._add_kids(children, kids, None, 0)
         return children
 
     def _add_kids(self, children: Children, kids: Any, page: int | None, depth: int) -> None:
@@ -163,6 +177,10 @@ class _TreeReader:
         if not isinstance(value, str):
             return ""
         return bytes.fromhex(value[2:]).decode("latin-1") if value.startswith("b:") else value.removeprefix("u:")
+
+
+def _parse(text: bytes) -> Any:
+    return _to_json(pikepdf.Object.parse(text))
 
 
 def _to_json(value: pikepdf.Object) -> Any:
