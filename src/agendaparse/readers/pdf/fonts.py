@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ctypes
 import struct
+from functools import lru_cache
 
 import pypdfium2.raw as c
 
@@ -52,6 +53,7 @@ class Widths(dict[str, float]):
         return self._width.value
 
 
+@lru_cache(maxsize=256)  # every page asks again
 def plain_name(name: str) -> str:
     """The PostScript name without its subset prefix: "ABCDEF+Arial-BoldMT" is "Arial-BoldMT"."""
     return _SUBSET.sub("", name)
@@ -72,7 +74,7 @@ def descriptive_name(name: str, address: int) -> str:
 
     `address` is that of the font in PDFium.
     """
-    if not _NUMBERED.fullmatch(name):
+    if not _is_numbered(name):
         return name
     font = ctypes.cast(address, c.FPDF_FONT)
     family = ctypes.create_string_buffer(_MAX_NAME_BYTES)
@@ -83,6 +85,11 @@ def descriptive_name(name: str, address: int) -> str:
     c.FPDFFont_GetFontData(font, program, size.value, size)
     style = _mac_style(bytes(program))
     return f"{family.value.decode('utf-8', 'replace') or name}{'-Bold' * (style & 1)}{'-Italic' * (style >> 1 & 1)}"
+
+
+@lru_cache(maxsize=256)
+def _is_numbered(name: str) -> bool:
+    return _NUMBERED.fullmatch(name) is not None
 
 
 def _mac_style(program: bytes) -> int:

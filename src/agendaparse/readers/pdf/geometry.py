@@ -100,4 +100,4 @@ def merge(last: Run, run: Run, edges: Sequence[VerticalEdge] = ()) -> bool:
 def _are_alike(last: Run, run: Run) -> bool:
     if last.style is not run.style or last.rotation or run.rotation or run.starts_column:
         return False
-    return (last.in_xobject, last.hidden, last.superscript) == (run.in_xobject, run.hidden, run.superscript)
+    return last.in_xobject == run.in_xobject and last.hidden == run.hidden and last.superscript == run.superscript

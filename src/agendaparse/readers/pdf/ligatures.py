@@ -25,6 +25,7 @@ _BESIDE_A_LETTER = re.compile(f"(?<=[A-Za-z]){UNKNOWN}(?=[a-z\\W]|$)|{UNKNOWN}(?
 # Calibri's glyph numbers, read as code points.
 _CALIBRI = {"Ɵ": "ti", "Ʃ": "tt", "ƫ": "tti", "Ō": "ft", "ƞ": "tf"}
 _CALIBRI_GLYPH = re.compile("(?<=[A-Za-z])[ƟƩƫƞ]|(?<=[a-z])Ō|[ƟƩƫ](?=[a-z])")
+_ANY_GLYPH = re.compile(f"[{''.join(_CALIBRI)}\U0010fe00-\U0010feff]")
 
 # Parts of common words, with "_" for the ligature and "." for either end of the word.
 _FRAGMENTS = {
@@ -59,6 +60,7 @@ def mark_unknown_glyphs(characters: TextPage) -> None:
 
 def restore_ligatures(runs: Sequence[Run]) -> None:
     """Replace the placeholders in the runs of a document by letters, or by U+FFFD if the evidence is not clear."""
+    runs = [run for run in runs if _ANY_GLYPH.search(run.text)]
     votes: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for run in runs:
         run.text = _CALIBRI_GLYPH.sub(lambda match: _CALIBRI[match.group()], run.text)

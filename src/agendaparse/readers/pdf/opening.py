@@ -7,6 +7,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from io import BytesIO
+from pathlib import Path
 
 import pikepdf
 import pypdfium2
@@ -17,6 +18,8 @@ from agendaparse.errors import DamagedError, EncryptedError
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.source import Source
+
+MAX_IN_MEMORY_BYTES = 4 << 20
 
 
 def open_structure(source: Source, password: str | None, notes: list[Notice]) -> pikepdf.Pdf | None:
@@ -62,7 +65,7 @@ def opened(
     """
     with using_pdfium():
         try:
-            document = _open_in_pdfium(source.path if source.data is None else source.data, password)
+            document = _open_in_pdfium(_bytes_or_path(source), password)
         except pypdfium2.PdfiumError as error:
             if error.err_code in (c.FPDF_ERR_PASSWORD, c.FPDF_ERR_SECURITY):
                 raise EncryptedError(source.name or None, password_given=password is not None) from error
@@ -73,6 +76,13 @@ def opened(
     finally:
         with using_pdfium():
             document.close()
+
+
+def _bytes_or_path(source: Source) -> bytes | Path:
+    """The bytes of a small file, because PDFium would read it in thousands of small pieces."""
+    if source.path is not None and source.path.stat().st_size > MAX_IN_MEMORY_BYTES:
+        return source.path
+    return source.content()
 
 
 def _open_in_pdfium(data: object, password: str | None) -> pypdfium2.PdfDocument:

@@ -58,16 +58,19 @@ class Raster:
     """A region of an open page, rendered with its annotations, to test what a reader sees.
 
     Attributes:
+        region: The region, in points.
         pixels: Blue, green, red and an unused byte for each pixel; empty if PDFium cannot allocate them.
     """
 
-    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box) -> None:
-        """Render the region."""
+    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box, earlier: Raster | None = None) -> None:
+        """Render the region, or cut it from an `earlier` rendering of the page that contains it."""
+        self.region = region
         self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
         self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
         self._left, self._top, right, bottom = self._in_pixels(region)
         self._width, self._height = right - self._left, bottom - self._top
-        self.pixels = self._render(handle)
+        cut = b"".join(earlier.rows(region)) if earlier else b""
+        self.pixels: bytes = cut if cut and len(cut) == 4 * self._width * self._height else self._render(handle)
 
     def rows(self, box: Box) -> Iterator[bytes]:
         """The rows of the pixels that a box touches."""

@@ -289,13 +289,17 @@ class PageScanner:
 def _without_invisible(texts: list[DrawnText], page: OpenPage) -> list[DrawnText]:
     """Move the text that nobody can see to the page's `invisible`."""
     annotations = list(covering_boxes(page.handle, page.to_page))
-    if suspects := find_suspects([part[0] for part, _ in texts], page.shapes_before, page.result, annotations):
+    runs = [part[0] for part, _ in texts]
+    shown: Raster | None = None
+    if suspects := find_suspects(runs, page.shapes_before, page.result, annotations):
         parts = [texts[index][0] for index in suspects]
-        split = split_by_visibility(parts, page.handle, page.result, page.characters, page.to_page)
+        shown = Raster(page.handle, page.result, Box.around(runs[index].box for index in suspects))
+        split = split_by_visibility(parts, shown, page.handle, page.result, page.characters, page.to_page)
         texts = _keep_visible(texts, zip(suspects, split, strict=True), page.result)
-    if barred := find_barred([part[0] for part, _ in texts], page.result, annotations):
+        runs = [part[0] for part, _ in texts]
+    if barred := find_barred(runs, page.result, annotations):
         parts = [texts[index][0] for index in barred]
-        raster = Raster(page.handle, page.result, Box.around(run.box for run, _, _ in parts))
+        raster = Raster(page.handle, page.result, Box.around(runs[index].box for index in barred), shown)
         split = (split_at_blackouts(part, raster, page.characters, page.to_page) for part in parts)
         texts = _keep_visible(texts, zip(barred, split, strict=True), page.result)
     return texts

@@ -27,6 +27,10 @@ Rect = tuple[float, float, float, float]
 _SAMPLE = 2000  # characters that show how a page is written
 _MAX_SPACES = 8  # between two neighbouring characters; a longer stretch is other text
 
+# PDFium writes its results here. The lock around it protects them.
+_DOUBLES, (_LEFT, _BOTTOM, _RIGHT, _TOP) = bindings.out_buffer("d", 4)
+_FLOATS, (_FIRST_FLOAT, *_) = bindings.out_buffer("f", 4)
+
 
 class TextPage:
     """The characters of one open page; a context manager that closes what it opened.
@@ -42,10 +46,6 @@ class TextPage:
         """Load the characters of `page`."""
         self._handle = c.FPDFText_LoadPage(page)
         self.address = bindings.address_of(self._handle)
-        # The order of the function's arguments is left, right, bottom, top.
-        self._doubles, (left, bottom, right, top) = bindings.out_buffer("d", 4)
-        self._doubles_at = left, right, bottom, top
-        self._floats, (self._floats_at, *_) = bindings.out_buffer("f", 4)
         self._texts: dict[int, tuple[str, int]] | None = None
         self.after_space: set[int] = set()
         count = c.FPDFText_CountChars(self._handle) if self.address else 0
@@ -67,23 +67,23 @@ class TextPage:
 
     def box(self, index: int) -> Rect | None:
         """The box around the ink of a character."""
-        if not bindings.get_char_box(self.address, index, *self._doubles_at):
+        if not bindings.get_char_box(self.address, index, _LEFT, _RIGHT, _BOTTOM, _TOP):
             return None
-        left, bottom, right, top = self._doubles
+        left, bottom, right, top = _DOUBLES
         return left, bottom, right, top
 
     def advance_box(self, index: int) -> Rect | None:
         """The box that its font gives a character: that of "1" is far wider than its ink."""
-        if not bindings.get_advance_box(self.address, index, self._floats_at):
+        if not bindings.get_advance_box(self.address, index, _FIRST_FLOAT):
             return None
-        left, top, right, bottom = self._floats
+        left, top, right, bottom = _FLOATS
         return left, bottom, right, top
 
     def origin(self, index: int) -> tuple[float, float] | None:
         """The point on the baseline at which a character starts."""
-        if not bindings.get_char_origin(self.address, index, self._doubles_at[0], self._doubles_at[2]):
+        if not bindings.get_char_origin(self.address, index, _LEFT, _BOTTOM):
             return None
-        return self._doubles[0], self._doubles[1]
+        return _DOUBLES[0], _DOUBLES[1]
 
     def is_generated(self, index: int) -> bool:
         """Whether PDFium inserted the character for a gap."""

@@ -8,7 +8,7 @@ Pages without suspects, which is nearly all, are never rendered.
 from __future__ import annotations
 
 import re
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
@@ -48,11 +48,13 @@ def find_suspects(
     """
     shapes = [*page.shapes, *(Shape("area", box, WHITE) for box in annotations)]
     backgrounds, covered = _fills_around(runs, shapes_before, shapes)
-    suspects = []
-    for index, run in enumerate(runs):
-        background = backgrounds.get(index, WHITE)
-        if index in covered or (_is_same_colour(run.style.colour, background) and _is_plain(run, background, page)):
-            suspects.append(index)
+    coloured = {index: WHITE for index, run in enumerate(runs) if run.style.colour}  # black shows on the paper
+    blending = {
+        index
+        for index, background in (coloured | backgrounds).items()
+        if _is_same_colour(runs[index].style.colour, background) and _is_plain(runs[index], background, page)
+    }
+    suspects = sorted(covered | blending)
     return [index for index in suspects if not runs[index].hidden and any(map(str.isalnum, runs[index].text))]
 
 
@@ -65,15 +67,18 @@ def _fills_around(
     fills = [(at, shape) for at, shape in enumerate(shapes) if shape.kind != "rule" and shape.fill is not None]
     if not fills:
         return backgrounds, covered
-    order = sorted((run.box.top + run.box.bottom, index) for index, run in enumerate(runs))
+    boxes = [run.box for run in runs]
+    heights = [box.top + box.bottom for box in boxes]  # twice the middle
+    order = sorted(range(len(runs)), key=heights.__getitem__)
+    heights.sort()
     comparisons = 0
     for position, shape in fills:
         x0, top, x1, bottom = shape.box
-        level = order[bisect_left(order, (2 * top,)) : bisect_right(order, (2 * bottom,))]
+        level = order[bisect_left(heights, 2 * top) : bisect_left(heights, 2 * bottom)]
         if (comparisons := comparisons + len(level)) > MAX_COMPARISONS:
             break
-        for _, index in level:
-            left, _, right, _ = runs[index].box
+        for index in level:
+            left, right = boxes[index].x0, boxes[index].x1
             if right <= x0 or left >= x1:
                 continue
             if position < shapes_before[index]:
@@ -112,20 +117,20 @@ def _is_plain(run: Run, background: int, page: Page) -> bool:
 
 
 def split_by_visibility(
-    suspects: Sequence[Part], handle: c.FPDF_PAGE, page: Page, characters: TextPage, to_page: Matrix
+    suspects: Sequence[Part], shown: Raster, handle: c.FPDF_PAGE, page: Page, characters: TextPage, to_page: Matrix
 ) -> Iterator[Stretches]:
     """Yield the visible and the invisible stretches of each suspect.
 
     Args:
         suspects: Text that may be invisible.
+        shown: The region around them, as it is displayed.
         handle: The open page.
         page: The page as read so far.
         characters: All its characters.
         to_page: Transformation from user space to the page as it is read.
     """
     objects = {bindings.character_owner(characters.address, start) for _, _, start in suspects}
-    region = Box.around(run.box for run, _, _ in suspects)
-    shown, without = Raster(handle, page, region), _render_without(objects - {None}, handle, page, region)
+    without = _render_without(objects - {None}, handle, page, shown.region)
     for part in suspects:
         words = _word_boxes(part, characters, to_page)
         seen = [_differ(shown, without, box) for _, _, box in words]
