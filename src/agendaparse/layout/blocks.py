@@ -48,24 +48,25 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
                 paragraph.add(candidate)
         paragraphs += started
         baseline = line.segments[0].runs[0].baseline
-        still_open = [one for one in still_open + started if baseline - one.baseline <= _lifetime(one, margins)]
+        still_open = [one for one in still_open + started if _stays_open(one, baseline, margins)]
     return [_finish(paragraph, page) for paragraph in _in_reading_order(paragraphs)]
 
 
-def _lifetime(paragraph: OpenParagraph, margins: Margins) -> float:
-    """How far below its last line a paragraph stays open, in points: a little more than one empty line."""
-    return max(2 * paragraph.size + 4, margins.max_leading * paragraph.size)
+def _stays_open(paragraph: OpenParagraph, baseline: float, margins: Margins) -> bool:
+    """Whether a baseline is at most a little more than one empty line below the end of a paragraph."""
+    drop = baseline - paragraph.baseline
+    return drop <= 2 * paragraph.size + 4 or drop <= margins.max_leading * paragraph.size
 
 
 def _candidates(line: Line, paragraphs: Sequence[OpenParagraph], margins: Margins) -> list[NextSegment]:
-    pairs = list(_with_labels(line.segments, paragraphs, margins))
-    lefts: list[float | None] = [(label or segment).box.x0 for segment, label in pairs[1:]]
-    if pairs:
-        lefts.append(_offset_neighbour(pairs[-1][0], paragraphs))
-    return [
-        NextSegment(segment, label, next_left, baseline_of(segment), size_of(segment))
-        for (segment, label), next_left in zip(pairs, lefts, strict=True)
-    ]
+    candidates: list[NextSegment] = []
+    for segment, label in _with_labels(line.segments, paragraphs, margins):
+        if candidates:
+            candidates[-1].next_left = (label or segment).box.x0
+        candidates.append(NextSegment(segment, label, None, baseline_of(segment), size_of(segment)))
+    if candidates:
+        candidates[-1].next_left = _offset_neighbour(candidates[-1].segment, paragraphs)
+    return candidates
 
 
 def _offset_neighbour(segment: Segment, paragraphs: Sequence[OpenParagraph]) -> float | None:
@@ -127,6 +128,8 @@ def _finish(paragraph: OpenParagraph, page: int) -> Block:
 
 def _in_reading_order(paragraphs: Sequence[OpenParagraph]) -> list[OpenParagraph]:
     """Sort from top to bottom, and paragraphs that start in one row from left to right."""
+    if len(paragraphs) < 2:  # most cells of tables
+        return list(paragraphs)
     from_top = sorted(paragraphs, key=lambda one: one.top)
     rows = group_consecutive(from_top, lambda row, one: one.top - row[0].top <= SAME_ROW_EM * row[0].size)
     return [paragraph for row in rows for paragraph in sorted(row, key=lambda one: one.segments[0].box.x0)]

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from agendaparse.document import Run, Segment
 from agendaparse.grammar.line_breaks import Break, is_house_number, judge_break, needs_next_word
 from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
 from agendaparse.layout.breaks import next_word_fitted
@@ -351,8 +352,8 @@ def _continues_sentence(last: Segment, segment: Segment, margins: Margins) -> bo
     if margins.stops_short(last):
         return False
     text = segment.text
-    verdict = judge_break(last.text, text)
-    if verdict is Break.PHRASE or (verdict is Break.LOWER_CASE and "@" not in text.split(" ", 1)[0]):
+    in_lower_case = text[:1].islower() and "@" not in text.partition(" ")[0]
+    if (in_lower_case and not ends_clause(last.text)) or judge_break(last.text, text) is Break.PHRASE:
         return True
     return (last.text.endswith(",") or text[:1] in "‘“") and _is_unfinished_prose(last, margins)
 

@@ -152,7 +152,7 @@ def segments_of(runs: list[Run]) -> list[Segment]:
     starts = [
         index
         for index, (last, run) in enumerate(pairwise(runs), 1)
-        if run.box.x0 - last.box.x1 > WIDE_GAP * max(run.style.size, MIN_EM_PT)
+        if (gap := run.box.x0 - last.box.x1) > WIDE_GAP * MIN_EM_PT and gap > WIDE_GAP * run.style.size
     ]
     if starts and (space := _word_space(runs)):
         starts = [index for index in starts if runs[index].box.x0 - runs[index - 1].box.x1 > space + EVEN_PT]
@@ -255,7 +255,8 @@ def text_of(runs: Iterable[Run]) -> str:
             continue
         if last is not None:
             limit = SUPERSCRIPT_WORD_GAP if run.superscript else WORD_GAP
-            if run.box.x0 - last.box.x1 > limit * max(last.style.size, run.style.size):
+            gap = run.box.x0 - last.box.x1
+            if gap > limit * last.style.size and gap > limit * run.style.size:
                 parts.append(" ")
         parts.append(run.text.translate(_SUPERSCRIPT_DIGITS) if run.superscript else run.text)
         last = run

@@ -59,8 +59,10 @@ class Margins:
         for line in lines:
             for segment in line.segments:
                 self._record_extent(segment)
-                if above is not None and segment.text[:1].islower():
-                    wraps.append((above, segment))
+                if segment.text[:1].islower():
+                    self._continued_edges.add(_edge(segment.box.x0))
+                    if above is not None:
+                        wraps.append((above, segment))
             above = line.segments[-1]
         same_id = [above.runs[-1].mcid == below.runs[0].mcid is not None for above, below in wraps]
         self._ids_follow_paragraphs = bool(same_id) and all(same_id)
@@ -105,10 +107,7 @@ class Margins:
         return self._ids_follow_paragraphs and last.runs[-1].mcid != segment.runs[0].mcid
 
     def _record_extent(self, segment: Segment) -> None:
-        x0, _, x1, _ = segment.box
-        edge = _edge(x0)
-        if segment.text[:1].islower():
-            self._continued_edges.add(edge)
+        edge, x1 = _edge(segment.box.x0), segment.box.x1
         if self._right_by_edge.get(edge, 0.0) < x1:
             self._right_by_edge[edge] = x1
         sized = edge, round(size_of(segment))
@@ -128,10 +127,10 @@ class Margins:
 
     def _measure_line_ends(self, wrapped: Sequence[Segment]) -> None:
         at_spaces = [segment for segment in wrapped if segment.text[-1:] not in LINE_END_MARKS]
-        for segment in at_spaces:
-            self._wrapped_ends.setdefault((_edge(segment.box.x0), round(size_of(segment))), []).append(segment.box.x1)
         kept = sum(map(ends_with_space, at_spaces))
         self.keeps_trailing_spaces = kept > 0 and kept >= MIN_TRAILING_SPACE_SHARE * len(at_spaces)
+        for segment in () if self.keeps_trailing_spaces else at_spaces:
+            self._wrapped_ends.setdefault((_edge(segment.box.x0), round(size_of(segment))), []).append(segment.box.x1)
 
 
 def _edge(x0: float) -> int:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import NamedTuple
 
 from agendaparse.document import Segment
 from agendaparse.layout.labels import split_label
 
 
-class NextSegment(NamedTuple):
+@dataclass(slots=True)
+class NextSegment:
     """A segment that either continues an open paragraph or starts a new one.
 
     Attributes:

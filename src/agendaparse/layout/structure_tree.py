@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Box, Document, Furniture, Item, Page, Run, Table
@@ -56,11 +56,7 @@ def read_structure_tree(document: Document, grids: GridCache) -> TaggedContent:
     content = TaggedContent()
     if not document.tags:
         return content
-    marked = _runs_by_id(document.pages)
-
-    def runs_at(page: int, mcid: int) -> Sequence[Run]:
-        return marked.get((page, mcid), ())
-
+    runs_at = _runs_by_id(document.pages).__getitem__
     tables = TaggedTables(runs_at, {page.number: page for page in document.pages}, document.tags, grids)
     flow = TagFlow(runs_at, tables.table)
     page_number = 1
@@ -82,8 +78,8 @@ def read_structure_tree(document: Document, grids: GridCache) -> TaggedContent:
     return content
 
 
-def _runs_by_id(pages: Iterable[Page]) -> dict[tuple[int, int], list[Run]]:
-    marked: dict[tuple[int, int], list[Run]] = defaultdict(list)
+def _runs_by_id(pages: Iterable[Page]) -> defaultdict[tuple[int, int], list[Run]]:
+    marked: defaultdict[tuple[int, int], list[Run]] = defaultdict(list)
     for page in pages:
         number = page.number
         for run in page.runs:

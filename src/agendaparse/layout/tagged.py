@@ -14,7 +14,7 @@ from agendaparse.layout.lines import SAME_BASELINE, lines_of
 from agendaparse.layout.margins import size_of
 from agendaparse.layout.tolerances import MAX_LABEL_GAP_PT, SHORT_LINE_PT, TITLE_SIZE_STEP_PT
 
-RunsAt = Callable[[int, int], Sequence[Run]]
+RunsAt = Callable[[tuple[int, int]], Sequence[Run]]
 TableMaker = Callable[[Tag], Table | None]
 PageRun = tuple[int, Run]
 
@@ -60,7 +60,7 @@ class TagFlow:
             for nested in tables_in(tag):
                 yield from self._table(nested, nesting)
             return
-        runs = {id(run) for leaf in tag.leaves() for run in self._runs_at(*leaf)}
+        runs = {id(run) for leaf in tag.leaves() for run in self._runs_at(leaf)}
         self.used |= runs
         self.in_tables |= runs
         yield table
@@ -68,7 +68,7 @@ class TagFlow:
     def _container(self, tag: Tag, nesting: int) -> Iterator[Item]:
         """The items of a section, list or cell. Text directly between its paragraphs makes blocks of its own."""
         has_text = not all(isinstance(child, Tag) for child in tag.children)
-        for is_text, children in groupby(tag.children, key=lambda child: has_text and _is_inline(child)):
+        for is_text, children in groupby(tag.children, key=_is_inline) if has_text else [(False, tag.children)]:
             if is_text:
                 yield from self._block(Tag(tag.role, list(children)), nesting)
                 continue
@@ -126,8 +126,7 @@ class TagFlow:
         return runs
 
     def _leaf(self, leaf: tuple[int, int]) -> list[PageRun]:
-        page, mcid = leaf
-        return [(page, run) for run in self._runs_at(page, mcid)]
+        return [(leaf[0], run) for run in self._runs_at(leaf)]
 
     def _make_block(
         self, runs: list[PageRun], kind: BlockKind, level: int, role: str, label: str | None

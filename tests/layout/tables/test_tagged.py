@@ -44,7 +44,7 @@ class Tagger:
                 if run.mcid is not None:
                     marked[number, run.mcid].append(run)
         pages = {number: canvas.page for number, canvas in self.canvases.items()}
-        return TaggedTables(lambda page, mcid: marked.get((page, mcid), []), pages, roots)
+        return TaggedTables(lambda leaf: marked.get(leaf, []), pages, roots)
 
 
 def test_cells_come_from_the_tags_and_boxes_from_the_rules():

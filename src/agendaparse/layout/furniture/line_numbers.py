@@ -15,7 +15,7 @@ from typing import NamedTuple
 from agendaparse.document import Box, Line, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
-from agendaparse.layout.lines import lines_of
+from agendaparse.layout.lines import lines_of, rows_of
 from agendaparse.layout.tolerances import LINE_NUMBER_BASELINE_PT, LINE_NUMBER_MARGIN_SHARE
 
 MIN_NUMBERS = 3
@@ -69,9 +69,9 @@ def _numbering(page: Page) -> _Numbering | None:
         steps = {below - above for above, below in pairwise(parse_int(one.text.strip()) or 0 for one in numbers)}
         if len(numbers) >= MIN_NUMBERS and len(steps) == 1 and (step := steps.pop()) in STEPS:
             top, bottom = min(high, numbers[0].box.top), max(low, numbers[-1].box.bottom)
-            lines = lines_of((run for run in words if top < run.baseline < bottom), page.number)
-            if _counts_every_line(numbers, lines, step):
-                return _Numbering(page, numbers, lines, step)
+            text = [run for run in words if top < run.baseline < bottom]
+            if _counts_every_line(numbers, rows_of(text), step):
+                return _Numbering(page, numbers, lines_of(text, page.number), step)
     return None
 
 
@@ -81,9 +81,9 @@ def _has_series(digits: Sequence[Run]) -> bool:
     return any(value + step in values and value + 2 * step in values for value in values for step in STEPS)
 
 
-def _counts_every_line(numbers: Sequence[Run], lines: Sequence[Line], step: int) -> bool:
+def _counts_every_line(numbers: Sequence[Run], lines: Sequence[Sequence[Run]], step: int) -> bool:
     """Whether no stretch of the page has more lines than its numbers allow for. Empty lines are counted as well."""
-    baselines = [line.segments[0].runs[0].baseline for line in lines]
+    baselines = [min(line, key=lambda run: run.box.x0).baseline for line in lines]
     counted = [bisect_left(baselines, number.baseline + LINE_NUMBER_BASELINE_PT) for number in numbers]
     between = [after - before for before, after in pairwise([0, *counted])]
     full = step == 1 or step in between[1:]

@@ -146,7 +146,7 @@ def _connected_components(horizontal: list[Edge], vertical: list[Edge]) -> list[
     for index, (y, start, end, _) in enumerate(horizontal):
         for other in range(bisect_left(xs, start - SNAP), bisect_right(xs, end + SNAP)):
             if vertical[other].start - SNAP <= y <= vertical[other].end + SNAP:
-                parent[root(len(horizontal) + other)] = root(index)
+                parent[root(len(horizontal) + other)] = index  # still a root, because it is new
     groups: dict[int, tuple[list[Edge], list[Edge]]] = {}
     for index, edge in enumerate(horizontal):
         groups.setdefault(root(index), ([], []))[0].append(edge)

@@ -218,7 +218,7 @@ def _fragmented_pages(roots: Sequence[Tag], runs_at: RunsAt) -> set[int]:
 
 
 def _text_box(tag: Tag, page: int, runs_at: RunsAt) -> Box | None:
-    boxes = [run.box for number, mcid in tag.leaves() if number == page for run in runs_at(page, mcid)]
+    boxes = [run.box for leaf in tag.leaves() if leaf[0] == page for run in runs_at(leaf)]
     return Box.around(boxes) if boxes else None
 
 

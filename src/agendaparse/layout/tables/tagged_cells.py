@@ -10,7 +10,7 @@ from itertools import pairwise
 from agendaparse.document import Run, Spans, Tag
 from agendaparse.layout.tables.columns import Interval
 
-RunsAt = Callable[[int, int], Sequence[Run]]
+RunsAt = Callable[[tuple[int, int]], Sequence[Run]]
 """Looks up the runs with a PDF page and a marked-content id."""
 
 ROW_GROUPS = frozenset({"THead", "TBody", "TFoot"})
@@ -57,9 +57,9 @@ def read_cells(table: Tag, runs_at: RunsAt) -> list[TaggedCell]:
         spans.begin_row()
         for tag in row:
             runs: dict[int, list[Run]] = {}
-            for page, mcid in tag.leaves():
-                if found := runs_at(page, mcid):
-                    runs.setdefault(page, []).extend(found)
+            for leaf in tag.leaves():
+                if found := runs_at(leaf):
+                    runs.setdefault(leaf[0], []).extend(found)
             colspan = min(tag.colspan, MAX_COLSPAN)
             column = spans.place(tag.rowspan, colspan)
             cells.append(TaggedCell(tag, number, column, tag.rowspan, colspan, header or tag.role == "TH", runs))
