@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, suppress
+from itertools import repeat
 from typing import Literal
 
 import pikepdf
@@ -138,10 +139,9 @@ def _read_pages(
     with suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
         document.init_forms()
     scanner = scanner_for(document, hidden_layers)
-    guard = Guard(structure) if structure else None
     pages: list[Page] = []
-    for number in numbers:
-        problem, refused = guard.check(number - 1) if guard else (None, False)
+    checks = Guard(structure).check_pages(numbers) if structure else repeat((None, False))
+    for number, (problem, refused) in zip(numbers, checks, strict=False):
         try:
             page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1)
         except ValueError as error:

@@ -23,6 +23,7 @@ _CHUNK_BYTES = 1 << 20
 _INPUT_CHUNK_BYTES = 1 << 12  # expands to at most 4 MB
 _MAX_STREAMS = 5_000  # of one page's resources
 _MAX_DEPTH = 12
+_PAGES_AHEAD = 32
 
 STRUCTURE_ERRORS = (
     pikepdf.PdfError,
@@ -52,6 +53,11 @@ class Guard:
         self._pages = pdf.pages
         self._problems: dict[tuple[ObjectId, bool], str | None] = {}
         self._harmless: set[ObjectId] = set()  # fonts and forms that pages share
+
+    def check_pages(self, numbers: range) -> Iterator[tuple[str | None, bool]]:
+        """Yield `check` for each PDF page. It works ahead, because alternating with PDFium makes both slower."""
+        for start in range(0, len(numbers), _PAGES_AHEAD):
+            yield from [self.check(number - 1) for number in numbers[start : start + _PAGES_AHEAD]]
 
     def check(self, index: int) -> tuple[str | None, bool]:
         """Return a sentence on what is wrong with the page at `index` (from 0), and whether it must not be opened."""
