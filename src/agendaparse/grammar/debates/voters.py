@@ -79,7 +79,7 @@ def is_name_list(text: str) -> bool:
     """
     names = _BRACKETS.sub("", split_count(text)[0])
     if _ORDINARY_WORD.search(names):
-        return names.count(",") > 1 and is_mostly_names(names, people_listed(names))
+        return names.count(",") + names.count(";") > 1 and is_mostly_names(names, people_listed(names))
     return any(map(str.isupper, names)) and not _SIDE_ONLY.fullmatch(names)
 
 

@@ -10,7 +10,7 @@ from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, i
 from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, post_kind
-from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR
 
 if TYPE_CHECKING:
@@ -27,6 +27,7 @@ _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|p
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
 _SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
 _OWN_TITLE = regex.compile(rf"{CLLR}\.?\s")
+_SEVERAL = regex.compile(rf"{CLLRS}\b")
 _TELEPHONE = regex.compile(r"\d{5}")
 _INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
@@ -86,7 +87,8 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
 
 def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
     """The people if the line is a list of them, or one person and a description: "Ann Ash, Elm Road School"."""
-    if is_mostly_names(text, people) and not _SENTENCE.search(text, people[-1].end) and not people[0].position:
+    is_list = is_mostly_names(text, people) and (not people[0].position or _SEVERAL.match(text) is not None)
+    if is_list and not _SENTENCE.search(text[people[-1].end :].partition(" who ")[0]):
         return people
     if not people or _SENTENCE.search(_BRACKETS.sub("", text)):
         return []

@@ -14,18 +14,19 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
-from agendaparse.grammar.sentences import has_open_bracket
+from agendaparse.grammar.sentences import has_open_bracket, with_bracket_closed
 from agendaparse.grammar.text import join_lines
 
 SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
 MAX_WRAP_STEP = 1.7  # line heights from the top of a line to the top of its continuation
 LOOK_BACK = 6  # segments among which the line above is searched
+LOOK_AHEAD = 12  # segments among which the end of a bracket is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
 
 _LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
 _LAST_INITIAL = regex.compile(r"\s\p{Lu}\.?$")
 _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
-_BRACKETS = regex.compile(r"\([^()]*\)?")
+_BRACKETS = regex.compile(r"\([^()]*\)")
 
 
 def rows_of_lines(lines: Sequence[Block]) -> list[list[TextCell]]:
@@ -47,10 +48,10 @@ def _join_wrapped(segments: Sequence[TextCell]) -> list[TextCell]:
     """Join each line to the one it continues. The joined segment keeps the box of its first line."""
     joined: list[TextCell] = []
     last_lines: list[TextCell] = []
-    for segment in segments:
+    for at, segment in enumerate(segments):
         recent = range(len(joined))[: -LOOK_BACK - 1 : -1]
         index = next((index for index in recent if _is_below(segment, last_lines[index])), None)
-        if index is not None and _continues(joined[index], segment):
+        if index is not None and _continues(joined[index], segment, segments[at + 1 : at + 1 + LOOK_AHEAD]):
             first = joined[index]
             block = replace(first.block, lines=[*first.block.lines, *segment.block.lines])
             joined[index] = replace(first, text=join_lines([first.text, segment.text]), block=block)
@@ -71,9 +72,20 @@ def _is_below(segment: TextCell, above: TextCell) -> bool:
     return in_one_column(segment.box, above.box, SAME_EDGE) or (hanging and segment.box.overlap_x(above.box) > 0)
 
 
-def _continues(above: TextCell, segment: TextCell) -> bool:
+def _is_in_brackets(above: TextCell, segment: TextCell, later: Sequence[TextCell]) -> bool:
+    """Whether the line above opens a bracket that a line of this column closes. Its author may have left it open."""
+    if not has_open_bracket(above.text):
+        return False
+    text, last = above.text + segment.text, segment
+    for other in later:
+        if has_open_bracket(text) and _is_below(other, last):
+            text, last = text + other.text, other
+    return not has_open_bracket(text)
+
+
+def _continues(above: TextCell, segment: TextCell, later: Sequence[TextCell]) -> bool:
     text = segment.text
-    if has_open_bracket(above.text) or text.startswith(("and ", "& ")):
+    if _is_in_brackets(above, segment, later) or text.startswith(("and ", "& ")):
         return True
     if text.startswith("("):
         return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()
@@ -100,7 +112,8 @@ def _breaks_name(above: TextCell, segment: TextCell) -> bool:
         return False
     if segment.block.emphasised and not above.block.emphasised:
         return False
-    before, after = (_SEPARATOR.split(_BRACKETS.sub("", one.text).strip()) for one in (above, segment))
+    texts = _BRACKETS.sub("", above.text), _BRACKETS.sub("", with_bracket_closed(segment.text))
+    before, after = (_SEPARATOR.split(text.strip()) for text in texts)
     if ends_in_initial and " " not in after[0].strip(" .,"):
         return True
     if len(before) == 1:

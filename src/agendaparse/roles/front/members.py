@@ -346,7 +346,8 @@ def _holds_names(
     if not section.names_in_columns:
         return False
     named = [cell for cell in column if section.people(cell) and not is_role_or_party(cell.text)]
-    return len(named) >= NAME_COLUMN_SHARE * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
+    enough = min(NAME_COLUMN_SHARE * len(column), max(2, len(column) - 1))  # one odd cell does not lose the others
+    return len(named) >= enough and _mostly_initials(column) == _mostly_initials(columns[0])
 
 
 def _is_titled(cell: TextCell) -> bool:

@@ -5,7 +5,7 @@ from itertools import islice
 
 import pytest
 
-from agendaparse.grammar.names.members import members_in
+from tests.extractors.front_sheets import context, paper_of, read_membership
 from tests.extractors.minutes.build import minutes_of
 
 GIVEN = "Ann Bo Cy Di Eve Hal Ida Olu Wei Zofia".split()
@@ -44,14 +44,18 @@ def attendees(top, item="None."):
     return {(one.person.name, one.status) for one in found}
 
 
-def voters(text):
+def voters(text, gap=" "):
     present = ", ".join(f"Cllr {given} {surname}" for given, surname in zip(GIVEN, SURNAMES, strict=True))
-    vote = (
-        f"Cllr Ash moved, seconded by Cllr Elm, that they be signed.\nFor: {text}\nAgainst: Cllr Reed\nIt was carried."
-    )
+    sides = f"For:{gap}{text}\nAgainst: Cllr Reed"
+    vote = f"Cllr Ash moved, seconded by Cllr Elm, that they be signed.\n{sides}\nIt was carried."
     minutes = minutes_of(MINUTES.format(top=f"Present: {present}", item="None.") + vote)
     votes = [motion.vote for item in minutes.items for motion in item.motions if motion.vote]
     return {(one.name, "for") for vote in votes for one in vote.ayes.people}
+
+
+def members(text):
+    sheet = paper_of(f"# Membership\n{text}\n# Agenda\n1. Apologies\n2. Minutes\n3. Close")
+    return {(one.person.name, one.role) for one in read_membership([sheet], context())}
 
 
 READERS = {
@@ -60,7 +64,7 @@ READERS = {
     "apologies": lambda text: attendees(f"{OTHERS}\nApologies: {text}"),
     "an item": lambda text: attendees(OTHERS, f"{text}."),
     "a sentence": lambda text: attendees(OTHERS, f"Apologies were received from {text}."),
-    "membership": lambda text: {(one.name, "member") for one in members_in(text, trusted=True)},
+    "membership": members,
     "a vote": voters,
 }
 
@@ -98,6 +102,42 @@ def test_the_other_entries_do_not_change(reader, style):
         if not others <= after or len(after - others) > 2:
             changed.append((slipped, sorted(others - after), sorted(after - before)))
     assert not changed
+
+
+LINE_READERS = {
+    "present": READERS["below its label"],
+    "membership": members,
+    "a vote": lambda text: voters(text, gap="\n"),
+}
+
+
+@pytest.mark.parametrize("form", ["{} {}", "Councillor {} {}"])
+@pytest.mark.parametrize("reader", LINE_READERS)
+def test_the_other_lines_of_a_list_do_not_change(reader, form):
+    read, chance = LINE_READERS[reader], random.Random(f"{reader} {form}")
+    lines = list(map(form.format, GIVEN, SURNAMES))[:6]
+    before = read("\n".join(lines))
+    assert len(before) == len(lines)
+    for slip in [*ENTRIES, "{} (Clerk to the hall trust", "Tom Mayor"]:
+        at = chance.randrange(len(lines))
+        after = read("\n".join([*lines[:at], slip.format(lines[at]), *lines[at + 1 :]]))
+        assert {one for one in before if not one[0].endswith(SURNAMES[at])} <= after, (slip, at)
+
+
+def test_a_remark_among_the_voters_is_no_vote():
+    found = voters("Cllr Ann Ash\nCllr Bo Elm did not vote\nCllr Cy Fir", gap="\n")
+    assert found == {("Ann Ash", "for"), ("Cy Fir", "for")}
+
+
+@pytest.mark.parametrize(
+    "listed",
+    [
+        "Councillors Ann Ash – Cabinet Member for Parks, Bo Elm, Cy Fir, Di Oak",
+        "Councillors Ann Ash, Bo Elm, Cy Fir, Di Oak who was elected in May",
+    ],
+)
+def test_a_remark_on_the_first_or_last_member_keeps_the_others(listed):
+    assert {name for name, _ in members(listed)} == {"Ann Ash", "Bo Elm", "Cy Fir", "Di Oak"}
 
 
 def test_a_voter_may_have_the_name_of_an_office():

@@ -12,7 +12,7 @@ from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
-from agendaparse.grammar.debates.voters import find_voters, is_known, split_count
+from agendaparse.grammar.debates.voters import find_voters, is_known, is_name_list, split_count
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.values import parse_int
@@ -20,6 +20,7 @@ from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide, VoteSource
 
 MIN_VOTERS_CALLED = 3  # one by one, for the roll to be complete without any vote against
+MAX_ENTRY_CHARS = 80  # of one voter with a remark
 ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
 
@@ -110,8 +111,12 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
             before, after = before or lead, tail
             for heading in headings:
                 current = _add_side(roll, heading, block, attending)
-        elif current is None or headings or not _add_names(_side_above(roll, current, block), block, attending):
+        elif current is None or headings:
             break
+        elif not _add_names(side := _side_above(roll, current, block), block, attending):
+            if not _is_within_list(roll, side, body[index - 1 : index + 2], attending):
+                break
+            add_voters(side.votes, block.text, block.sources, attending)
         end = index + 1
         if after:
             break
@@ -208,8 +213,32 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
         lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
     if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
         text = block.full_text  # an initial
-    is_outcome = bool(parts_of(text) - {Part.NAME, Part.SERIAL})  # "Motion Carried" is capitalised like a name
-    return lacks_names and not is_outcome and add_voters(votes, text, block.sources, attending)
+    return lacks_names and not _is_part_of_motion(text) and add_voters(votes, text, block.sources, attending)
+
+
+def _is_within_list(roll: Roll, side: RollSide, lines: Sequence[Block], attending: Sequence[PersonText]) -> bool:
+    """Return whether the second of three lines, which is not a plain name, is an entry of a side's list.
+
+    It is if it is short, and is followed by a voter, or is between a voter and the next side.
+    """
+    if len(lines) < 3 or (side.votes.count is not None and len(side.votes.voters) >= side.votes.count):
+        return False
+    above, line, below = lines
+    if line.table is not None or len(line.text) > MAX_ENTRY_CHARS or _is_part_of_motion(line.text):
+        return False
+    lead, headings, _ = _headings_in(below, attending)
+    if headings:
+        return not lead and _are_new(roll, headings) and _is_voter(above.text, attending)
+    return _is_voter(below.text, attending) and (not side.votes.voters or _is_voter(above.text, attending))
+
+
+def _is_voter(text: str, attending: Sequence[PersonText]) -> bool:
+    return is_known(text, attending) and is_name_list(text) and parse_side(text) is None
+
+
+def _is_part_of_motion(text: str) -> bool:
+    """Return whether a line is the outcome or another part of a motion. "Motion Carried" is capitalised like a name."""
+    return bool(parts_of(text) - {Part.NAME, Part.SERIAL})
 
 
 def _names_in(table: Table) -> str:
