@@ -26,9 +26,10 @@ _STEMS = (*_SECONDER_STEMS, "mov", "prop", "pro-p", "nominat", "motion", "amendm
 _NOUN = r"(?:motion|amendment|proposal|proposition|nomination)"
 _SUBMITTED = r"(?:made|put\sforward|submitted|tabled|presented|introduced|offered)"
 _WILLING = r"(?:happy|pleased|prepared|wished|would\slike)"
+_CUE_START = r"(?:^|(?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou))"  # a cheap test before the cues
 _CUE = regex.compile(
     rf"""
-    \m (?: ^ | (?=2n|am|cou|cy|ei|ga|ha|int|m[ao]|nom|off|p|s[:eu]|ta|wis|wou) )  # how the cues start: a cheap test
+    \m {_CUE_START}
     (?: (?P<seconder_verb> seconded | 2nded | eiliwyd | eiliodd
                          | seconds(?=\s(?:the|this|it)\b|(?<=(?-i:\p{{Lu}})\p{{L}}+\sseconds)\s?[.;,]) )
       | (?P<seconder_offer> {_WILLING}\sto\ssecond | (?:provided|offered|gave|made)\s(?:the|a)\ssecond(?=[.;,]) )

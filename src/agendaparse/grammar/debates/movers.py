@@ -19,7 +19,7 @@ from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.names.words import NON_NAME_WORDS
+from agendaparse.grammar.names.words import JOB_WORDS, NON_NAME_WORDS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import fold, folded_words
 
@@ -30,9 +30,10 @@ MAX_CHARS_FROM_SUBJECT = 240  # to its cue: "Cllr Ash introduced the report and 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NO_NAMES = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
 _PRONOUNS = ("He ", "She ")
+_KEYWORDS = """Seconded Seconder Second Sec Proposed Proposer Prop Moved Mover Vote Voting Voted For Against Not Carried
+    Resolved Agreed Approved Accepted Passed Lost Defeated Withdrawn Unanimous Unanimously Nem""".split()
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
-    r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
-    r"Resolved|Agreed|Approved|Unanimous(?:ly)?|MOVED|SECONDED|PROPOSED|RESOLVED|CARRIED|AGREED|ACTION|THAT|S(?=:))\b"
+    rf"\b(?:{regex.any_of([*_KEYWORDS, *(word.upper() for word in _KEYWORDS if len(word) > 3)])}|ACTION|THAT|S(?=:))\b"
 )
 _OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the Council, "
     r"""
@@ -124,7 +125,8 @@ def subject_at(text: str, start: int, attending: Sequence[PersonText]) -> Person
 
 def person_at(text: str, start: int, attending: Sequence[PersonText]) -> PersonText | None:
     """Return the person whose name or office starts at an offset, if they have a title or attend."""
-    return _Paragraph(text, attending).person_at(start)
+    name = _Paragraph(text, attending).name_from(start)
+    return name.person if name is not None and name.certain else None
 
 
 def parse_movers_heading(text: str, attending: Sequence[PersonText]) -> tuple[PersonText, PersonText] | None:
@@ -161,7 +163,7 @@ class _Paragraph:
     def __init__(self, text: str, attending: Sequence[PersonText]) -> None:
         self._printed, self._attending = text, attending
         self._text = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
-        titled = [_without_full_stop(person) for person in find_people(self._text)]
+        titled = [_without_next_word(_without_full_stop(person), attending) for person in find_people(self._text)]
         self._people = [_with_office(text, person) for person in find_known(text, attending, titled)]
         self._sentence_starts = [start for start, _ in sentences(text)]
         self._acts: list[Act] = []
@@ -184,10 +186,6 @@ class _Paragraph:
         name = self._subject(verb, adjacent=True) or self._subject(verb, adjacent=False)
         return name.person if name is not None and name.certain else None
 
-    def person_at(self, start: int) -> PersonText | None:
-        name = self._name_from(start)
-        return name.person if name is not None and name.certain else None
-
     # Who did it
 
     def _act(self, cue: MoveCue, following: MoveCue | None) -> Act:
@@ -204,14 +202,14 @@ class _Paragraph:
         """Return the person of a cue, and whether the position is beyond doubt."""
         text = self._text
         if (by := _BY.match(text, cue.end)) is not None:
-            return self._name_from(by.end()), True
+            return self.name_from(by.end()), True
         if cue.form == "noun":
             owner = _POSSESSIVE.match(text, 0, cue.start)
             return self._name_until(owner.start()) if owner else None, True
         if cue.form == "participle" and (name := self._subject(cue, adjacent=True)) is not None:
             return name, True
         if cue.form == "participle" and (question := _AFTER_QUESTION.match(text, cue.end)) is not None:
-            return self._subject(cue, adjacent=False) or self._name_from(question.end()), True
+            return self._subject(cue, adjacent=False) or self.name_from(question.end()), True
         after = self._labelled(cue)
         if cue.passive and cue.form != "offer":
             return (after, True) if after else (self._later_agent(cue, following), False)
@@ -226,7 +224,7 @@ class _Paragraph:
         gap = _AFTER_LABEL.match(self._text, cue.end)
         if gap is None or ("." in gap.group() and cue.form == "verb" and self._printed[cue.start].islower()):
             return None
-        name = self._name_from(gap.end())
+        name = self.name_from(gap.end())
         if name is None or self._text.startswith(("'", "’"), name.person.end):
             return None
         is_own = cue.word.startswith("cyn") or ":" in gap.group()  # in Welsh the verb comes first
@@ -244,7 +242,7 @@ class _Paragraph:
     def _later_agent(self, cue: MoveCue, following: MoveCue | None) -> _Name | None:
         """Return the name after a later "by" that ends the clause: "proposed as a true record by Cllr Ash"."""
         limit = min(self._sentence_end(cue.start), following.start if following else len(self._text))
-        names = [self._name_from(by.end()) for by in _LATER_BY.finditer(self._text, cue.end, limit)]
+        names = [self.name_from(by.end()) for by in _LATER_BY.finditer(self._text, cue.end, limit)]
         ending = [name for name in names if name is not None and _ENDS_ENTRY.match(self._text, name.person.end)]
         return max(ending, key=lambda name: (name.certain, name.person.start), default=None)
 
@@ -279,7 +277,7 @@ class _Paragraph:
                 start = self._sentence_start(start - 1)
             named = [one for one in self._people if start <= one.start < first]
             return _Name(named[0], True) if len(named) == 1 and named[0].start == start else None
-        name = self._name_from(first)
+        name = self.name_from(first)
         return name if name is not None and name.certain and name.person.end < end else None
 
     def _is_subject(self, name: _Name) -> bool:
@@ -293,9 +291,9 @@ class _Paragraph:
         if last is not cue and not _AND_NEXT.fullmatch(text, cue.end, last.start):
             return None
         gap = _BY.match(text, last.end) or _AFTER_LABEL.match(text, last.end)
-        one = self._name_from(gap.end()) if gap is not None and "." not in gap.group() else None
+        one = self.name_from(gap.end()) if gap is not None and "." not in gap.group() else None
         link = _AND.match(text, one.person.end) if one is not None else None
-        other = self._name_from(link.end()) if link is not None else None
+        other = self.name_from(link.end()) if link is not None else None
         if other is not None and not (_ENDS_ENTRY.match(text, other.person.end) or "respectively" in text):
             other = None
         if one is None and (lead := _BOTH_BEFORE.match(text, 0, cue.start)) is not None:
@@ -311,7 +309,7 @@ class _Paragraph:
 
     # Names
 
-    def _name_from(self, start: int) -> _Name | None:
+    def name_from(self, start: int) -> _Name | None:
         """Return the free name that starts at an offset."""
         person = next((one for one in self._people if one.start <= start < one.end), None)
         if person is None and (office := _OFFICE.match(self._text, start)) is not None:
@@ -477,6 +475,18 @@ def _with_office(text: str, person: PersonText) -> PersonText:
         closed = text[person.end : person.end + 1] == ")"
         return replace(person, start=office.start(), end=person.end + 1) if closed else person
     return replace(person, start=office.start()) if text[: office.start()].endswith("by ") else person
+
+
+def _without_next_word(person: PersonText, attending: Sequence[PersonText]) -> PersonText:
+    """Drop an abbreviation or a post after the surname of an attendee: "Cllr Ash AIF", "Cllr Ash Clerk to write"."""
+    name, _, word = person.name.rpartition(" ")
+    may_be_surname = not ((word.isupper() and not name.isupper()) or word.lower() in JOB_WORDS)
+    if may_be_surname or not person.raw.endswith(word) or any(same_person(person, one) for one in attending):
+        return person
+    if not any(same_person(name, one) for one in attending):
+        return person
+    raw = person.raw.removesuffix(word).rstrip()
+    return replace(person, name=name, raw=raw, end=person.start + len(raw))
 
 
 def _without_full_stop(person: PersonText) -> PersonText:

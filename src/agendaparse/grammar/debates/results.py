@@ -22,13 +22,21 @@ from agendaparse.grammar.debates.questions import (
     reference_in,
 )
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
-from agendaparse.grammar.debates.votes import NUMBER, Outcome, VoteText, misses_majority, outcome_of, parse_vote
+from agendaparse.grammar.debates.votes import (
+    NUMBER,
+    Outcome,
+    VoteText,
+    has_other_sense,
+    misses_majority,
+    outcome_of,
+    parse_vote,
+)
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
-MAX_SHORT_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
+MAX_SHORT_OUTCOME_WORDS = 4  # of a clause that states an outcome of something else: "Accounts were carried."
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = (
@@ -36,7 +44,7 @@ _STEMS = (
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all", "in agreement", "full agreement", "in favor", "majority",
     "successful", " won", "seconder", "not seconded", "nobody seconded", "one seconded", "died", "resolved (",
-    "finding", "referred", "show of hands", "division", "incorporat",
+    "finding", "referred", "show of hands", "division", "incorporat", "aif",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
 _VOTE_STEMS = ("vot", "favour", "abst", "against")  # without one, a single count may be anything: "for 3 years"
@@ -157,10 +165,33 @@ _APPLICATION_DECIDED = regex.compile(
     r"(?P<verb>approved|granted|refused|rejected|deferred)\b",
     regex.IGNORECASE,
 )
+_EVERYDAY_VERB = r"(?:lost|fell|fallen|withdrawn|withdrew|deferred|(?<!\b(?:was|were)\s)passed)"
+_SAID_OF_SOMETHING_ELSE = regex.compile(  # "The tree fell", "Lost property"; but not "Item deferred" or "Result: lost"
+    rf"""
+      (?!.*\b(?:this|it|that|both|votes?|voting|decision|result|item|matter|application|nomination|change|request)\b)
+      (?: (?:(?:was|were|and|but|so|then|therefore|declared|\w+ly)\s)*+ [\w\s'’]*\w\s (?-i:{_EVERYDAY_VERB})\b
+        | {_EVERYDAY_VERB}\s (?!(?:by|on|at|to|as|for|with|due|until|pending|after|\w+ly)\b)\p{{L}} )""",
+    _FLAGS,
+)
 _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the business continued"
     r"""(?:this|it|the\s+(?:vote|change|request)) \s+was\s+ (?:\w+\s+){0,4}?
     (?: carried | lost | defeated | not\s+agreed
       | (?:agreed|supported)\s+by\s+(?:the\s+|a\s+)?(?:council|committee|members|majority) )\b""",
+    _FLAGS,
+)
+_VIEW_OF_OTHERS = regex.compile(  # who have no vote: "The neighbours were all in favour"
+    r"(?:(?:the|all|local)\s){0,2}(?:residents|neighbours|respondents|consultees|objectors|responses?)\s(?:w|ha)",
+    _FLAGS,
+)
+_NO = r"""(?<!\b(?:no|none|not|nobody|nil|0|one|without|any)\s(?:\w+\s)?)
+    (?: (?P<side> against(?:\swas)? | opposed | opposition | (?<=voted\s)no )
+      | oppose | declined? | turned\sdown | refused? | object(?:ed|ion)? | reject
+      | not\sto\s(?:support|accept|approve)(?=\sthe\s(?:motion|amendment)) )\b"""
+_UNANIMOUS_NO = regex.compile(
+    rf"""
+    \b(?: (?<= \bunanimous(?:ly)? \W{{1,3}} (?:\w+\s){{0,3}} ) {_NO}
+        | {_NO} (?= (?:\s\w+){{0,3}} \W{{1,3}} unanimous ) )
+    (?P<on_question> \W* (?:unanimous\w*\W*)? $ | \s(?:to\s)? (?: it | (?:the|this)\s(?:\w+\s)?{_QUESTION} )\b )?""",
     _FLAGS,
 )
 _PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
@@ -169,7 +200,7 @@ _OUTCOME_NEXT = regex.compile(
     r"""
     [\s,;.:()\[\]–—-]* (?:and\s+|(?:result|outcome):\s*)?
     (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
-    (?P<outcome>not\s+carried|carried|lost|agreed|approved|accepted|adopted|defeated|rejected|withdrawn)\b
+    (?P<outcome>not\s+carried|carried|lost|agreed|approved|accepted|adopted|passed|defeated|rejected|withdrawn)\b
     (?!\s+(?:that|to|by)\b)""",
     _FLAGS,
 )
@@ -259,7 +290,9 @@ def _results_in(text: str) -> tuple[VoteResult, ...]:
 def outcome_after(text: str, end: int) -> Outcome | None:
     """Return the outcome stated directly after the movers, who end at `end`: "seconded Cllr Elm, carried"."""
     match = _OUTCOME_NEXT.match(reworded(text[end:]).text)
-    return outcome_of(match["outcome"]) if match is not None else None
+    if match is None or has_other_sense(match.string, match.start("outcome")):
+        return None
+    return outcome_of(match["outcome"])
 
 
 def elected_after(text: str, start: int, end: int) -> bool:
@@ -331,6 +364,8 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     if misses_majority(clause) and not _CONDITIONAL.search(clause):
         return VoteResult(start, end, reference_in(clause), "lost", vote, put)
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
+    if vote is not None and not (vote.counts or voted) and _VIEW_OF_OTHERS.match(clause):
+        return None
     after_seconder = contains_any(lower, ("seconde", *_QUESTION_STEMS)) and _AFTER_SECONDER.search(clause) is not None
     if not (voted or vote or after_seconder or _DECLARED.search(clause) or "substantive" in lower):
         return None
@@ -363,18 +398,34 @@ def _with_outcome(result: VoteResult, clause: str) -> VoteResult:
     if outcome is None and _BECAME_SUBSTANTIVE.search(clause) and not result.put:
         return replace(result, outcome="carried" if result.reference.kind == "amendment" else None)
     if outcome is None and result.vote is not None and result.vote.unanimous:
-        outcome = "lost" if "against" in clause and not result.vote.counts else "carried"
+        return _with_unanimous_side(result, clause)
     return replace(result, outcome=outcome)
 
 
+def _with_unanimous_side(result: VoteResult, clause: str) -> VoteResult:
+    """A unanimous vote is in favour, unless the words next to "unanimous" say otherwise.
+
+    To refuse or oppose something other than the question, such as an application, may be what the question proposed.
+    """
+    no = _UNANIMOUS_NO.search(clause)
+    if no is None:
+        return replace(result, outcome="carried")
+    names_motion = contains_any(clause.lower(), ("motion", "amendment"))  # a "proposal" may be an applicant's
+    if no["on_question"] is not None and (no["side"] or names_motion):
+        return replace(result, outcome="lost")
+    return replace(result, decided="refuse")
+
+
 def _is_result_without_vote(result: VoteResult, clause: str) -> bool:
-    """Return whether a clause that mentions no vote is a result: it names its question, or is very short."""
+    """Return whether a clause that mentions no vote is a result: it names its question, or has no other subject."""
     if result.outcome is None:
         abstained = result.vote is not None and "abstentions" in result.vote.counts
         return abstained or (result.vote is not None and result.reference.kind is not None)
     if not (_DECLARED.search(clause) or _BECAME_SUBSTANTIVE.search(clause) or result.vote):
         return False
     names_question = result.reference.kind is not None and not clause.startswith("Proposal:")  # a planning field
-    if names_question or len(clause.split()) <= MAX_SHORT_OUTCOME_WORDS:
+    if names_question or result.vote is not None:
         return True
-    return result.vote is not None or _OUTCOME_WITHOUT_QUESTION.match(clause) is not None
+    if len(clause.split()) <= MAX_SHORT_OUTCOME_WORDS:
+        return _SAID_OF_SOMETHING_ELSE.match(clause) is None
+    return _OUTCOME_WITHOUT_QUESTION.match(clause) is not None

@@ -40,7 +40,7 @@ NUMBER_WORDS: dict[str, int] = {
         for ten, word in enumerate(_TENS)
         for one in range(10)
     },
-    "no": 0, "none": 0, "nil": 0, "nobody": 0, "neb": 0, "single": 1, "a": 1, "dim": 0,
+    "no": 0, "none": 0, "nil": 0, "nobody": 0, "no-one": 0, "neb": 0, "single": 1, "a": 1, "dim": 0,
     "un": 1, "dau": 2, "dwy": 2, "tri": 3, "tair": 3, "pedwar": 4, "pedair": 4, "pump": 5, "chwech": 6,
     "saith": 7, "wyth": 8, "naw": 9, "deg": 10,
 }  # fmt: skip
@@ -49,6 +49,7 @@ NUMBER_WORDS: dict[str, int] = {
 # Tens and ones are separate alternatives: a pattern that lists all hundred numbers is slow to compile.
 _NUMBER_WORD = "|".join(
     [
+        r"no[\s-]one",
         rf"(?:{'|'.join(_TENS)})(?:[\s-](?:{'|'.join(_ONES[1:10])}))?",
         *sorted((word for word in NUMBER_WORDS if "-" not in word and word not in _TENS), key=len, reverse=True),
     ]
@@ -112,13 +113,14 @@ _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining
     regex.IGNORECASE,
 )
 _INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"
-_UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "every", "unfrydol", "awb")
+_UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "every", "unfrydol", "awb", "aif")
 _UNANIMOUS = regex.compile(
     r"""
     \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
         | all\s+(?:(?:of|the|those|members|councillors|cllrs|were|being|voted|voting|present|(?<=voted\s)and)\s+){0,5}
           (?:in\s+(?:favou?r|(?:full\s+)?agreement)|agreed|for|(?<=vot\w+\s)(?:yes|aye))
         | every(?:one|body)\s+(?:present\s+)?(?:agreed|(?:was|voted)\s+in\s+(?:favou?r|agreement))
+        | (?<!\b(?:by|proposed|seconded)\W{1,3})(?-i:AIF)(?!\s\w)          # "all in favour", unless it is initials
         | unfrydol | ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -136,6 +138,18 @@ _MAJORITY_MISSED = regex.compile(
 )
 _SPECIAL_MAJORITY = regex.compile(_SPECIAL, regex.IGNORECASE | regex.VERBOSE)
 _OUTCOMES: tuple[Outcome, ...] = ("lost", "carried", "withdrawn", "deferred")
+_OTHER_SENSE = regex.compile(  # of a word for an outcome
+    r"""
+      (?<=\bto\s)fell | (?<!\b(?:ha[sd]|having|have)\s(?:\w+\s)?)fallen
+    | (?:fell|falls|fallen) \s (?: within | outside | inside | into | below | short\sof )\b
+    | failed \sto\s (?!carry|pass|gain|get|find|attract|receive|secure|obtain|achieve|reach|win|be\b)
+    | carried \s (?: out | forward | over | some | an?(?!\s(?:\S+\s)?majority) | on(?=\W*$) )\b
+    | lost \s in \s the \s (?!vot|division|ballot)
+    | passed \s (?: away | (?:on\s|back\s)?to\s(?:the\b|(?-i:\p{Lu}\p{Ll})) )
+    | not\sagreed \s (?: when | where | how | who | whether )\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weaker evidence than "... was lost"
     regex.compile(
         r"""
@@ -143,7 +157,7 @@ _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weake
                 | voted\s+down | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
                   (?:carr(?:y|ied)|agreed|approved|pass(?:ed)?|supported|adopted|accepted|successful)
                 | gwrthodwyd | collwyd | syrthiodd )
-            | (?P<carried> carried(?!\s+(?:out|forward|over)) | cariwyd ) )\b""",
+            | (?P<carried> carried | cariwyd ) )\b""",
         regex.IGNORECASE | regex.VERBOSE,
     ),
     regex.compile(
@@ -205,11 +219,15 @@ def outcome_of(text: str) -> Outcome | None:
     if misses_majority(text):
         return "lost"
     for pattern in _OUTCOME_WORDS:
-        if (
-            match := next((one for one in pattern.finditer(text) if not is_denied(text, one.start())), None)
-        ) is not None:
-            return next(outcome for outcome in _OUTCOMES if match.groupdict().get(outcome))
+        for match in pattern.finditer(text):
+            if not (is_denied(text, match.start()) or has_other_sense(text, match.start())):
+                return next(outcome for outcome in _OUTCOMES if match.groupdict().get(outcome))
     return None
+
+
+def has_other_sense(text: str, start: int) -> bool:
+    """Return whether the word for an outcome at an offset is not about a vote: "carried out", "falls within"."""
+    return _OTHER_SENSE.match(text, start) is not None
 
 
 def names_special_majority(text: str) -> bool:

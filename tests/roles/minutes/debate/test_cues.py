@@ -302,6 +302,65 @@ def test_a_decision_carries_only_the_motion_that_proposed_it(text, motions):
     assert motions_in(text) == motions
 
 
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The tree fell.", "The key was lost.", "Funding was withdrawn.", "Cllr Fir withdrew.", "The deadline passed.",
+        "Fallen tree.", "It was lost in the post.", "This was carried out in May.", "It was not agreed when to start.",
+        "The proposal falls outside the boundary.", "The proposal failed to mention parking.",
+        "The proposal is to fell the oak.", "The proposal carried some risk.", "The proposal was passed to the Clerk.",
+        "The neighbours were all in favour.", "Residents were unanimously opposed.", "Unanimously refused.",
+        "The Council unanimously opposed the new road.",
+    ],
+)  # fmt: skip
+def test_a_sentence_about_something_else_is_no_outcome(sentence):
+    assert motions_in(f"{LET} {sentence}") == "Elm/Oak"
+
+
+@pytest.mark.parametrize(
+    ("sentence", "outcome"),
+    [
+        ("It fell.", "lost"), ("Narrowly lost.", "lost"), ("Result: lost.", "lost"), ("Item deferred.", "deferred"),
+        ("Cllr Elm withdrew it.", "withdrawn"), ("The motion failed to carry.", "lost"),
+        ("The lease was passed.", "carried"), ("Unanimously opposed.", "lost"), ("Against: unanimous.", "lost"),
+        ("Members voted against the motion unanimously.", "lost"), ("The motion was refused unanimously.", "lost"),
+        ("Members unanimously voted no.", "lost"), ("Members voted unanimously to reject the motion.", "lost"),
+        ("Members voted unanimously not to support the motion.", "lost"), ("AIF.", "carried"),
+        ("Unanimous vote in favour of action against the tenant.", "carried"),
+        ("Unanimous with no objection.", "carried"), ("All in favour and no one against.", "carried -0"),
+    ],
+)  # fmt: skip
+def test_the_side_of_a_short_or_unanimous_result(sentence, outcome):
+    assert motions_in(f"{LET} {sentence}") == f"Elm/Oak {outcome}"
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Unanimously refused.",
+        "The Council unanimously opposed the plan.",
+        "Members voted unanimously to object to the proposal.",
+        "The vote on the motion to refuse was unanimous.",
+    ],
+)
+def test_a_unanimous_refusal_carries_a_motion_to_refuse(sentence):
+    assert (
+        motions_in(f"Cllr Elm proposed that the plan be refused, seconded by Cllr Oak. {sentence}") == "Elm/Oak carried"
+    )
+
+
+@pytest.mark.parametrize(
+    ("words", "motions"),
+    [
+        ("Cllr Oak AIF", "Elm/Oak carried"), ("Cllr Oak PASSED", "Elm/Oak carried"), ("Cllr Ivy Lost", "Elm/Ivy lost"),
+        ("Cllr Oak Not Carried", "Elm/Oak lost"), ("Cllr Oak Clerk to write", "Elm/Oak"), ("Cllr Oak TBC", "Elm/Oak"),
+        ("Cllr Di OAK", "Elm/OAK"), ("Cllr Ash Ivy", "Elm/Ivy"),
+    ],
+)  # fmt: skip
+def test_the_word_after_a_seconder_is_not_part_of_the_name(words, motions):
+    assert motions_in(f"Proposed Cllr Elm, seconded {words}") == motions
+
+
 def test_a_correction_of_earlier_minutes_declares_no_interest():
     assert not item_of("Minute 4 was amended to show that Cllr Elm declared an interest as a tenant.").declarations
 

@@ -379,8 +379,14 @@ def _restates(question: Question, ballot: Ballot) -> bool:
 
 
 def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | None:
-    """Return "carried" if what was decided about an application is what the question proposed, or may be."""
-    return "carried" if decided is not None and not _aims_differ(question.aim, decided) else None
+    """Return "carried" if what was decided about an application is what the question proposed, or may be.
+
+    A motion that has its own wording, and does not only adopt a recommendation, would say that it is to refuse.
+    """
+    has_own_wording = question.text is not None and "recommend" not in question.text.lower()
+    if decided is None or (decided == "refuse" and question.aim is None and has_own_wording):
+        return None
+    return None if _aims_differ(question.aim, decided) else "carried"
 
 
 def _decides_otherwise(decision: str, question: Question) -> bool:
