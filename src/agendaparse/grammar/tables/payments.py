@@ -82,7 +82,6 @@ _BALANCE = regex.compile(
     | ^(?: less \W+ )? payments \W*$                                            # a line of a bank reconciliation
     """
 )
-_POUND_OR_PENCE = regex.compile(r"£|\.\d\d")
 _PENCE = re.compile(r"\.\d\d")  # `re` finds a single first character much faster
 _POUNDS = r"(?: \d{1,3} (?: ,\d{3} ){1,3} | \d{1,9} )"
 _MONEY = regex.compile(
@@ -242,12 +241,19 @@ def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
 
 def has_money(text: str) -> bool:
     """Whether a text has an amount with a pound sign or with pence."""
-    return ("£" in text or _PENCE.search(text) is not None) and _first_amount(text) is not None
+    return _first_amount(text) is not None
 
 
 def _first_amount(text: str) -> regex.Match[str] | None:
-    hint = _POUND_OR_PENCE.search(text)  # much faster than the full pattern, which then starts near it
-    return _MONEY.search(text, max(hint.start() - MAX_AMOUNT_CHARS, 0)) if hint else None
+    """Find the first amount. The full pattern is slow, so it starts near the first pound sign or pence."""
+    if "£" in text:
+        sign = text.index("£")
+        hint = pence.start() if (pence := _PENCE.search(text, 0, sign)) else sign
+    elif pence := _PENCE.search(text):
+        hint = pence.start()
+    else:
+        return None
+    return _MONEY.search(text, max(hint - MAX_AMOUNT_CHARS, 0))
 
 
 def money_in(text: str) -> list[float]:
@@ -285,7 +291,7 @@ def read_entries(line: str) -> Sequence[Entry]:
 
     Amounts in brackets, and in the text of a line that has a cell of its own for the amount, only describe the entry.
     """
-    if not _POUND_OR_PENCE.search(line):
+    if not has_money(line):
         return []
     masked = _BRACKETS.sub(lambda match: " " * len(match[0]), line)
     groups = _groups(line, list(_MONEY.finditer(masked)) or list(_MONEY.finditer(line))[:1])
