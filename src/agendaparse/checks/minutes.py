@@ -23,7 +23,7 @@ _DIGITS = regex.compile(r"\d+")
 _BETWEEN_DIGITS = regex.compile(r"(?<=\d)\W{1,3}(?=\d)")
 _POSSIBLE_ITEM_NUMBER = regex.compile(
     r"""(?mx) (?<= (?:^|\t) \s? (?:\S{0,12}[^\s\d])? ) \d+     # at the start of a line or cell: "24/056"
-    | (?<!\d) \d+ (?= [.)]?\s\p{Lu}{2} | [.)]\s\p{Lu} )        # joined to the text above: "... noted. 56. Finance"
+    | (?<!\d) \d+ (?= [.)]?\s\p{Lu}{2} | (?:[.)]|/\d\d)\s\p{Lu} )     # joined to the text above: "noted. 56. Finance"
     """
 )
 MAX_MISSING = 20  # a longer jump is a new series
@@ -65,12 +65,14 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
     numbered = [_Numbered(item, *one) for item, one in zip(items, parts, strict=True) if one]
     repeats = sum(before.item.number == one.item.number for before, one in pairwise(numbered))
     times = Counter((one.stem, one.serial) for one in numbered)
+    are_references = 2 * len(numbered) < len(items)  # to reports, which the meeting need not take all or in order
     for at, (before, one) in enumerate(pairwise(numbered)):
         if one.stem != before.stem or one.serial == before.serial + 1:
             continue
         if (message := _gap_message(before.item, one.item, before.serial, one.serial)) is not None:
             is_misnumbered = (
                 (one.serial == before.serial and repeats == 1 and len(numbered) >= MIN_ITEMS_AROUND_REPEAT)
+                or (are_references and one.serial != before.serial)
                 or _has_misprint(numbered[max(0, at - 1) : at + 3])
                 or _is_reordered(before, one, times)
                 or _is_skipped(before, one, blocks)

@@ -20,6 +20,7 @@ from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse
         ("E.70/23 Budget", "E.70/23", "Budget"),
         ("SC/35/2018 Budget", "SC/35/2018", "Budget"),
         ("23/89/Plan Budget", "23/89/Plan", "Budget"),
+        ("89/31To Approve the Budget", "89/31", "To Approve the Budget"),
         ("23/CAB/12 Budget", "23/CAB/12", "Budget"),
         ("45(2023/24) Budget", "45(2023/24)", "Budget"),
         ("HB(5)1 Budget", "HB(5)1", "Budget"),

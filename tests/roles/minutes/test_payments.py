@@ -206,8 +206,68 @@ def test_a_header_in_plain_cells_names_the_columns():
 
 
 def test_expenditure_under_a_budget_is_not_paid():
+    assert payments(parsed("Budget\nExpenses\nWebsite £71.88\nHall £20.00")) == []
     pack = parsed("Nothing to report.\n## 3. Budget\nExpenditure\nWages £900.00\nMowing £300.00")
     assert (payments(pack), warnings(pack)) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("text", "paid"),
+    [
+        ("J Ash salary £412.60\nHMRC £103.20\nOak Ltd mowing £300.00", [412.6, 103.2, 300]),
+        ("Lumen Energy – street lighting – £61.18\nVillage Hall – room hire – £24.00", [61.18, 24]),
+        ("Approved: J Ash wages £412.60; Oak Ltd insurance £300.00.", [412.6, 300]),
+        ("001204 J Ash £40.00\n001205 Oak Ltd £300.00", [40, 300]),
+        ("Current account £4,210.55\nJ Ash salary £412.60\nOak Ltd hedge £30.00\nReceipts: J Elm hall hire £12.50", [412.6, 30]),
+        (table("Supplier|Description|Net|VAT|Total", "Oak Ltd|Mowing|250.00|50.00|300.00", "Inkwell|Toner|31.50|6.30|37.80"), [300, 37.8]),
+        (table("Details|Income|Expenditure", "J Ash salary||£412.60", "Allotment rent|£22.50|", "Elm Ltd toner||£37.80"), [412.6, 37.8]),
+        ("Expenses\nWebsite £71.88\nHall £20.00", [71.88, 20]),
+        ("March expenditure\nWebsite £71.88\nHall £20.00", [71.88, 20]),
+        ("Payments\nOak Ltd gate 12.50 Elm Ltd seat 30.00 total", [12.5, 30]),
+        ("Oak Ltd – mowing – £2,412.00\nElm Ltd – mowing – £1,995.00", []),
+        ("Prices for the work:\nOak Ltd – hedge – £812.40\nElm Ltd – grass – £1,044.00", []),
+        ("HMRC VAT refund £412.77\nJ Elm, burial £250.00\nBank interest £3.19", []),
+        ("Salary £5,200\nInsurance £650\nGrass cutting £2,400", []),
+        ("101 Salaries £5,200.00\n102 Insurance £650.00", []),
+        ("Year to date\nClerk's salary £3,112.40\nStreet lighting £644.08", []),
+        ("Earmarked funds\nElections £1,500.00\nLighting repairs £822.40", []),
+        ("Payments In\nTennis Club – insurance – £146.78\nBowls Club – water – £14.67", []),
+        ("Current account £1,067.03 (with £565.62 for repairs)\nProject fund £200.00", []),
+        ("Northbank £4,210.55\nBuilding society £12,000.18", []),
+    ],
+)  # fmt: skip
+def test_the_rows_decide_under_a_heading_that_does_not_say(text, paid):
+    pack = parsed(text)
+    assert (payments(pack), warnings(pack)) == (paid, [])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Hall hire £30.00\nPrinting £12.85",
+        "101 Salaries £5,212.80\n102 Insurance £650.33",
+        "Tennis Club – insurance contribution – £146.78\nBowls Club – share of water – £14.67",
+        "Oak Ltd – mowing – £2,412.50\nElm Ltd – mowing – £1,995.00",
+        table("Details|Income|Expenditure", "Insurance||£388.21", "Allotments|£22.50|"),
+    ],
+)
+def test_doubtful_costs_are_reported_but_not_read(text):
+    pack = parsed(text)
+    assert (payments(pack), warnings(pack)) == ([], ["payments-unclaimed"])
+
+
+@pytest.mark.parametrize(
+    ("rows", "messages"),
+    [
+        (("Payee|Net|VAT", "Oak Ltd|250.00|50.00", "Elm Ltd|31.50|6.30"), ["leave out £56.30 of VAT"]),
+        (("Payee|Amount|VAT", "Oak Ltd|300.00|50.00", "Elm Ltd|4.20|0.20"), []),
+        (("Payee|Net|VAT|Gross", "Oak Ltd|250.00|50.00|300.00", "Elm Ltd|31.50|6.30|37.80"), []),
+    ],
+)
+def test_vat_that_is_in_no_payment_is_reported(rows, messages):
+    found = [one.message for one in parsed(table(*rows)).diagnostics if one.code == "payments-unclaimed"]
+    assert len(found) == len(messages)
+    assert all(words in message for words, message in zip(messages, found, strict=True))
 
 
 def test_a_wrong_total_is_reported_under_its_own_heading():

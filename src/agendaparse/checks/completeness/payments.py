@@ -4,31 +4,36 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.tables.money_columns import heading_subject, read_money
+from agendaparse.grammar.tables.money_columns import MoneyCell, heading_subject, read_money
 from agendaparse.grammar.tables.payments import (
     PENNY,
     has_money,
     introduces_list,
+    is_about_finance,
     is_balance_label,
     is_receipt_label,
     is_sentence,
     is_sum_of_last,
+    is_vat_on,
     looks_like_payment,
     may_mention_payments,
     money_in,
     pounds_of,
     read_entries,
     rules_out_payments,
+    says_how_paid,
     sentence_on_money,
     split_heading,
     subject_of,
     subject_under,
+    suggests_other_amounts,
 )
 from agendaparse.models import Diagnostic, Minutes, SectionBlock, Table
 
@@ -37,6 +42,7 @@ MAX_BLOCKS_TO_AMOUNT = 10  # from a heading; each cell of a header may be a bloc
 MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer applies
 
 _PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
+_VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
 _BANK = regex.compile(r"(?i)\b(?:balances?|bank|account)\b")
 
 
@@ -63,8 +69,9 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
     for table, title in tables:
         if not any(has_money(cell) for row in table.rows for cell in row):
             continue
-        money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
+        money = list(read_money(table.columns, table.rows, (table.title, table.notes), (title,)))
         start, heading = len(paid), table.title or title
+        yield from _check_vat(table, money, heading)
         for row, cells in zip(table.rows, money, strict=True):
             paid += [cell.amount.number for cell in cells if cell.payment and cell.amount]
             totals = [cell.amount.number for cell in cells if cell.total and cell.amount and cell.amount.unit]
@@ -83,6 +90,21 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
             heading = row[0] if subject == "payments" and len(paid) == start else heading
             if totals or subject not in (None, "payments"):
                 start = len(paid)
+
+
+def _check_vat(table: Table, money: Sequence[Sequence[MoneyCell]], heading: str | None) -> Iterator[Diagnostic]:
+    """Report payments that are net amounts, because their VAT is printed beside them but the sum of the two is not."""
+    vat = [
+        after.amount.number
+        for row in money
+        for column, (cell, after) in enumerate(pairwise(row), 1)
+        if cell.payment and cell.amount and after.amount and is_vat_on(after.amount.number, cell.amount.number)
+        if not any(table.columns[column : column + 1]) or _VAT.search(table.columns[column])
+    ]
+    if vat:
+        name = quoted(heading or "a table")
+        message = f"The payments in {name} leave out £{sum(vat):,.2f} of VAT, because no gross amount is printed."
+        yield Diagnostic(code="payments-unclaimed", message=message, where=table.where, counts={"lines": len(vat)})
 
 
 def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
@@ -114,27 +136,33 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
 
 def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
     """Yield each row of a list that looks like a payment, unless its item or its heading is about other amounts."""
-    start = 0
+    start, under_finance = 0, False
     for index, block in enumerate(blocks):
-        start = index if block.text in titles else start
-        if block.table is None and not _is_listed_payment(blocks, index):
+        if block.text in titles:
+            start, under_finance = index, is_about_finance(block.text)
+        if block.table is None and not _is_listed_payment(blocks, index, under_finance=under_finance):
             continue
         texts = [text for text, _ in _texts(block)]
-        rows = [text for text in texts if has_money(text) and looks_like_payment(text) and read_entries(text)]
+        priced = filter(has_money, texts)
+        rows = [one for one in priced if looks_like_payment(one, under_finance=under_finance) and read_entries(one)]
         if not rows or rules_out_payments(blocks[start].text):
             continue
         above = [one.text for one in blocks[max(start, index - MAX_BLOCKS_TO_AMOUNT) : index]]
         above += [" ".join(block.table.columns)] if block.table is not None else []
         above += texts[: texts.index(rows[0])]
         heading = next((text for text in reversed(above) if subject_of(text) and not read_entries(text)), "")
+        lead_in = next((text for text in reversed(above) if text and not has_money(text)), "")
+        is_remark = is_sentence(lead_in) and not introduces_list(lead_in)
+        if suggests_other_amounts(blocks[start].text) or (suggests_other_amounts(lead_in) and not is_remark):
+            rows = list(filter(says_how_paid, rows))
         if not rules_out_payments(heading):
             yield from ((block, row) for row in rows)
 
 
-def _is_listed_payment(blocks: Blocks, index: int) -> bool:
+def _is_listed_payment(blocks: Blocks, index: int, *, under_finance: bool) -> bool:
     """Whether a paragraph looks like a payment, and it or its neighbours have another."""
     text = blocks[index].text
-    if not (has_money(text) and looks_like_payment(text)):
+    if not (has_money(text) and looks_like_payment(text, under_finance=under_finance)):
         return False
     return sum(len(read_entries(one.text)) for one in blocks[max(index - 1, 0) : index + 2]) > 1
 

@@ -122,7 +122,10 @@ def read_money(
         subject = heading_subject(row, *captions, *context) or subject
         summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
         pounds = summed.pounds if summed else None
-        total = any(map(is_total_label, labels)) or is_balance_row(labels)
+        total = any(map(is_total_label, labels))
+        if total and (leading := [text for text in row[:summed_column] if text in labels]):
+            total = any(map(is_total_label, leading))  # "Hall hire | 45.00 | total" is a payment
+        total = total or is_balance_row(labels)
         if pounds is not None and not total:
             unlabelled = not labels and all(amount.unit for amount in amounts if amount)
             if not labels or "total" in " ".join(labels).casefold():  # "Total Gas Ltd" is a payee, unless the sum fits

@@ -9,6 +9,7 @@ from itertools import accumulate, pairwise
 from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -17,6 +18,7 @@ Subject = Literal["payments", "receipts", "balances", "other"]
 """What the amounts under a heading are. "other" is for budgets, quotations, and receipts mixed with payments."""
 
 PENNY = 0.005  # pounds by which a total may differ from the sum of its rows
+VAT_RATES = (0.05, 0.2)
 MAX_ROW_WORDS = 30  # running text has more
 MAX_AMOUNT_CHARS = 20
 MAX_ROW_AMOUNTS = 6
@@ -25,9 +27,11 @@ MAX_LIST_ROWS = 500  # rows that one total can cover
 _PAYING_STEMS = (
     "pay", "paid", "cheque", "chq", "invoice", "bill", "debit", "disburs", "outgoing", "spend", "expenditure",
     "accounts", "talu", "taliad", "creditor", "voucher", "expenses", "bacs", "money out", "monies out",
+    "money spent",
 )  # fmt: skip
+_MONTH = regex.any_of(MONTHS)
 _SUBJECT = regex.compile(
-    r"""(?ix) \b(?:
+    rf"""(?ix) \b(?:
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
     | (?P<receipts> (?: payments? | cheques? | paid | money | monies ) \s+ (?: (?: was | were | ha[sv]e?\s+been ) \s+ )?
                     (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
@@ -43,21 +47,49 @@ _SUBJECT = regex.compile(
                   | expenditure \s+ (?: for | in | during ) \s+ (?: the \s+ )? (?: month | period )
                   | (?: approve | authorise ) \s+ expenditure | accounts \s+ for \s+ (?: approval | authorisation )
                   | (?: money | monies ) \s+ out | settle \s+ the \s+ (?: \w+ \s+ )? accounts
-                  | outgoings | invoice \s+ received | ^(?: expenditure | debits ) (?= \W*$ ) | taliadau | talu )
+                  | ^(?: (?: (?:{_MONTH}) \s )? (?: expenditure | expenses ) | debits ) (?= \W*$ )
+                  | outgoings | invoice \s+ received | money \s+ spent | taliadau | talu )
     | (?P<received> received )
     )(?!\w)"""
 )
-_EXPENDITURE = regex.compile(r"(?i)(?:expenditure|outgoings)\W*")
+_EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
 _BUDGET = regex.compile(r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates)\b")
 _POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below)\b")
 _POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
 _METHOD = regex.compile(
-    r"""(?x) \b(?i: (?: chq | cheque ) \.? (?: \s (?: no | number )\b \.? )? \s? \d{3} | direct \s debit\b )
+    r"""(?x) \b(?i: (?: chq | cheque | siec | ch (?=\.\sno) ) \.? (?: \s (?: no | number | rhif )\b \.? )? \s? \d{3}
+              | direct \s debit\b )
     | \b(?: BACS | D/D | S/O )\b
     | ^DD (?= \s \p{Lu} ) | (?<= [\t(] ) DD\b                                   # elsewhere they may be initials
     """
 )
 _PAYROLL = regex.compile(r"(?i)\b(?:salary|wages|PAYE)\b")
+_FINANCE_STEMS = ("financ", "accounts", "treasurer", " rfo", "money", "spend", "expen", "transaction", "cyllid")
+_NOT_PAID = regex.compile(  # in the words above a list: its amounts are offered, planned, owed or summed up
+    r"""(?ix) \b(?: quot | price | rates\b | charges | forecast | project(?:ed|ion) | expect | precept | pledge | debtor
+                 | owe[ds]\b | owing | bookings | lettings | takings | earmark | allocat | breakdown | summary
+                 | reconcil | (?: next | last | the | this | financial ) \s year | to \s date | annual )"""
+)
+_PURPOSE = regex.compile(  # what small councils pay for
+    r"""(?ix) \b(?: salar | wages | paye\b | hmrc | pension | payroll | honorari | expenses | mileage | reimburs
+                 | insurance | audit | subscription | membership | training | hire | stationery | postage | stamps
+                 | printing | toner | website | broadband | (?:tele)?phone\b | electricity | lighting | water\b
+                 | grass | mowing | cutting | hedge | litter | cleaning | handyman | maintenance | repair | inspection
+                 | wreath )"""
+)
+_INCOME = regex.compile(
+    r"(?i)\b(?:precept|interest|vat\s(?:refund|reclaim)|wayleave|burial|interment|allotment\srents?|raised)\b"
+)
+_MAY_BE_INCOME = regex.compile(r"(?i)\b(?:refund|grant|donation|contribution|share|plot|sale|from)s?\b")
+_PAYEE = regex.compile(
+    r"""(?x) \b(?: Ltd | Limited | (?i:plc) | LLP | HMRC | (?: Mrs? | Ms | Miss | Cllr ) \.?\ \p{Lu} )
+    | (?: ^ | \t ) (?: \p{Lu} \.?\ ){1,3} \p{Lu}\p{Ll}                              # "J Ash"
+    | \p{L} (?: \t | \ [-–]\  | ,\  | \ \( ) \p{L}{3}                               # a name, then a purpose
+    """
+)
+_REFERENCE = regex.compile(  # the number of a cheque or an invoice; a short one before a single cell may be a code
+    r"^\d{6}\s\p{Lu}|^\d{3}\t[^\t]+\t|\b(?i:inv|invoice)\b\.?(?:\s(?i:no)\b\.?)?\s?\d"
+)
 _ODD_PENCE = regex.compile(r"\d\.(?!00)\d\d")
 _ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bills)|(?:for|in)\s+payment|to\s+pay)\b")
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
@@ -202,15 +234,68 @@ def says_how_paid(row: str) -> bool:
     return _METHOD.search(row) is not None
 
 
-def looks_like_payment(row: str) -> bool:
-    """Whether a row says how it was paid, or is pay to the penny, which a budget would round."""
-    return says_how_paid(row) or (_PAYROLL.search(row) is not None and _ODD_PENCE.search(row) is not None)
+def is_about_finance(heading: str) -> bool:
+    """Whether a heading is about the council's own money, so that it may have payments under it."""
+    return contains_any(f" {heading.lower()}", _FINANCE_STEMS)
+
+
+def suggests_other_amounts(heading: str) -> bool:
+    """Whether the words above a list suggest prices, plans or sums for a year, whose rows are like payments."""
+    return _NOT_PAID.search(heading) is not None
+
+
+def looks_like_payment(row: str, *, under_finance: bool) -> bool:
+    """Whether a row says how it was paid, or is a usual cost to the penny, which a budget would round."""
+    if says_how_paid(row):
+        return True
+    purpose = _PURPOSE if under_finance else _PAYROLL
+    is_cost = _ODD_PENCE.search(row) is not None and purpose.search(row) is not None and not _INCOME.search(row)
+    return is_cost and not any(is_balance_label(cell) for entry in read_entries(row)[:1] for cell in entry.before)
+
+
+def are_payments(entries: Sequence[Entry], headings: Sequence[str]) -> bool:
+    """Whether the rows of a list are payments although none of its headings says so.
+
+    A budget names no payees and rounds its amounts, and quotations are all for one purpose. So payments have payees
+    or VAT, odd pence and different purposes, or else the numbers of cheques or invoices and one of the first two.
+    No row may be a receipt, or compare two amounts.
+    """
+    rows = [one for one in entries if not any(is_total_label(cell) or is_balance_label(cell) for cell in one.before)]
+    texts = [text for one in rows if (text := "\t".join(one.before + one.after))]
+    if len(texts) < 2 or not any(map(is_about_finance, headings)):
+        return False
+    if any(rules_out_payments(one) or suggests_other_amounts(one) for one in headings):
+        return False
+    if any(is_receipt_label(text) or _INCOME.search(text) for text in texts) or not all(map(_is_one_sum, rows)):
+        return False
+    purposes = {match[0].lower() for text in texts if (match := _PURPOSE.search(text))}
+    is_numbered = 2 * sum(_REFERENCE.search(text) is not None or says_how_paid(text) for text in texts) > len(texts)
+    has_vat = any(is_vat_on(*map(pounds_of, one.amounts[1::-1])) for one in rows if len(one.amounts) > 1)
+    is_named = has_vat or 2 * sum(_PAYEE.search(text) is not None for text in texts) >= len(texts)
+    is_exact = any(_ODD_PENCE.search(amount) for one in rows for amount in one.amounts)
+    if is_numbered:
+        return is_named or is_exact
+    return is_named and is_exact and len(purposes) > 1 and not any(map(_MAY_BE_INCOME.search, texts))
+
+
+def _is_one_sum(entry: Entry) -> bool:
+    """Whether the amounts of a row are one amount, with or without its VAT."""
+    *parts, paid = sorted(value for value in map(pounds_of, entry.amounts) if value) or [0.0]
+    if parts in ([], [paid]):
+        return True
+    return parts[0] <= max(VAT_RATES) * paid + PENNY and (len(parts) == 1 or is_sum_of_last(paid, parts))
+
+
+def is_vat_on(vat: float, net: float) -> bool:
+    """Whether an amount is the VAT that is added to another, and not the VAT that is included in it."""
+    return any(abs(vat - rate * net) <= PENNY < abs(vat - rate * net / (1 + rate)) for rate in VAT_RATES)
 
 
 def rules_out_payments(heading: str) -> bool:
-    """Whether a heading is about a budget, quotations or receipts. "Receipts and payments" leaves it open."""
+    """Whether a heading is about a budget, quotations or receipts. "Income and expenditure" leaves it open."""
     found = _subjects(heading)
-    return "other" in found or (subject_of(heading) == "receipts" and not may_mention_payments(heading))
+    only_receipts = subject_of(heading) == "receipts" and not may_mention_payments(_SUBJECT.sub("", heading))
+    return "other" in found or only_receipts
 
 
 def is_sentence(text: str) -> bool:

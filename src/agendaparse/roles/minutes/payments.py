@@ -2,6 +2,7 @@
 
 A heading or lead-in says what the amounts below it are. Under one about payments, consecutive lines with amounts are a
 table, whatever separates their columns. Lines that adjoin a table found by layout, such as its total, are added to it.
+Under a heading such as "Finance", which does not say, the rows themselves decide.
 """
 
 from __future__ import annotations
@@ -29,8 +30,10 @@ from agendaparse.grammar.tables.money_columns import (
 from agendaparse.grammar.tables.payments import (
     Entry,
     Subject,
+    are_payments,
     has_money,
     introduces_list,
+    is_about_finance,
     is_balance_label,
     is_sentence,
     is_sum_of_last,
@@ -146,7 +149,8 @@ def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Bloc
     """
     texts = [title or "", *(block.full_text for block in body)]
     has_table = any(block.table is not None for block in body)
-    if not (any(map(has_money, texts)) and (has_table or any(map(may_mention_payments, texts)))):
+    may_list = has_table or is_about_finance(texts[0])
+    if not (any(map(has_money, texts)) and (may_list or any(map(may_mention_payments, texts)))):
         return [table for block in body if (table := _printed_table(block))]
     if body and heading and len(heading[0].lines) > 1 and not body[0].lines and body[0].sources == heading[0].sources:
         body = [heading[0], *body[1:]]  # text that runs on after the title has the lines of the heading
@@ -160,6 +164,7 @@ def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Bloc
     for run, below in pairwise([*runs, []]):
         if below and isinstance(below[0], _Line) and not read_entries(below[0].text):
             reader.suggest_heading(below[0])
+        reader.judge_rows([part for part in run if isinstance(part, _Line)])
         for part in run:
             if isinstance(part, Block):
                 reader.read_table(part)
@@ -309,6 +314,19 @@ class _Reader:
         if self._subject is None and (words := reference_to_list_above(below.text)):
             self._set_subject(words, below.blocks)
 
+    def judge_rows(self, lines: Sequence[_Line]) -> None:
+        """Start a list if no heading says what some lines are, and they have the form of payments."""
+        if self._subject in (None, "balances") and lines and read_entries(lines[0].text):
+            rows = takewhile(lambda line: not split_heading(line.text, in_list=True)[0], lines)
+            self._judge([entry for line in rows for entry in read_entries(line.text)])
+
+    def _judge(self, entries: Sequence[Entry], *captions: str) -> None:
+        above = [self._heading, *(line.text for line in self._gap[-MAX_LINES_BETWEEN_ROWS:])]
+        if are_payments(entries, [self._title, *above, *captions]):
+            gap = self._gap[-1:]  # it may be the header
+            self._set_subject("Payments")
+            self._gap = gap
+
     def read_line(self, line: _Line) -> None:
         heading, text = split_heading(line.text, in_list=self._subject == "payments")
         if heading:
@@ -413,6 +431,9 @@ class _Reader:
         if printed is None or block.table is None:
             return
         text = printed.text
+        is_unmarked = self._subject in (None, "balances") and not names_payees(text.columns)
+        if is_unmarked and is_about_finance(f"{self._title} {text.title}") and has_money(block.text):
+            self._judge(_entries_if_paid(text), text.title or "", " ".join(text.columns))
         if subject_of(text.title):
             if sentence_on_money(text.title or "").rstrip(" :;-–") != self._heading:
                 self._set_subject(text.title or "", printed.blocks)
@@ -454,6 +475,13 @@ class _Reader:
 
 def _is_payment(entry: Entry) -> bool:
     return bool(entry.amounts and (entry.before or entry.after)) and not any(map(is_total_label, entry.before))
+
+
+def _entries_if_paid(table: TableText) -> list[Entry]:
+    """The rows that would be payments if a table were a list of them, which those in a column of receipts would not."""
+    money = read_money(table.columns, table.rows, ("Payments",))
+    rows = [row for row, cells in zip(table.rows, money, strict=True) if any(cell.payment for cell in cells)]
+    return [entry for row in rows for entry in read_entries("\t".join(filter(None, row)))]
 
 
 def _needs_reading_by_line(table: Table, text: TableText) -> bool:
