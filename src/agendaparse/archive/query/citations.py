@@ -6,9 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, fields
 from typing import Any, TypeVar, cast
 
-import pyarrow as pa
-import pyarrow.compute as pc
-
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.archive.storage.manifest import Catalogue
@@ -65,8 +63,7 @@ def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str,
 
 def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
     """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
-    wanted = pa.array(sorted(set(packs)), pa.string())
-    return files_by_pack(TableReader("files", catalogue).filter(pc.field("pack").isin(wanted)).rows(*FILE_COLUMNS))
+    return files_by_pack(TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS))
 
 
 def load_pack(catalogue: Catalogue, sha256: str) -> AgendaPack:

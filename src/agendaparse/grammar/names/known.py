@@ -74,7 +74,7 @@ def _key_of(names: tuple[PersonText, ...]) -> dict[str, PersonText]:
 
 
 def _initials(name: str) -> str:
-    words = [word for word in regex.split(r"[\s\-]+", name) if word and word.lower() not in HONORIFICS]
+    words = [word for word in name.replace("-", " ").split() if word.lower() not in HONORIFICS]
     return "".join(word[0].upper() if not word.isupper() or len(word) > 3 else word for word in words)
 
 

@@ -198,6 +198,7 @@ _UNIT = regex.compile(
 )
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)")
+_LETTERS = regex.compile(r"\p{L}+")
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, ColumnRole] = {fold(word): role for role, words in HEADERS.items() for word in words}
 _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) | frozenset(
@@ -264,5 +265,5 @@ def names_unit(text: str) -> bool:
 
 def names_subject(header: str) -> bool:
     """Whether the header of the first column names what the table is about ("Public Health KPIs"), or only its kind."""
-    words = regex.findall(r"\p{L}+", fold(_BRACKETS.sub(" ", header)))
+    words = _LETTERS.findall(fold(_BRACKETS.sub(" ", header)))
     return not _COMMON.issuperset(words) and not ADDED_HEADERS.is_added(header.strip(" :.?"))

@@ -133,6 +133,7 @@ _UNCERTAIN = regex.compile(
     r"|to be (?:fixed|confirmed)|before|by|after|on or after|or|onwards)\b",
     regex.IGNORECASE,
 )
+_WORD = regex.compile(r"\p{L}{2,}")
 _SEASON = regex.compile(
     rf"(?:early |mid |late |end of )?(?:{_MONTH}|spring|summer|autumn|winter|q[1-4]|quarter [1-4])"
     rf"(?:\s*(?:/|-|–|to|or|and)\s*{_MONTH})?\s+(?:20)\d\d(?:\s*[/–-]\s*(?:20)?\d\d)?(?:\s*\(.{{2,40}}\))?",
@@ -230,7 +231,7 @@ def is_meeting_date(text: str) -> bool:
     dates = find_dates(text)
     if dates:
         rest = text[: dates[0].start] + text[dates[-1].end :]
-        return len(regex.findall(r"\p{L}{2,}", rest)) <= 4
+        return len(_WORD.findall(rest)) <= 4
     return _SEASON.fullmatch(text.strip()) is not None
 
 
