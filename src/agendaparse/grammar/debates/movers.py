@@ -203,6 +203,8 @@ class _Paragraph:
         text = self._text
         if (by := _BY.match(text, cue.end)) is not None:
             return self.name_from(by.end()), True
+        if text.endswith("(", 0, cue.start) and text.startswith(")", cue.end):  # "Cllr Ash (proposer)"
+            return self._name_until(len(text[: cue.start - 1].rstrip())), cue.form == "label" or cue.seconds
         if cue.form == "noun":
             owner = _POSSESSIVE.match(text, 0, cue.start)
             return self._name_until(owner.start()) if owner else None, True

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.move_cues import find_move_cues
 from agendaparse.grammar.debates.questions import QuestionReference, reference_in
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
 from agendaparse.grammar.debates.voters import is_name_list, names_end, split_count
@@ -75,6 +76,7 @@ _OUTCOME_AFTER_NAMES = regex.compile(
     regex.VERBOSE,
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
+_NEXT_LIST = regex.compile(rf";|,(?=\s{ANY_CLLR}\b)", regex.IGNORECASE)
 _UNTITLED_NAMES = regex.compile(r"(?r)\b\p{Lu}[\p{L}'’.-]{0,30}(?:(?:,|,?\sand|\s&)?\s\p{Lu}[\p{L}'’.-]{0,30}){0,40}$")
 _WORD_LAST = regex.compile(r"(?r)\s\p{Ll}+$")  # the subject of the verb: "Ash and Elm were away, four voted for"
 _WITH_BEFORE = regex.compile(r"(?r)\b(?:carried|lost|agreed|approved|passed|defeated),?\swith\s$", regex.IGNORECASE)
@@ -287,7 +289,11 @@ def _names_first_in_sentence(sentence: str) -> RollText | None:
     sides: list[SideText] = []
     start = end = 0
     is_marked = False
+    cues = find_move_cues(sentence)
     for word in _AFTER_NAMES.finditer(sentence):
+        if moved := [cue.end for cue in cues if end <= cue.start < word.start()]:  # the movers are not in the list
+            after_movers = _NEXT_LIST.search(sentence, moved[-1], word.start())
+            end = after_movers.end() if after_movers else end
         title = _FIRST_TITLE.search(sentence, end, word.start())
         untitled = _UNTITLED_NAMES.match(sentence, end, word.start()) if title is None else None
         first = title or untitled

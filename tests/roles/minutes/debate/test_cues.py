@@ -361,6 +361,21 @@ def test_the_word_after_a_seconder_is_not_part_of_the_name(words, motions):
     assert motions_in(f"Proposed Cllr Elm, seconded {words}") == motions
 
 
+def test_a_cue_in_brackets_labels_the_name_before_it():
+    assert (
+        motions_in("Cllr Elm (proposer) and Cllr Oak (seconder) asked that the pier be let. Carried.")
+        == "Elm/Oak carried"
+    )
+
+
+@pytest.mark.parametrize(
+    "movers", ["Cllr Elm proposed and Cllr Oak seconded the lease;", "Proposed Cllr Elm, seconded Cllr Oak,"]
+)
+def test_the_movers_are_not_counted_among_the_voters_after_them(movers):
+    text = f"{movers} Cllrs Ash and Yew voted for and Cllr Fir voted against."
+    assert motions_in(text) == "Elm/Oak carried Ash+Yew-Fir"
+
+
 def test_a_correction_of_earlier_minutes_declares_no_interest():
     assert not item_of("Minute 4 was amended to show that Cllr Elm declared an interest as a tenant.").declarations
 

@@ -161,3 +161,11 @@ def test_paragraph_numbers_become_the_numbers_of_their_headings():
                          "report.\nResolved: to approve it.\n**HARBOUR**\n3. Nothing was reported.")  # fmt: skip
     assert numbers_and_titles(minutes) == [("1", "MINUTE"), ("2", "BUDGET"), ("3", "HARBOUR")]
     assert minutes.items[0].paragraphs[0].label is None
+
+
+@pytest.mark.parametrize("form", ["{}/31", "31/{}"])
+@pytest.mark.parametrize(("words", "counts"), [("It was noted.", [55, 56, 57, 58, 59, 60]), ("See minute", [55, 56, 58, 59, 60])])  # fmt: skip
+def test_a_missing_number_inside_a_paragraph_starts_an_item_unless_it_is_a_reference(form, words, counts):
+    a, b, c, d, e, f = map(form.format, range(55, 61))
+    lines = [f"{a} Apologies", "None.", f"{b} Minutes", f"They were signed. {words} {c} Finance", TEXT, f"{d} Roads", TEXT, f"{e} Pier", TEXT, f"{f} Next Meeting", TEXT]  # fmt: skip
+    assert [number for number, _ in headings_of(*lines)] == [form.format(count) for count in counts]

@@ -33,7 +33,7 @@ from agendaparse.roles.minutes.flatten.layout_tables import (
 from agendaparse.roles.minutes.flatten.split_blocks import join_split_blocks
 from agendaparse.roles.minutes.headings.business import return_serial_numbers
 from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
-from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles
+from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles, split_at_missing_numbers
 from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 from agendaparse.roles.minutes.headings.titles import ignore_reference_style
 from agendaparse.roles.minutes.payments import is_table_of_amounts, mark_payment_lines
@@ -52,7 +52,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     body = body_style(blocks_in(items))
     blocks = list(_flattened(items, body))
     clear_body_emphasis(blocks)
-    blocks = join_wrapped_numbers(blocks)
+    blocks = split_at_missing_numbers(join_wrapped_numbers(blocks))
     number_by_series(blocks)
     blocks = join_split_blocks(blocks)
     _mark_titles(blocks, body.size)

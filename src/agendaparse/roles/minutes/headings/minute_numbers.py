@@ -22,12 +22,51 @@ from agendaparse.roles.outlines import BlockStyle, HeadingCandidate, continuity,
 from agendaparse.roles.outlines.series import MIN_PLAIN_NUMBERS, RunningSeries, ranges_in_series, running_series
 
 MAX_YEAR_DIGITS = 4  # a number up to this length may be a year or a count, so it needs punctuation after it
+MAX_RUN_IN = 20  # missing numbers that are looked for in one gap
 MIN_CONSECUTIVE = 0.8  # share of the numbers under titles that must follow the one before
 
 _MISPRINTED = regex.compile(  # "01.18..05"
     r"(?P<value>[\p{Lu}\d][\p{L}\d]*(?:[./,\- ()]+\d+)+)[.:)]?(?:\s+(?=\p{Lu})|$)"
 )
+_WITH_YEAR = regex.compile(r"[0-9]{1,4}/[0-9]{1,4}(?![\d/])")
+_REFERS = regex.compile(r"(?r)\b(?:\p{Ll}+|(?i:minute|item|see|(?:min|ref|no)\.?))$")  # "see minute", "agreed under"
 _TITLE_START = regex.compile(r"""[\p{Lu}\d“"'‘(]|$""")
+
+
+def split_at_missing_numbers(blocks: Sequence[Block]) -> list[Block]:
+    """Start a block where a number that its neighbours skip is run into a paragraph: "It was noted. 57/31 Finance".
+
+    Only blocks without geometry are split, because on a page such a number starts a line.
+    """
+    found = list(blocks)
+    numbered = [
+        (index, match[0])
+        for index, block in enumerate(blocks)
+        if not block.lines and (match := _WITH_YEAR.match(block.label or block.text))
+    ]
+    for (start, first), (end, last) in reversed(list(pairwise(numbered))):
+        for number in reversed(_numbers_between(first, last)):
+            for index in range(start, end):
+                if parts := _split_at(found[index], number):
+                    found[index : index + 1] = parts
+                    break
+    return found
+
+
+def _numbers_between(first: str, last: str) -> list[str]:
+    """The numbers that two of one series skip: "57/31" between "56/31" and "58/31"."""
+    (a, b), (c, d) = first.split("/"), last.split("/")
+    if b == d:
+        return [f"{count:0{len(a)}}/{b}" for count in range(int(a) + 1, int(c))[:MAX_RUN_IN]]
+    return [f"{a}/{count:0{len(b)}}" for count in range(int(b) + 1, int(d))[:MAX_RUN_IN]] if a == c else []
+
+
+def _split_at(block: Block, number: str) -> list[Block]:
+    """The two parts of a block that has a number before a title; empty if it has none, or only refers to it."""
+    before, _, after = block.text.partition(f" {number} ")
+    if block.table is not None or not (after and _TITLE_START.match(after)) or _REFERS.match(before):
+        return []
+    return [replace(block, text=before), replace(block, text=f"{number} {after}", label=None, number=None, lead="")]
 
 
 def number_by_series(blocks: Sequence[Block]) -> None:
