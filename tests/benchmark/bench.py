@@ -2,6 +2,7 @@
 
     python -m tests.benchmark.bench                       everything, in about five minutes
     python -m tests.benchmark.bench --against HEAD~5      and the same for a commit or another source tree
+    python -m tests.benchmark.bench --against HEAD~5 --together     resolve a difference of a few per cent
     python -m tests.benchmark.bench city --instructions   one workload, in instructions counted by valgrind
     python -m tests.benchmark.bench --peers               compare with the converters to Markdown that are installed
 
@@ -24,6 +25,7 @@ import tempfile
 import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
@@ -112,6 +114,27 @@ def measure_parsing(tree: Tree, workloads: Sequence[Workload], *, pdfplumber: bo
         tree.runs[name].append(costs)
     keys = {key for costs in results.values() for key in costs}
     tree.runs["all"].append({key: sum(costs.get(key, 0) for costs in results.values()) for key in keys})
+
+
+def compare_together(trees: Sequence[Tree], workloads: Sequence[Workload], runs: int) -> str:
+    """Run the versions at the same time on one core, so that a change in the machine's speed affects all alike."""
+    os.sched_setaffinity(0, {max(os.sched_getaffinity(0))})
+    with ThreadPoolExecutor(len(trees)) as pool:
+        for _ in range(runs):
+            list(pool.map(lambda tree: measure_parsing(tree, workloads, pdfplumber=False), trees))
+    return comparison_table(trees)
+
+
+def comparison_table(trees: Sequence[Tree]) -> str:
+    """The cost of the first version as a multiple of each other's: the median of the runs, and their range."""
+    ours, *others = trees
+
+    def ratio(name: str, other: Tree) -> str:
+        ratios = [a["parse"] / b["parse"] for a, b in zip(ours.runs[name], other.runs[name], strict=True)]
+        return f"{median(ratios):.2f} × ({min(ratios):.2f} to {max(ratios):.2f})"
+
+    rows = ([name, *(ratio(name, other) for other in others)] for name in ours.runs)
+    return table(["files", *(f"parse ÷ {other.name}" for other in others)], rows)
 
 
 def measure_peer(tree: Tree, workloads: Sequence[Workload], peer: str) -> dict[str, Costs]:
@@ -224,11 +247,15 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("words", nargs="*", help=f"only workloads with one of these in their name, or {COMMAND!r}")
     parser.add_argument("--runs", type=int, default=3, help="processes that read each file (default 3)")
     parser.add_argument("--against", metavar="VERSION", action="append", default=[], help="a commit or a source tree")
+    parser.add_argument("--together", action="store_true", help="only compare the versions, run at once on one core")
     parser.add_argument("--instructions", action="store_true", help="count instructions, once; 50 times slower")
     parser.add_argument("--no-pdfplumber", action="store_true", help="skip pdfplumber, which takes half of the time")
     parser.add_argument("--peers", action="store_true", help=f"only compare with {', '.join(measure.PEERS)}")
     parser.add_argument("--write", action="store_true", help="replace the tables in docs/performance.md")
-    return parser.parse_args()
+    options = parser.parse_args()
+    if options.together and not (options.against and hasattr(os, "sched_setaffinity")):
+        parser.error("--together needs --against, and Linux")
+    return options
 
 
 def report(text: str, start: str, end: str, *, write: bool) -> None:
@@ -262,6 +289,9 @@ def main() -> None:
         workloads = [one for one in everything if not options.words or any(word in one.name for word in options.words)]
         if options.peers:
             report(compare_with_peers(trees[0], workloads), PEERS_START, PEERS_END, write=options.write)
+            return
+        if options.together:
+            print(compare_together(trees, workloads, runs))
             return
         for run in range(runs if workloads else 0):
             for tree in trees:
