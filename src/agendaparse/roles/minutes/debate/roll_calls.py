@@ -13,8 +13,10 @@ from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
 from agendaparse.grammar.debates.voters import find_voters, is_known, is_name_list, split_count
-from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.members import is_vacancy
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
 from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide, VoteSource
@@ -219,17 +221,26 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
 def _is_within_list(roll: Roll, side: RollSide, lines: Sequence[Block], attending: Sequence[PersonText]) -> bool:
     """Return whether the second of three lines, which is not a plain name, is an entry of a side's list.
 
-    It is if it is short, and is followed by a voter, or is between a voter and the next side.
+    It is if it may be one, and is followed by a voter, or is between a voter and the next side.
     """
     if len(lines) < 3 or (side.votes.count is not None and len(side.votes.voters) >= side.votes.count):
         return False
     above, line, below = lines
-    if line.table is not None or len(line.text) > MAX_ENTRY_CHARS or _is_part_of_motion(line.text):
+    if line.table is not None or not _may_be_entry(line.text, attending):
         return False
     lead, headings, _ = _headings_in(below, attending)
     if headings:
         return not lead and _are_new(roll, headings) and _is_voter(above.text, attending)
     return _is_voter(below.text, attending) and (not side.votes.voters or _is_voter(above.text, attending))
+
+
+def _may_be_entry(text: str, attending: Sequence[PersonText]) -> bool:
+    """Return whether a short line is about one seat. Any other may head people who did not vote: "Out of the room"."""
+    if len(text) > MAX_ENTRY_CHARS or text.endswith(":") or _is_part_of_motion(text):
+        return False
+    words = folded_words(text)
+    names_attendee = any(is_known(word, attending) for word in words)
+    return names_attendee or starts_with_person(text) or is_vacancy(text) or not words
 
 
 def _is_voter(text: str, attending: Sequence[PersonText]) -> bool:
