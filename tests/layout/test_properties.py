@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import unicodedata
 from collections import Counter
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from agendaparse.document import Block, Box, Link, Page, PageLayout, Run, Shape, Table, Tag
+from agendaparse.grammar.text import MISMAPPED_LIGATURES
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.lines import lines_of
@@ -17,7 +19,7 @@ WORDS = st.sampled_from(
     [
         *("Minutes", "the report", "1.", "(a)", "•", "2019-", "20", "Page 4", "Agenda Item 7", "3", "(Pages"),
         *("5 - 12)", "This page is intentionally left blank", "RESOLVED:", "st", "clerk@", "parish.uk", "-", " "),
-        *("DRAFT", "£1.2m", "statu\u00ad", "tory"),
+        *("DRAFT", "£1.2m", "statu\u00ad", "tory", "o\ufb03ce", "mee\u019fng", "cafe\u0301"),
     ]
 )
 LINK = Link(Box(0, 0, 300, 200), "https://example.org")
@@ -76,8 +78,9 @@ DOCUMENTS = st.lists(PAGE_CONTENTS, min_size=1, max_size=3).map(make_pages)
 
 
 def character_counts(text: str) -> Counter[str]:
-    """Count ASCII letters and digits. Layout may change spaces, line-end hyphens and ligatures."""
-    return Counter(c for c in text if c.isascii() and c.isalnum())
+    """Count ASCII letters and digits, with ligatures and accents decomposed. Layout may normalise either."""
+    decomposed = unicodedata.normalize("NFKD", text.translate(str.maketrans(MISMAPPED_LIGATURES)))
+    return Counter(c for c in decomposed if c.isascii() and c.isalnum())
 
 
 def characters_in_runs(found: list[Run]) -> Counter[str]:
@@ -109,13 +112,7 @@ def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
     found = blocks_of(drawn, 1)
     assert characters_in_runs(runs_of(found)) == expected
     in_text = sum((character_counts(f"{b.label or ''}{b.text}") for b in found), Counter())
-    # Characters may be normalised (ligatures, superscripts), but none is invented.
-    assert not in_text - character_counts("".join(map(without_ligatures, drawn)))
-
-
-def without_ligatures(r: Run) -> str:
-    ligatures = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl", "ﬅ": "st", "ﬆ": "st"})
-    return r.text.translate(ligatures)
+    assert not in_text - expected
 
 
 @given(UPRIGHT_RUNS)
