@@ -12,7 +12,13 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_cues import MAX_CHARS_BEFORE_CUE, NO_SECONDER, MoveCue, find_move_cues
+from agendaparse.grammar.debates.move_cues import (
+    MAX_CHARS_BEFORE_CUE,
+    NO_SECONDER,
+    NO_SECONDER_NEARBY,
+    MoveCue,
+    find_move_cues,
+)
 from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.debates.voters import is_known
@@ -83,7 +89,7 @@ _OBJECT_NEXT = regex.compile(  # of "proposed" as a verb: "to sell", "selling", 
     r",?\s(?:\p{Ll}+ing\b|(?:to|an?|the|they|it|we|this|these)\s|\p{Lu})"
 )
 _APPROVING = ("approved", "accepted", "adopted")
-_DECIDED_NEXT = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|[^.;]{{0,160}}?{NO_SECONDER}", _FLAGS)
+_DECIDED = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|{NO_SECONDER_NEARBY}", _FLAGS)
 _ANNOUNCES = regex.compile(
     r"(?:\b(?:as\s+follows?|following|that|to|namely)\s*[:;–-]*|:\s*[-–—]*)\s*$", regex.IGNORECASE
 )
@@ -288,7 +294,7 @@ def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | N
     if cue.form == "participle":  # not before a quoted speech, which is not the wording
         return None if ":" in text[mover.end : sentence_end(text, mover.end)] else True
     if cue.form == "noun":
-        return True if _DECIDED_NEXT.match(text, mover.end) else None
+        return True if _DECIDED.match(text, mover.end) else None
     names_question = _QUESTION_NEXT.match(text, mover.end) is not None or subject is not None
     if cue.form == "synonym":  # a motion that is only submitted or presented is still to be moved
         is_motion = "proposal" not in f"{subject['question'] if subject else text[cue.end : cue.end + OBJECT_WINDOW]}"

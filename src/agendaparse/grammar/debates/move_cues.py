@@ -19,6 +19,8 @@ NO_SECONDER: str = r"""
         | (?:fail\w+\s+to|did\s+not|unable\s+to)\s+\w+\s+a\s+seconder
         | (?:lack|want)\s+of\s+a\s+second(?:er|(?!\s\w)) )\b"""
 """The words which say that nobody seconded a motion, as a verbose pattern."""
+NO_SECONDER_NEARBY: str = rf"(?: (?=[^.;]{{0,160}}?{NO_SECONDER}) | (?<={NO_SECONDER}[^.;]{{0,80}}) )"
+"""A lookaround for those words in the same clause, before or after the position."""
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _SECONDER_STEMS = ("second", "2nd", "p:", "eili", "eily")  # "p:" because "S:" only counts after it
@@ -45,7 +47,7 @@ _CUE = regex.compile(
       | (?P<mover_synonym> {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)
                          | {_SUBMITTED}(?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
       | (?P<mover_noun> {_NOUN}(?<=\b(?:up)?on\s(?:the\s|a\s)?{_NOUN})(?=\s(?:of|by|from)\b)
-                      | {_NOUN}(?<=['’]s?\s{_NOUN})(?=[^.;]{{0,160}}?{NO_SECONDER}) )
+                      | {_NOUN}(?<=['’]s?\s{_NOUN}){NO_SECONDER_NEARBY} )
       | (?P<mover_pair> ^(?:motion|(?:\w{{1,12}}\s)?amendment)(?:\s\w)?(?=\s?\() )
     )\b""",
     _FLAGS,

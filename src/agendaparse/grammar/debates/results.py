@@ -134,6 +134,9 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
     _FLAGS,
 )
 _HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d)|might|if|will)\b", regex.IGNORECASE)
+_UNANIMOUS_BEFORE = regex.compile(  # "The county had unanimously refused it", "had been agreed unanimously"
+    r"\bhad\s(?:(?:been|already|previously|\w{2,20}ed)\s){0,3}unanimous", regex.IGNORECASE
+)
 _CONDITIONAL = regex.compile(r"\b(?:if|unless|would|should)\b", regex.IGNORECASE)
 _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
     r"""
@@ -364,7 +367,7 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     if misses_majority(clause) and not _CONDITIONAL.search(clause):
         return VoteResult(start, end, reference_in(clause), "lost", vote, put)
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
-    if vote is not None and not (vote.counts or voted) and _VIEW_OF_OTHERS.match(clause):
+    if vote is not None and not (vote.counts or voted) and _is_about_another_decision(clause):
         return None
     after_seconder = contains_any(lower, ("seconde", *_QUESTION_STEMS)) and _AFTER_SECONDER.search(clause) is not None
     if not (voted or vote or after_seconder or _DECLARED.search(clause) or "substantive" in lower):
@@ -378,6 +381,12 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):
         return None
     return result if voted or _is_result_without_vote(result, clause) else None
+
+
+def _is_about_another_decision(clause: str) -> bool:
+    """Return whether an agreement without counts is that of people who have no vote, or an earlier one."""
+    is_earlier = _UNANIMOUS_BEFORE.search(clause) is not None and reference_in(clause).kind is None
+    return is_earlier or _VIEW_OF_OTHERS.match(clause) is not None
 
 
 def _with_quoted_part(result: VoteResult, text: str) -> VoteResult:
