@@ -20,7 +20,7 @@ _COUPLE = regex.compile(
 """The first of a couple: "Mr and Mrs A Ash", "Councillors A and B Ash", or the line "Ann & Bo Ash"."""
 _TITLED = rf"{HONORIFIC}\s[^(),;]{{3,40}}?"
 _TWO_HOLDERS = regex.compile(
-    rf"""(?xm) (?P<post>\p{{Lu}}[^()\n;,]{{3,60}}?) s \s*
+    rf"""(?xm) (?P<post>\p{{Lu}}[^()\n;,]{{3,60}}) s \s*
       \( (?P<first>{_TITLED}) \s+(?:and|&)\s+ (?P<second>{_TITLED}) \)
     | ^ (?P<post>(?:Vice|Deputy|Joint|Co)[ -](?:Chair|Conven[eo]r)) (?:s|men) \s*[:–-]?\s+
       (?P<first>[^,;()\n]{{3,50}}?) (?:,|\s(?:and|&))\s (?P<second>[^,;()\n]{{3,50}}) $"""

@@ -35,7 +35,7 @@ from agendaparse.grammar.vocabulary import cached
 
 LABEL: regex.Pattern[str] = regex.compile(
     r"""(?x) (?P<label>[^:()\n]{2,60}?) \s* (?:\(\d{1,3}\)\s*)? (?::\s*[-–]?|\s[-–—]) \s+ (?=\S)   # "Labour (3): Ash"
-    | (?P<label>[^:()\n]{2,60}?) :[-–]?                                                            # "Clerk:-"
+    | (?P<label>[^:()\n]{2,60}+) :[-–]?                                                            # "Clerk:-"
     """
 )
 _NEXT_CELL = regex.compile(r"[^\n]\t[^\n]*")

@@ -56,7 +56,7 @@ _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR
 _RUN_ON = regex.compile(
     rf"""(?x: (?<=[\p{{Ll}})][*†‡]?) \s+ (?=(?:[*†‡+\#^]\s*)?{CLLR}\.?\s)
       (?<={CLLR}\b.{{4,80}}) (?<!\b(?:for|by|County|District)\s+)        # "* Cllr Ann Ash Cllr Bo Elm"
-    | (?<=^[*†‡].+[\p{{Ll}})]) \s+ (?=[*†‡]\s?\p{{Lu}})                  # "* Ann Ash * Bo Elm"
+    | (?=\s+[*†‡]\s?\p{{Lu}}) (?<=^[*†‡].+[\p{{Ll}})]) \s+               # "* Ann Ash * Bo Elm"
     )"""
 )
 _BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON.pattern})(?![^()]{{0,200}}+\))")
