@@ -118,16 +118,22 @@ def test_the_other_lines_of_a_list_do_not_change(reader, form):
     lines = list(map(form.format, GIVEN, SURNAMES))[:6]
     before = read("\n".join(lines))
     assert len(before) == len(lines)
-    for slip in [*ENTRIES, "{} (Clerk to the hall trust", "Cllr Tom Mayor"]:
+    for slip in [*ENTRIES, "{} (Clerk to the hall trust", "Cllr Tom Mayor", "Tom Mayor"]:
         at = chance.randrange(len(lines))
         after = read("\n".join([*lines[:at], slip.format(lines[at]), *lines[at + 1 :]]))
         assert {one for one in before if not one[0].endswith(SURNAMES[at])} <= after, (slip, at)
 
 
-@pytest.mark.parametrize("heading", ["Out of the room", "Declared an interest:", "Left The Meeting"])
+@pytest.mark.parametrize("heading", ["Out of the room", "Declared an interest:", "Left The Meeting", "Arrived Late"])
 def test_the_names_under_an_unknown_heading_are_not_voters(heading):
     found = voters(f"Cllr Ann Ash\nCllr Bo Elm\n{heading}\nCllr Cy Fir", gap="\n")
     assert found == {("Ann Ash", "for"), ("Bo Elm", "for")}
+
+
+@pytest.mark.parametrize("name", ["Tom Mayor", "Di Oaks"])
+def test_a_name_that_is_not_in_the_attendance_does_not_end_a_side(name):
+    found = voters(f"Ann Ash\n{name}\nBo Elm\nCy Fir", gap="\n")
+    assert found >= {("Ann Ash", "for"), ("Bo Elm", "for"), ("Cy Fir", "for")}
 
 
 def test_a_remark_among_the_voters_is_no_vote():

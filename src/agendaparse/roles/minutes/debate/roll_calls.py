@@ -13,8 +13,9 @@ from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
 from agendaparse.grammar.debates.voters import find_voters, is_known, is_name_list, split_count
+from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.members import is_vacancy
-from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.grammar.names.parse import PersonText, is_person_name, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
@@ -235,12 +236,13 @@ def _is_within_list(roll: Roll, side: RollSide, lines: Sequence[Block], attendin
 
 
 def _may_be_entry(text: str, attending: Sequence[PersonText]) -> bool:
-    """Return whether a short line is about one seat. Any other may head people who did not vote: "Out of the room"."""
+    """Return whether a short line may be an entry. Any other may head people who did not vote: "Out of the room"."""
     if len(text) > MAX_ENTRY_CHARS or text.endswith(":") or _is_part_of_motion(text):
         return False
     words = folded_words(text)
     names_attendee = any(is_known(word, attending) for word in words)
-    return names_attendee or starts_with_person(text) or is_vacancy(text) or not words
+    is_name = starts_with_person(text) or (is_person_name(text) and not ATTENDING.match(text))  # not "Arrived Late"
+    return names_attendee or is_name or is_vacancy(text) or not words
 
 
 def _is_voter(text: str, attending: Sequence[PersonText]) -> bool:
