@@ -70,18 +70,18 @@ floors: $(VENV)/installed-dev
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
 train: $(VENV)/installed-dev
-	$(BIN)/python -m tests.training $(ARGS)
+	$(BIN)/python -m tools.training $(ARGS)
 
 schema: $(VENV)/installed-dev
 	$(BIN)/python -m agendaparse.schema
 
 # Speed and memory. `make bench ARGS=--help` lists the options.
 bench: $(VENV)/installed-dev
-	$(BIN)/python -m tests.benchmark.bench $(ARGS)
+	$(BIN)/python -m tools.benchmark.bench $(ARGS)
 
 # Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
 tables: $(VENV)/installed-dev
-	$(BIN)/python -m tests.benchmark.tables --record
+	$(BIN)/python -m tools.benchmark.tables --record
 
 $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)

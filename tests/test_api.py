@@ -84,7 +84,7 @@ def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch
     def extract_report(*_: object) -> None:
         raise ZeroDivisionError("oh")
 
-    monkeypatch.setattr("agendaparse.extractors.reports.extract_report", extract_report)
+    monkeypatch.setattr("agendaparse.extractors.reports.records.extract_report", extract_report)
     damaged = agendaparse.parse(path)
     assert complete.reports
     assert damaged.reports == ()

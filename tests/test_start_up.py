@@ -35,7 +35,7 @@ def test_help_loads_no_pdf_engine(arguments: list[str]) -> None:
 
 def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     modules = modules_after("parse", str(FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf"))
-    assert "agendaparse.roles.front" in modules
+    assert "agendaparse.extractors.meeting" in modules
     unused = {"roles.minutes", "roles.report", "extractors.minutes", "extractors.reports", "archive", "batch"}
     unused |= {"merge", "matching", "roles.rag.tables"}
     assert modules.isdisjoint({"openai", "agendaparse.model_reader", "agendaparse.pipeline.model"})

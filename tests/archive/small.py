@@ -7,10 +7,10 @@ import hashlib
 from pathlib import Path
 
 from agendaparse import models as m
-from agendaparse.archive.build.rows import Row
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
+from agendaparse.archive.writing.rows import Row
+from agendaparse.archive.writing.writer import write_chunk
 
 ELMBURY, ASHWICK = "Elmbury District Council", "Ashwick Borough Council"
 CABINET, SCRUTINY = "Cabinet", "Scrutiny Committee"

@@ -9,9 +9,9 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.build.rows import rows_of
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.writing.rows import rows_of
 from tests.archive.small import add
 from tests.conftest import ROOT
 

@@ -7,9 +7,9 @@ import json
 
 import pytest
 
-from agendaparse.archive.build.rows import rows_of, tables_of
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import meeting_key, person_key
+from agendaparse.archive.writing.rows import rows_of, tables_of
 from tests.models.example import pack as example_pack
 
 LINKED = {"item_id", "item_evidence", "matter_id", "person_id", "proposer_id", "seconder_id", "substituting_for_id"}

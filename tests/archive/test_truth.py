@@ -8,10 +8,10 @@ from collections.abc import Iterator
 import pytest
 
 import agendaparse
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive.small import store_pack
 from tests.archive.truth import Gold, normalise, true_answers
 from tests.corpus import has_text, parsed

@@ -268,7 +268,7 @@ def test_half_written_chunks_are_invisible_and_deleted(run, papers, tmp_path):
 
 
 def test_damaged_json_is_parsed_again_by_the_next_run(run, papers, tmp_path):
-    from agendaparse.archive.build.writer import write_chunk
+    from agendaparse.archive.writing.writer import write_chunk
 
     run(papers, tmp_path)
     store = open_store(tmp_path / "archive")

@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.document import Block, Box, Furniture, PageLayout
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
 from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.split import Paper
 

@@ -6,9 +6,9 @@ import pytest
 
 from agendaparse.checks.coverage import _is_boilerplate, check_coverage
 from agendaparse.document import Block, PageLayout, Role, RoleName
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models import AgendaItem, AgendaPack, Source
-from agendaparse.roles.source_roles import SourceRoles
 from agendaparse.split import Paper
 
 SOURCE = Source(name="pack.pdf", sha256="0" * 64, media_type="application/pdf", page_count=1)

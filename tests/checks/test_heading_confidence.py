@@ -6,10 +6,10 @@ import pytest
 
 from agendaparse.checks.readings import check_minute_headings
 from agendaparse.document import Block, PageLayout
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.minutes import Outline
+from agendaparse.extractors.minutes.headings.choice import HeadingScores, ScoredBlock
 from agendaparse.grammar.numbers.heading_numbers import parse_number
-from agendaparse.roles.minutes import Outline
-from agendaparse.roles.minutes.headings.choice import HeadingScores, ScoredBlock
 from agendaparse.split import Paper
 
 PAPER = Paper("minutes", None, None, [PageLayout(1, 595, 842)])

@@ -5,10 +5,10 @@ import pytest
 import agendaparse
 from agendaparse.checks.readings import check_outline
 from agendaparse.document import PageLayout
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.common.outlines import HeadingCandidate
 from agendaparse.grammar.numbers.heading_numbers import parse_number
-from agendaparse.roles.outlines import HeadingCandidate
-from agendaparse.roles.readings import Reading, choose
+from agendaparse.readings import Reading, choose
 from agendaparse.split import Paper
 
 PAPER = Paper("front_sheet", None, None, [PageLayout(1, 595, 842)])

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.checks.rag import check_rag_tables, mismatches
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, RagRow, RagTable
 from agendaparse.models.pack import Source
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.checks.readings import check_title_block
-from agendaparse.roles.readings import Reading, choose
-from agendaparse.roles.report import label_report
-from agendaparse.roles.report.title_block.readings import ReportHead
+from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.title_block.readings import ReportHead
+from agendaparse.readings import Reading, choose
 from tests.extractors.front_sheets import context, paper_of
 from tests.extractors.reports.build import items, report
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Block, Box, Cell, Position, Role, RoleName, Table
 from agendaparse.document.texts import sources_of
-from agendaparse.roles.source_roles import SourceRoles
+from agendaparse.extractors.source_roles import SourceRoles
 
 
 def test_a_copy_starts_without_a_role_and_gives_its_role_to_its_sources() -> None:

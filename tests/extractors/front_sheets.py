@@ -17,14 +17,16 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from agendaparse.document import Block, Box, Cell, Document, Item, Page, PageLayout, Run, Style, Table
-from agendaparse.extractors import extract_agenda, extract_meeting, extract_membership
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.agenda.records import extract_agenda
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import label_agenda, label_front_sheet
+from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.extractors.membership.records import extract_membership
 from agendaparse.layout.labels import split_label
 from agendaparse.models import AgendaItem, Contact, Meeting, Member
 from agendaparse.models.section import SectionKind
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from agendaparse.roles.front import label_agenda, label_front_sheet
 from agendaparse.split import front_paper
 from agendaparse.split.paper import Paper
 from fixtures.render.manifest import load, names
@@ -151,7 +153,7 @@ def read_meeting(papers: list[Paper], ctx: Context) -> Meeting | None:
 
 def read_membership(papers: list[Paper], ctx: Context) -> tuple[Member, ...]:
     """Label and extract the membership."""
-    return extract_membership(label_front_sheet(papers, ctx.properties), ctx)
+    return extract_membership(label_front_sheet(papers, ctx.properties).members, ctx)
 
 
 def fixture_cases() -> list[tuple[Path, Path]]:

@@ -9,10 +9,10 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block, Box, Line, RoleName, Run, Segment, Style
+from agendaparse.extractors.agenda.entries import entries_of
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.models import AgendaItem
 from agendaparse.models.agenda import full_numbers
-from agendaparse.roles.agenda.entries import entries_of
 from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,

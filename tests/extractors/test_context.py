@@ -6,7 +6,7 @@ import pytest
 from pydantic import ValidationError
 
 from agendaparse.document import Block, Box, Cell, Table
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
 from agendaparse.layout.blocks import blocks_of
 from tests.layout.build import lines
 

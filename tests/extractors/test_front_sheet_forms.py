@@ -7,10 +7,10 @@ import datetime as dt
 import pytest
 
 from agendaparse import parse
+from agendaparse.extractors.meeting import label_agenda
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.numbers.pages import find_page_range, item_stamp
 from agendaparse.models.agenda import full_numbers
-from agendaparse.roles.front import label_agenda
 from tests.extractors.front_sheets import context, paper_of, read_agenda, read_meeting, read_membership
 
 TITLES = ("Apologies for Absence", "Declarations of Interest", "Minutes", "Parking Charges")

@@ -10,9 +10,10 @@ import pytest
 
 from agendaparse.document import Block, Box, Image, Line, Segment
 from agendaparse.document.blocks import Furniture
+from agendaparse.extractors.common.front_lines import BEFORE_ITEMS
+from agendaparse.extractors.meeting.lines import FrontMatter, by_columns
+from agendaparse.extractors.meeting.venue import venue_of
 from agendaparse.models import Meeting
-from agendaparse.roles.front.lines import BEFORE_ITEMS, FrontMatter, by_columns
-from agendaparse.roles.front.venue import venue_of
 from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.extractors.front_sheets import context, printed, read_membership
-from tests.roles.minutes.attendance.build import expected
+from tests.extractors.minutes.attendance.build import expected
 
 TEXT = Path(__file__).with_name("membership_layouts.txt").read_text(encoding="utf-8")
 CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])

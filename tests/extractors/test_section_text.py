@@ -6,9 +6,8 @@ import pytest
 
 import agendaparse
 from agendaparse.document import Block, Cell, PageLayout, Table
-from agendaparse.extractors import extract_blocks
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.section_text import joins_among
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.split import Paper
 
 LONG = "The gutters of the pavilion were cleared in the spring. " * 4

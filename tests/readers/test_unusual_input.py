@@ -10,9 +10,9 @@ import pytest
 import agendaparse
 from agendaparse import AgendaPack
 from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.minutes import label as minutes_label
 from agendaparse.readers import read
 from agendaparse.readers.source import decode
-from agendaparse.roles.minutes import label as minutes_label
 
 MINUTES = """# Minutes of the Planning Committee held on 12 March 2024 at 7.00 pm
 

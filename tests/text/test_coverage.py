@@ -7,8 +7,8 @@ from collections import Counter
 
 import pytest
 
-from tests.benchmark.text_coverage import compare, measure, words
 from tests.corpus import all_pdfs, name_of
+from tools.benchmark.text_coverage import compare, measure, words
 
 
 @pytest.mark.skipif(shutil.which("pdftotext") is None, reason="needs Poppler")

@@ -9,9 +9,9 @@ from agendaparse import models as m
 from tests.conftest import ROOT
 
 pytest.importorskip("pyarrow")
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 from tests.archive.test_real_meetings import QUERIES
 from tests.cli.commands import run

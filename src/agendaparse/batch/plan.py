@@ -14,13 +14,13 @@ from typing import Any
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.locations import time_added
-from agendaparse.archive.build.writer import select_files
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.locations import time_added
+from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import CORRECTED, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError

@@ -10,14 +10,14 @@ from functools import partial
 from importlib import import_module
 from typing import Any, TypeVar
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.locations import update_locations
-from agendaparse.archive.build.urls import with_url
-from agendaparse.archive.build.writer import remove_files, set_council, write_chunk
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.locations import update_locations
+from agendaparse.archive.writing.urls import with_url
+from agendaparse.archive.writing.writer import remove_files, set_council, write_chunk
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.checks.profile_entries import unmatched_in
@@ -38,10 +38,10 @@ _PRELOADED_MODULES = {
     "agendaparse.api:parse": (
         "agendaparse.api",
         "agendaparse.readers.pdf",
+        "agendaparse.extractors.minutes.records",
+        "agendaparse.extractors.reports.records",
         "agendaparse.extractors.minutes",
         "agendaparse.extractors.reports",
-        "agendaparse.roles.minutes",
-        "agendaparse.roles.report",
     )
 }
 _UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)

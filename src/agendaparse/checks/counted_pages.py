@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
 from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.models import Diagnostic
 from agendaparse.split import Paper

@@ -12,7 +12,8 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
 from agendaparse.grammar.names.titles import CLLRS
@@ -20,7 +21,6 @@ from agendaparse.grammar.text import words_in
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
-from agendaparse.roles.source_roles import SourceRoles
 from agendaparse.split import Paper
 
 MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result

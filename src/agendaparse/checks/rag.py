@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic, RagTable
 
 STATUSES = ("red", "amber", "green", "blue", "grey", "complete", "not_started", "missing")

@@ -6,16 +6,16 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.common.outlines import HeadingCandidate
+from agendaparse.extractors.common.outlines.objections import MIN_JUDGED_HEADINGS
 from agendaparse.models import Diagnostic
-from agendaparse.roles.outlines import HeadingCandidate
-from agendaparse.roles.outlines.objections import MIN_JUDGED_HEADINGS
-from agendaparse.roles.readings import Choice, Reading
+from agendaparse.readings import Choice, Reading
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:
-    from agendaparse.roles.minutes import Outline
-    from agendaparse.roles.report.title_block.readings import ReportHead
+    from agendaparse.extractors.minutes import Outline
+    from agendaparse.extractors.reports.title_block.readings import ReportHead
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
 WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 0.8, 1.5  # most outlines that score less are wrong or incomplete

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from agendaparse.roles.readings import Choice, Reading
+from agendaparse.readings import Choice, Reading
 
 if TYPE_CHECKING:
-    from agendaparse.roles.minutes.headings.choice import HeadingScores
+    from agendaparse.extractors.minutes.headings.choice import HeadingScores
 
 MAX_READINGS = 5  # shown for one decision
 

@@ -15,6 +15,7 @@ from agendaparse.display.readings import describe_choice, describe_scores
 from agendaparse.document import Block, DocumentLayout, PageLayout, Role
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
+from agendaparse.extractors.rag_tables import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
@@ -24,7 +25,6 @@ from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
 from agendaparse.pipeline.stages import run_stages
-from agendaparse.roles.rag import cell_roles
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of
 
 LINE_WIDTH = 110  # characters

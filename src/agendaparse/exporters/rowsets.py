@@ -9,8 +9,6 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
-from agendaparse.archive.build.rows import with_column
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.definitions.schema import RECORD_TABLES
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import ID_HASH_CHARS
@@ -18,6 +16,8 @@ from agendaparse.archive.people import Aliases
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
+from agendaparse.archive.writing.rows import with_column
+from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.models import AgendaPack, TextChunk
 
 if TYPE_CHECKING:

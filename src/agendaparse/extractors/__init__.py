@@ -1,20 +1,8 @@
-"""From papers to models: one extractor for each part of a pack.
+"""One extractor for each part of a pack. Papers go in, and the public models come out.
 
-The large packages `minutes` and `reports` are not imported here, because many papers need neither.
+Each folder works in two steps. Its `label` module finds the structure of a paper from its words and styles. Its
+`records` builds models from that structure, and reads no styles. `pipeline.label` and `pipeline.extract` call them.
+
+All use `common`. Otherwise `meeting` uses `agenda` and `membership`, `minutes` uses `meeting` and `applications`, and
+`reports` uses `applications`. Nothing is imported here, because most papers need only some of the extractors.
 """
-
-from agendaparse.extractors.agenda import extract_agenda
-from agendaparse.extractors.meeting import extract_meeting
-from agendaparse.extractors.membership import extract_membership
-from agendaparse.extractors.rag import extract_rag_tables
-from agendaparse.extractors.section_text import extract_blocks
-from agendaparse.extractors.workplans import extract_work_plans
-
-__all__ = [
-    "extract_agenda",
-    "extract_blocks",
-    "extract_meeting",
-    "extract_membership",
-    "extract_rag_tables",
-    "extract_work_plans",
-]

@@ -11,11 +11,11 @@ from dataclasses import replace
 from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.common.printed_tables import read_header, visible_text
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables import join_cut_rows
-from agendaparse.roles.printed_tables import read_header, visible_text
 from agendaparse.split import Paper
 
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action

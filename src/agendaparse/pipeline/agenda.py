@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from agendaparse.document import DocumentLayout
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.agenda import Agenda, ListedItem
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import label_agenda
 from agendaparse.models.agenda import full_numbers
 from agendaparse.pipeline.kinds import KindEvidence
-from agendaparse.roles.agenda import Agenda, ListedItem
-from agendaparse.roles.front import label_agenda
 from agendaparse.split import Paper, first_listed_page, front_paper
 
 

@@ -9,7 +9,7 @@ from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import with_quality
 from agendaparse.checks.rag import check_rag_tables
 from agendaparse.checks.readings import check_attendance, check_minute_headings, check_outline, check_title_block
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.label import LabelledPack
 

@@ -7,24 +7,21 @@ from dataclasses import replace
 
 from agendaparse import models
 from agendaparse.document import Block, Box, Document, Table
-from agendaparse.extractors import (
-    extract_agenda,
-    extract_blocks,
-    extract_meeting,
-    extract_membership,
-    extract_rag_tables,
-    extract_work_plans,
-)
-from agendaparse.extractors.agenda.documents import with_documents
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.agenda.records import extract_agenda
+from agendaparse.extractors.agenda.records.documents import with_documents
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.extractors.membership.records import extract_membership
+from agendaparse.extractors.rag_tables import label_rag_tables, status_test
+from agendaparse.extractors.rag_tables.records import extract_rag_tables
 from agendaparse.extractors.resolve import resolve_meeting, resolve_minutes, resolve_tables
-from agendaparse.extractors.section_text import joins_among
+from agendaparse.extractors.section_text import extract_blocks, joins_among
+from agendaparse.extractors.work_plans import label_work_plans
+from agendaparse.extractors.work_plans.records import extract_work_plans
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
-from agendaparse.roles.rag import label_rag_tables, status_test
-from agendaparse.roles.workplans import label_work_plans
 from agendaparse.split import Paper, revise_papers
 
 
@@ -37,7 +34,7 @@ def extract_pack(
     meeting = resolve_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
     minutes = _minutes(labelled, ctx) if labelled.minutes else []
     papers = _with_report_titles(labelled.papers, labelled.reports, ctx) if labelled.reports else labelled.papers
-    members = ctx.guarded(extract_membership, labelled.front, ctx) if "membership" in parts else None
+    members = ctx.guarded(extract_membership, labelled.front.members, ctx) if "membership" in parts else None
     # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
     rag_tables = ctx.guarded(label_rag_tables, papers) if "rag_tables" in parts else None
     reports = tuple(_reports(labelled.reports, agenda, status_test(rag_tables or ()), ctx)) if labelled.reports else ()
@@ -58,7 +55,7 @@ def extract_pack(
 
 
 def _minutes(labelled: LabelledPack, ctx: Context) -> list[models.Minutes]:
-    from agendaparse.extractors.minutes import extract_minutes
+    from agendaparse.extractors.minutes.records import extract_minutes
 
     extracted = (ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes)
     return [minutes for minutes in extracted if minutes is not None]
@@ -71,7 +68,7 @@ def _reports(
     ctx: Context,
 ) -> Iterator[models.Report]:
     """Build each report, with the printed pages of its agenda item. The reports of one schedule share an item."""
-    from agendaparse.extractors.reports import extract_report
+    from agendaparse.extractors.reports.records import extract_report
 
     pages = {
         number_key(number): item.pages for number, item in zip(full_numbers(agenda), agenda, strict=True) if number
@@ -91,7 +88,7 @@ def _reports(
 
 def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledReport], ctx: Context) -> list[Paper]:
     """A paper that is one report and has no bookmark is named by the report's title."""
-    from agendaparse.extractors.reports import report_title
+    from agendaparse.extractors.reports.records import report_title
 
     titles = {
         id(one.paper): title

@@ -12,21 +12,21 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import FrontSheet, label_front_sheet
+from agendaparse.extractors.rag_tables import has_rag_table
+from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.rag import has_rag_table
-from agendaparse.roles.readings import Choice, Reading, choose
-from agendaparse.roles.workplans.find import find_plans
+from agendaparse.readings import Choice, Reading, choose
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.pages.first_pages import has_report_title_block, is_briefing, is_slide_deck, is_standing_notice
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 
 if TYPE_CHECKING:
-    from agendaparse.roles.report import ReportStructure
+    from agendaparse.extractors.reports import ReportStructure
 
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
@@ -125,7 +125,7 @@ class KindEvidence:
 
     @cached_property
     def _report(self) -> ReportStructure | None:
-        from agendaparse.roles.report import label_report  # slow to import
+        from agendaparse.extractors.reports import label_report  # slow to import
 
         return self._ctx.guarded(label_report, self.paper.items)
 
@@ -136,7 +136,7 @@ class KindEvidence:
 
     @cached_property
     def _minutes_support(self) -> float:
-        from agendaparse.roles.minutes import label_minutes  # slow to import
+        from agendaparse.extractors.minutes import label_minutes  # slow to import
 
         outline = self._ctx.guarded(label_minutes, self.paper.items)
         if outline is None:

@@ -10,18 +10,18 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front_sheet
+from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
-from agendaparse.roles.agenda import Agenda
-from agendaparse.roles.front import FrontSheet, label_agenda, label_front_sheet
-from agendaparse.roles.readings import Choice
-from agendaparse.roles.source_roles import SourceRoles
+from agendaparse.readings import Choice
 from agendaparse.split import Paper, cases_in
 
 if TYPE_CHECKING:
-    from agendaparse.roles.minutes import Outline
-    from agendaparse.roles.report import DataTable, ReportStructure
+    from agendaparse.extractors.minutes import Outline
+    from agendaparse.extractors.reports import DataTable, ReportStructure
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +130,7 @@ def _minutes(
     minutes = [paper for paper in papers if paper.kind == "minutes"]
     if not minutes:
         return []
-    from agendaparse.roles.minutes import label_minutes
+    from agendaparse.extractors.minutes import label_minutes
 
     known = {id(paper.items): outline for paper, outline in earlier}
     labelled = (
@@ -156,7 +156,7 @@ def _reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ctx: Co
 
 
 def _report(paper: Paper, part: Paper, appendices: Sequence[Paper], known: ReportStructure | None) -> LabelledReport:
-    from agendaparse.roles.report import label_report, label_tables
+    from agendaparse.extractors.reports import label_report, label_tables
 
     structure = known or label_report(part.items, part.running_heads, part.title if part.bookmarked else None)
     return LabelledReport(paper, part, structure, [table for one in appendices for table in label_tables(one.items)])

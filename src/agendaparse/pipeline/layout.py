@@ -11,7 +11,7 @@ from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout import lay_out
 from agendaparse.layout.wording import Wording
-from agendaparse.roles.conversions import split_merged_lines
+from agendaparse.pipeline.conversions import split_merged_lines
 
 
 def _is_status(text: str) -> bool:

@@ -7,11 +7,11 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting.known_bodies import COMMITTEES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import BUILT_IN, active, using
 from agendaparse.models import AgendaPack, Diagnostic, Meeting, Minutes, Report
-from agendaparse.roles.front.known_bodies import COMMITTEES
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:

@@ -10,7 +10,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout, Notice
-from agendaparse.extractors.context import Context
+from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.check import check_readings, checked
@@ -19,7 +20,6 @@ from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
-from agendaparse.roles.agenda import Agenda
 from agendaparse.split import Paper, assign_minutes, break_pages_at_papers, infer_printed_pages, revise_papers, split
 
 

@@ -11,7 +11,7 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.models.section import SectionKind
 
 if TYPE_CHECKING:
-    from agendaparse.roles.readings import Choice
+    from agendaparse.readings import Choice
 
 
 @dataclass(slots=True)

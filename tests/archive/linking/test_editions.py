@@ -6,10 +6,10 @@ from itertools import count
 import pytest
 
 import agendaparse
-from agendaparse.archive.build.writer import rewrite_chunks, write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
+from agendaparse.archive.writing.writer import rewrite_chunks, write_chunk
 from tests.archive import small
 from tests.archive.linking.test_ids import parsed
 from tests.batch.archives import assert_same

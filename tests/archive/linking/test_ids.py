@@ -9,7 +9,6 @@ from functools import cache
 import pytest
 
 import agendaparse
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking import items
 from agendaparse.archive.linking.files import many_without_council
 from agendaparse.archive.linking.links import update_links
@@ -17,12 +16,13 @@ from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import delete_unread, load_catalogue, new_chunk
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 from tests.batch.archives import assert_same
-from tests.benchmark import linking as generated
 from tests.cli.commands import run
 from tests.conftest import ROOT
 from tests.text.papers import AGENDA, APPENDIX, REPORT
+from tools.benchmark import linking as generated
 
 MINUTES = """# Elmbury District Council
 

@@ -10,12 +10,12 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.build.meeting_context import context_of
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import canonical_name, committee_name
 from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.writing.meeting_context import context_of
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 
 DAY = dt.date(2030, 6, 4)

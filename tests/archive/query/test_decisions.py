@@ -4,8 +4,8 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 
 PIER, LAMPS, AGREED = "that the pier be let for £1.2m", "that lamps be bought", "that the recommendations be agreed"

@@ -9,12 +9,12 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.build.meeting_context import context_of
-from agendaparse.archive.build.rows import rows_of
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import compress, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.writing.meeting_context import context_of
+from agendaparse.archive.writing.rows import rows_of
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 from tests.cli.commands import run
 from tests.text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
@@ -155,7 +155,7 @@ def test_the_longest_arguments_that_are_allowed_work(archive):
 def test_a_council_meeting_stored_under_its_printed_name_is_found(tmp_path, monkeypatch):
     with monkeypatch.context() as format_1:  # which did not give the full council the council's name
         format_1.setattr(
-            "agendaparse.archive.build.meeting_context.committee_name", lambda committee, council: committee
+            "agendaparse.archive.writing.meeting_context.committee_name", lambda committee, council: committee
         )
         archive_of(tmp_path, {"/a.pdf": small.pack("a.pdf", "District Council", DAY)}).close()
     with agendaparse.open_archive(tmp_path / "archive") as archive:

@@ -15,11 +15,11 @@ from hypothesis import strategies as st
 import agendaparse
 from agendaparse import UsageError
 from agendaparse import models as m
-from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.query.search import to_query
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import json_name, open_store
+from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
 from tests.cli.commands import run
 from tests.text.papers import block, table_block

@@ -9,13 +9,13 @@ import pyarrow as pa
 import pytest
 
 from agendaparse import models
-from agendaparse.archive.build.rows import tables_of, to_arrow
-from agendaparse.archive.build.writer import commit_tables, read_part, write_chunk
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import compress, decompress, json_name, open_store
 from agendaparse.archive.storage.manifest import Manifest, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import upgrade
+from agendaparse.archive.writing.rows import tables_of, to_arrow
+from agendaparse.archive.writing.writer import commit_tables, read_part, write_chunk
 from agendaparse.errors import SourceError, UsageError
 
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from agendaparse.document import Block, Cell, Furniture, PageLayout, Table
 from agendaparse.document.blocks import Item
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes import extract_minutes
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.minutes import label_minutes
+from agendaparse.extractors.minutes.records import extract_minutes
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models import Minutes
-from agendaparse.roles.minutes import label_minutes
 from agendaparse.split.paper import Paper
 
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Box, Cell, Furniture, Item, PageLayout, Table
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.reports import extract_report
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.records import extract_report
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models.report import Report
-from agendaparse.roles.report import label_report
 from agendaparse.split.paper import Paper
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.roles.report.implications import equality_rows
+from agendaparse.extractors.reports.implications import equality_rows
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"

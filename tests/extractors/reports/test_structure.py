@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.roles.report import label_report
-from agendaparse.roles.source_roles import SourceRoles
+from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.source_roles import SourceRoles
 from tests.extractors.reports import build
 from tests.layout.build import layout_pages, page, run
 

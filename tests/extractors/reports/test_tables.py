@@ -5,10 +5,10 @@ from __future__ import annotations
 import datetime as dt
 from dataclasses import replace
 
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.reports.tables import extract_table
-from agendaparse.roles.report import DataTable
-from agendaparse.roles.report.grids import grid_kind, is_data_table
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.reports import DataTable
+from agendaparse.extractors.reports.grids import grid_kind, is_data_table
+from agendaparse.extractors.reports.records.tables import extract_table
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 import regex
 
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.reports import extract_report
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.records import extract_report
 from agendaparse.models.report import Report
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from agendaparse.roles.report import label_report
 from agendaparse.split import Paper, front_paper, split
 
 _WORD = regex.compile(r"[^\W_]+")

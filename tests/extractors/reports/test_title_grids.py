@@ -6,7 +6,7 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.roles.report import label_report
+from agendaparse.extractors.reports import label_report
 from tests.extractors.reports.build import report_of
 from tests.layout.build import layout_pages, page, run
 

@@ -6,7 +6,7 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.roles.report.outline import compare_outlines
+from agendaparse.extractors.reports.outline import compare_outlines
 from tests.extractors.reports.build import items, report
 
 BODY = "\n# 1. Purpose\n1.1 To agree the routes."

@@ -1,7 +1,7 @@
 """Our table finder, compared with pdfplumber's and with camelot's flavours.
 
 `judged.json` has the model-labelled size of every table on the available pages, and `record.json` lists the finders
-that are correct on each page. `python -m tests.benchmark.tables --record` runs every finder on every page and rewrites
+that are correct on each page. `python -m tools.benchmark.tables --record` runs every finder on every page and rewrites
 the record. These tests run ours on every page and the others on a sample, so that a stale record is noticed.
 """
 
@@ -12,8 +12,8 @@ import json
 import pytest
 
 from agendaparse.readers import read
-from tests.benchmark.table_finders import Finding, find, top_to_bottom, untagged_tables
-from tests.benchmark.tables import JUDGED, RECORD, is_right, load_judged, located
+from tools.benchmark.table_finders import Finding, find, top_to_bottom, untagged_tables
+from tools.benchmark.tables import JUDGED, RECORD, is_right, load_judged, located
 
 JUDGED_PAGES = load_judged()
 CORRECT_FINDERS: dict[str, dict[str, list[str]]] = json.loads(RECORD.read_text("utf-8"))

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 
 from agendaparse.document import Tag
+from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.layout.tables import TaggedTables
-from agendaparse.roles.printed_tables import read_printed
 from tests.layout.tables.build import BOLD, ROWS, XS, YS, Canvas, texts_of
 
 

@@ -4,6 +4,7 @@ import cv2
 import numpy as np
 import pytest
 
+from agendaparse.extractors.rag_tables.arrows import arrow_of
 from agendaparse.readers.scan.components import Rect, find_components
 from agendaparse.readers.scan.fills import fill_colour, find_fills, paper_colour, whitened
 from agendaparse.readers.scan.icons import find_icons
@@ -11,7 +12,6 @@ from agendaparse.readers.scan.image import deskew, detect_skew, rotate, to_grey
 from agendaparse.readers.scan.rotated_text import _candidates
 from agendaparse.readers.scan.rules import find_rules, ink_of
 from agendaparse.readers.scan.stamps import separate_stamps
-from agendaparse.roles.rag.arrows import arrow_of
 from tests.readers.scan.draw import DPI, Pixels, blank, grid, word, write
 
 

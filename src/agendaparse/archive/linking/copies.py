@@ -16,13 +16,13 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.rows import to_arrow, with_column
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import CONFLICT, StoredFile
 from agendaparse.archive.names import ID_HASH_CHARS, normalise_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.rows import to_arrow, with_column
 from agendaparse.matching.copies import Copy, find_copies, name_of
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.items import is_same_entry

@@ -9,12 +9,12 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.locations import time_added
-from agendaparse.archive.build.meeting_context import date_from_path
 from agendaparse.archive.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.locations import time_added
+from agendaparse.archive.writing.meeting_context import date_from_path
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 

@@ -7,9 +7,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.urls import with_url
-from agendaparse.archive.build.writer import LINKED_COLUMNS
 from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import Member
@@ -17,6 +14,9 @@ from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.migrations import read_pack
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.urls import with_url
+from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.evidence import url_of

@@ -12,9 +12,6 @@ from functools import partial
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.rows import to_arrow
-from agendaparse.archive.build.writer import commit_tables, rewrite_chunks, select_files, write_chunk
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.copies import Comparison
 from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files
@@ -31,6 +28,9 @@ from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.rows import to_arrow
+from agendaparse.archive.writing.writer import commit_tables, rewrite_chunks, select_files, write_chunk
 
 ALLOCATIONS_PER_COLLECTION = 100_000
 

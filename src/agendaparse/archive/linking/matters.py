@@ -17,9 +17,9 @@ from functools import cached_property
 from itertools import chain, pairwise
 from typing import Final
 
-from agendaparse.archive.build.collect import Row
 from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.archive.writing.collect import Row
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.matching.titles import Terms, is_procedural, same_body, terms_of, words_only
 

@@ -10,11 +10,11 @@ from typing import Final
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.meeting_context import context_of_file
-from agendaparse.archive.build.rows import file_columns, meeting_rows, to_arrow, with_column
-from agendaparse.archive.build.writer import LINKED_COLUMNS
 from agendaparse.archive.names import key_of_day
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.meeting_context import context_of_file
+from agendaparse.archive.writing.rows import file_columns, meeting_rows, to_arrow, with_column
+from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.models import AgendaPack
 
 _MEETING_COLUMNS: Final = ("council", "committee", "meeting_date", "meeting_key", "meeting")

@@ -9,11 +9,11 @@ from dataclasses import dataclass, field
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.build.collect import Row
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.people import Aliases, namesakes_key, resolve_people, stated_names
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.persons import ArchivedPerson, Mention
+from agendaparse.archive.writing.collect import Row
 
 Namesakes = tuple[str, str]
 """A council and a surname. People are resolved within these."""

@@ -10,7 +10,6 @@ from typing import Final, NamedTuple
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.build.rows import with_column
 from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
@@ -18,6 +17,7 @@ from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.names import ID_HASH_CHARS, SITTING, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
+from agendaparse.archive.writing.rows import with_column
 from agendaparse.grammar.meetings.editions import DateChange
 from agendaparse.matching.editions import change_in
 from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of

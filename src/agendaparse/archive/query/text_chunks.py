@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from agendaparse.archive.build.meeting_context import MeetingContext, context_of_file
 from agendaparse.archive.definitions.schema import is_copy
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_pack
+from agendaparse.archive.writing.meeting_context import MeetingContext, context_of_file
 from agendaparse.models import TextChunk
 from agendaparse.text.chunks import chunks_of
 from agendaparse.text.passages import Passage, passages_of

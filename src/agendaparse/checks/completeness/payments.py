@@ -14,12 +14,12 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.money_columns import MoneyCell, heading_subject, read_money
 from agendaparse.grammar.tables.payments import (
     PENNY,
+    has_finite_verb,
     has_money,
     introduces_list,
     is_about_finance,
     is_balance_label,
     is_receipt_label,
-    is_sentence,
     is_sum_of_last,
     is_vat_on,
     looks_like_payment,
@@ -152,7 +152,7 @@ def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[Se
         above += texts[: texts.index(rows[0])]
         heading = next((text for text in reversed(above) if subject_of(text) and not read_entries(text)), "")
         lead_in = next((text for text in reversed(above) if text and not has_money(text)), "")
-        is_remark = is_sentence(lead_in) and not introduces_list(lead_in)
+        is_remark = has_finite_verb(lead_in) and not introduces_list(lead_in)
         if suggests_other_amounts(blocks[start].text) or (suggests_other_amounts(lead_in) and not is_remark):
             rows = list(filter(says_how_paid, rows))
         if not rules_out_payments(heading):
@@ -180,7 +180,7 @@ def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
 
 
 def _is_heading(text: str) -> bool:
-    return text.count(" ") < MAX_HEADING_WORDS and not has_money(text) and not is_sentence(text)
+    return text.count(" ") < MAX_HEADING_WORDS and not has_money(text) and not has_finite_verb(text)
 
 
 def _is_about_paying(sentence: str) -> bool:

@@ -1,5 +1,9 @@
-"""Build the agenda's items from a labelled front sheet."""
+"""The items of an agenda, their descriptions and the headings of its parts.
 
-from agendaparse.extractors.agenda.items import extract_agenda
+The blocks and tables of a front sheet go in, and `AgendaItem` models come out of `records`. Start at `label`.
+"""
 
-__all__ = ["extract_agenda"]
+from agendaparse.extractors.agenda.label import Agenda, read_agenda
+from agendaparse.extractors.agenda.listing import ListedItem
+
+__all__ = ["Agenda", "ListedItem", "read_agenda"]

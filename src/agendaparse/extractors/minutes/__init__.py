@@ -1,110 +1,14 @@
-"""Build the model of a set of minutes from its structure."""
+"""Minutes: attendance, items, declarations, motions and decisions.
 
-from __future__ import annotations
+A paper goes in, and `Minutes` comes out of `records`. Start at `label`, which runs these steps:
 
-from agendaparse.document import Box
-from agendaparse.document.texts import sources_of
-from agendaparse.extractors.applications import extract_applications
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.meeting import note_sources, note_year
-from agendaparse.extractors.minutes.attendance import extract_attendance, extract_declarations
-from agendaparse.extractors.minutes.citations import cite
-from agendaparse.extractors.minutes.closing import Closing, read_closing
-from agendaparse.extractors.minutes.decisions import resolution_records
-from agendaparse.extractors.minutes.motions import extract_motions
-from agendaparse.extractors.minutes.tables import read_actions, read_tables
-from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
-from agendaparse.roles.minutes.outline import Outline, OutlineItem
-from agendaparse.split.paper import Paper
+1. `flatten` turns the paper into one list of blocks, in which each heading is one block with its number.
+2. `block_roles` gives each block a role, and `headings` chooses the item headings with fitted weights.
+3. `outline` groups the blocks into the preamble, the items and the closing words.
+4. `title_block` and `attendance` read the preamble. `body`, `debate` and `declarations` read each item.
+"""
 
-__all__ = ["extract_minutes"]
+from agendaparse.extractors.minutes.label import label_minutes
+from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 
-
-def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
-    """Build the minutes of one meeting from their structure.
-
-    Args:
-        outline: The result of `label_minutes`.
-        paper: The minutes as split from a pack, or a whole document.
-        ctx: Cites sources and collects diagnostics.
-
-    Returns:
-        The minutes; what was not found is empty or None.
-    """
-    meeting = outline.meeting
-    closing = ctx.guarded(read_closing, outline, meeting.date) or Closing()
-    note_sources(meeting.council, meeting.committee, ctx)
-    if meeting.moment is not None:
-        note_year(meeting.moment, ctx)
-    _note_struck(outline, ctx)
-    return Minutes(
-        council=meeting.council.name if meeting.council else None,
-        committee=meeting.committee.name if meeting.committee else None,
-        date=meeting.date,
-        venue=meeting.venue,
-        commenced=meeting.commenced or closing.commenced,
-        concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
-        attendance=ctx.guarded(extract_attendance, outline.attendance, ctx) or (),
-        items=_items(outline, ctx),
-        agenda_item=paper.agenda_item,
-        draft=meeting.draft,
-        next_meeting=closing.next_meeting,
-        where=_pages(paper, ctx),
-    )
-
-
-def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
-    """The pages of the minutes; a paper without pages gives one entry."""
-    pages = (
-        ctx.cite_box(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None)
-        for page in paper.pages
-    )
-    return tuple(dict.fromkeys(pages))
-
-
-def _note_struck(outline: Outline, ctx: Context) -> None:
-    """Report the struck-through words that were left out of each item."""
-    items = [(heading.title, [*heading.sources, *heading.body]) for heading in outline.items]
-    for title, blocks in [(None, outline.preamble), *items, (None, outline.closing)]:
-        struck = [block for block in blocks if block.struck]
-        if struck:
-            words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for block in struck for t in block.struck))
-            location = f"In the minute “{title}”" if title else "In the minutes"
-            ctx.add_diagnostic(
-                "struck-text-removed", f"{location} struck-through words were left out: {words}", sources_of(struck)
-            )
-
-
-def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
-    items = (
-        ctx.guarded(_minute_item, heading, outline, ctx, about=sources_of([*heading.sources, *heading.body]))
-        for heading in outline.items
-    )
-    return tuple(item for item in items if item is not None)
-
-
-def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> MinuteItem:
-    """Build one item."""
-    if heading.failure is not None:
-        raise heading.failure
-    body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
-    return MinuteItem(
-        number=heading.number,
-        title=heading.title,
-        agenda_item=heading.reference,
-        group=heading.group,
-        exempt=heading.exempt,
-        level=heading.level,
-        paragraphs=tuple(
-            MinuteParagraph(label=one.label, text=one.text, where=cite(one.blocks, ctx))
-            for one in paragraphs
-            if one.text or one.label
-        ),
-        declarations=extract_declarations(heading.declarations, ctx),
-        motions=extract_motions(heading.motions, ctx),
-        resolutions=resolution_records(decisions, ctx),
-        applications=extract_applications(heading.applications, ctx),
-        actions=read_actions(body, ctx),
-        tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
-        where=cite([*heading.sources, *body], ctx),
-    )
+__all__ = ["Outline", "OutlineItem", "label_minutes"]

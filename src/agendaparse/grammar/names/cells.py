@@ -191,10 +191,10 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
         return not (above.endswith((" -", " –")) and is_name_cell(below) and " " in below)
     if below[:1].islower() and not is_name_cell(below):
         return True
-    return not above.endswith((".", ":", ":-")) if _is_sentence(above) else None
+    return not above.endswith((".", ":", ":-")) if _is_prose_and_not_names(above) else None
 
 
-def _is_sentence(text: str) -> bool:
+def _is_prose_and_not_names(text: str) -> bool:
     return _SENTENCE.search(_without_brackets(text)) is not None and not is_job_title(text) and not is_name_cell(text)
 
 

@@ -9,11 +9,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import SCALE, Amount, Unit, read_amount, unit_of
 from agendaparse.grammar.tables.payments import (
     Subject,
+    has_finite_verb,
     has_money,
     introduces_list,
     is_balance_label,
     is_receipt_label,
-    is_sentence,
     is_sum_of_last,
     is_total_label,
     subject_of,
@@ -178,7 +178,7 @@ def split_header(line: str) -> tuple[str, str]:
         return "", line
     header, rest = line[: match.end()], line[match.end() :].strip()
     is_header = (
-        not has_money(header) and not is_sentence(header) and (not rest or (rest[0].isalnum() and has_money(rest)))
+        not has_money(header) and not has_finite_verb(header) and (not rest or (rest[0].isalnum() and has_money(rest)))
     )
     return (header, rest) if is_header and read_amount(rest) is None else ("", line)
 

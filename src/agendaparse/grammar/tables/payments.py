@@ -298,7 +298,7 @@ def rules_out_payments(heading: str) -> bool:
     return "other" in found or only_receipts
 
 
-def is_sentence(text: str) -> bool:
+def has_finite_verb(text: str) -> bool:
     """Whether a text is running text, and not a heading or a line of a list. Words in brackets do not count."""
     return _VERB.search(_BRACKETS.sub("", text)) is not None
 
@@ -398,7 +398,7 @@ def _is_in_sentence(line: str, group: _Group, start: int, end: int) -> bool:
     """Whether some amounts are part of running text. A remark that follows them after punctuation does not count."""
     clause = _END_OF_CLAUSE.search(line, group[-1].end(), end)
     text = line[start : clause.start() if clause else end]
-    return is_sentence(text) or _BRACKETS.sub("", text).count(" ") >= MAX_ROW_WORDS
+    return has_finite_verb(text) or _BRACKETS.sub("", text).count(" ") >= MAX_ROW_WORDS
 
 
 _Group = list["regex.Match[str]"]

@@ -1,0 +1,105 @@
+"""Add the text of sections to the table `paragraphs`, so that search finds what no typed record holds."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from agendaparse import models
+from agendaparse.archive.writing.collect import Row, RowNode, table_text
+from agendaparse.grammar.numbers.amounts import SCALE
+from agendaparse.grammar.tables.money_columns import column_units
+from agendaparse.grammar.text import WORD, words_in
+from agendaparse.text.passages import Passage, pages_of_rows, passages_of
+
+MIN_QUOTE_CHARS = 25  # a shorter text may recur by chance, so it is indexed wherever it is printed
+_ROW_KINDS = ("rag", "work_plan", "agenda_item")  # kinds of text that are read from the rows of tables
+_KIND_BY_TABLE = {"agenda_items": "agenda_item", "meetings": "minute", "minutes": "minute", "reports": "report"}
+_KIND_BY_SECTION = {"minutes": "minute", "supplement_letter": "front_sheet", "blank": "other"}
+
+
+class _Indexed:
+    """Texts that are already in `paragraphs`."""
+
+    def __init__(self, rows: Iterable[Row]) -> None:
+        texts = {text for row in rows for text in (row["title"], row["text"]) if text}
+        self._words = "\n".join(map(_spaced_words, texts))
+        self._quotes = sorted((text for text in texts if len(text) >= MIN_QUOTE_CHARS), key=lambda t: (-len(t), t))
+
+    def rest_of(self, text: str) -> str:
+        """The text with "…" for each part that is already indexed; empty if all of it is."""
+        if not WORD.search(text) or _spaced_words(text) in self._words:
+            return ""
+        for quote in self._quotes:
+            text = text.replace(quote, "…")
+        return text if WORD.search(text) else ""
+
+
+def add_full_text(paper: RowNode, pack: models.AgendaPack) -> None:
+    """Add every block that is not yet in `paragraphs`. The rows of all typed records must have been added."""
+    by_page: dict[int | None, list[Row]] = defaultdict(list)
+    for row in paper.rows["paragraphs"]:
+        if row["kind"] != "section":
+            by_page[row["page"]].append(row)
+    scopes: dict[range, tuple[_Indexed, _Indexed]] = {}
+    for number, passage in enumerate(passages_of(pack)):
+        pages = passage.section.pages
+        if pages not in scopes:
+            rows = [row for page in (None, *pages) for row in by_page[page]]
+            scopes[pages] = _Indexed(rows), _Indexed(row for row in rows if row["kind"] in _ROW_KINDS)
+        _add_passage(_owner(paper, passage), passage, f"passages/{number}", *scopes[pages])
+    _add_money_tables(paper, pack)
+
+
+def _owner(paper: RowNode, passage: Passage) -> RowNode:
+    """The row that the text belongs to: its agenda item, minutes, minute or report, else its section."""
+    return paper.text_owners[f"{paper.id}/{passage.record or f'sections/{passage.section_index}'}"]
+
+
+def _add_passage(owner: RowNode, passage: Passage, path: str, indexed: _Indexed, indexed_rows: _Indexed) -> None:
+    kind = _KIND_BY_TABLE.get(owner.table) or _KIND_BY_SECTION.get(passage.section.kind, passage.section.kind)
+    for number, (block, headings) in enumerate(passage.with_headings()):
+        under = headings[-1:] if block.kind != "heading" and not passage.starts_item else ()
+        title = " – ".join(dict.fromkeys(filter(None, (owner.title, *under)))) or None
+        if block.table is not None:
+            for part, (text, where) in enumerate(_table_pages(block, indexed_rows)):
+                owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title)
+        elif text := indexed.rest_of(block.text):
+            label = block.label if block.label and WORD.search(block.label) else None
+            owner.add_text(kind, text, f"{path}/{number}", where=block.where, title=title, number=label)
+
+
+def _table_pages(block: models.SectionBlock, indexed: _Indexed) -> Iterator[tuple[str, Sequence[models.Where]]]:
+    """The text of a table page by page, so that a hit cites the page that its words are on."""
+    table = block.table
+    assert table is not None
+    rows = [[indexed.rest_of(c) if len(c) >= MIN_QUOTE_CHARS else c for c in row] for row in table.rows]
+    head: list[Sequence[str]] = [[table.title or ""], [table.notes or ""], table.columns]
+    first = 0
+    for count in [len(list(same)) for _, same in groupby(block.row_pages)] or [len(rows)]:
+        if text := table_text([*head, *rows[first : first + count]]):
+            yield text, pages_of_rows(block, first, first + count)
+        first, head = first + count, []
+
+
+def _add_money_tables(paper: RowNode, pack: models.AgendaPack) -> None:
+    """Add the cells of tables of money that are in no report or minutes, such as payments listed on an agenda."""
+    in_reports = {id(section) for report in pack.reports for section in pack.appendices_of(report)}
+    for index, section in enumerate(pack.sections):
+        if section.kind in ("minutes", "report") or id(section) in in_reports:
+            continue
+        for number, block in enumerate(section.blocks):
+            table = block.table
+            if table is not None and _has_money(table):
+                owner = replace(paper.text_owners[f"{paper.id}/sections/{index}"], where=block.where)
+                owner.add_cells(table, f"blocks/{number}/table")
+
+
+def _has_money(table: models.Table) -> bool:
+    return any(unit in SCALE for unit in column_units(table.columns, table.rows, (table.title, table.notes)))
+
+
+def _spaced_words(text: str) -> str:
+    return f" {' '.join(words_in(text.casefold()))} "

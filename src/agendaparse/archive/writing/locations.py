@@ -1,0 +1,65 @@
+"""Keep the locations in `files` true when papers are moved, renamed or put back."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Collection, Mapping
+from typing import Any, Final
+
+import pyarrow as pa
+
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.rows import to_arrow
+from agendaparse.archive.writing.writer import remove_files, rewrite_chunks, select_files
+
+_LOCATION: Final = ("id", "source", "name", "size", "modified")
+
+
+def time_added(row: Mapping[str, Any]) -> float:
+    """Return when a file was added, in seconds. Of the files at one location, the last replaced the others."""
+    moment: dt.datetime | None = row["added"] or row["recorded"]
+    return moment.timestamp() if moment else 0.0
+
+
+def update_locations(store: Store, moved: Mapping[str, str], restored: Collection[str], run: str | None = None) -> None:
+    """Give each moved file its new location, and make each restored file the latest at its own.
+
+    The old location of a moved file stays as a duplicate, because it shows what the file replaced and which papers it
+    was published with.
+
+    Args:
+        store: The archive.
+        moved: Id of a file that is gone → id of its duplicate.
+        restored: Ids of files that are back at a location where other content had replaced them.
+        run: The run's token, from `lock.locked`.
+    """
+    catalogue = load_catalogue(store)
+    found = select_files(catalogue, is_in("id", moved.values()))
+    duplicates = {row["id"]: row for rows in found.values() for row in rows}
+    moved = {old: new for old, new in moved.items() if new in duplicates}
+    beside = select_files(catalogue, is_in("source", [row["source"] for row in duplicates.values()]))
+    shared = {row["source"] for rows in beside.values() for row in rows if row["id"] not in duplicates}
+    latest = {*restored, *(new for new, row in duplicates.items() if row["source"] in shared)}
+    now = dt.datetime.now(dt.UTC)
+
+    def updated(row: Row) -> list[Row]:
+        rows = [row]
+        if new := duplicates.get(moved.get(row["id"], "")):
+            was_at = {name: row[name] for name in (*_LOCATION, "added")}
+            rows = [row | {name: new[name] for name in _LOCATION}, new | was_at]
+        for one in rows:
+            one["duplicate_of"] = moved.get(one["duplicate_of"], one["duplicate_of"])
+            one["added"] = now if one["id"] in latest else one["added"]
+        return rows
+
+    def change(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
+        rows = [one for row in tables["files"].to_pylist() for one in updated(row)]
+        return {**tables, "files": to_arrow("files", rows)}
+
+    remove_files(store, duplicates, run)  # first, so that a killed run never leaves two rows with one id
+    catalogue = load_catalogue(store)
+    chunks = select_files(catalogue, is_in("id", [*moved, *restored]) | is_in("duplicate_of", moved))
+    rewrite_chunks(catalogue, chunks, change, run)

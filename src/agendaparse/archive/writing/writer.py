@@ -1,0 +1,207 @@
+"""Write a chunk: build one Parquet part per table from the JSON of its packs, then commit the manifest."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+
+import pyarrow as pa
+import pyarrow.compute as pc
+import pyarrow.parquet as pq
+
+from agendaparse.archive.definitions.columns import SCHEMA_VERSION
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
+from agendaparse.archive.storage.lock import check_token
+from agendaparse.archive.storage.manifest import (
+    Catalogue,
+    Manifest,
+    ancestors,
+    load_catalogue,
+    new_chunk,
+    read_manifest,
+)
+from agendaparse.archive.storage.migrations import read_pack, read_part, read_raw_part, upgrade, version_of
+from agendaparse.archive.writing.collect import Row
+from agendaparse.archive.writing.meeting_context import context_of_file
+from agendaparse.archive.writing.rows import file_columns, rows_of, to_arrow
+
+Parts = dict[str, list[pa.Table]]
+
+_BATCH_ROWS = 2000  # that are converted to Arrow together, because each conversion has a fixed cost
+MERGED_ROWS = 20_000  # of a chunk that replaces several, because each part has a fixed cost too; 64 papers have as many
+
+LINKED_COLUMNS = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
+"""Columns of `files` that may come from other papers of the same council."""
+
+
+def write_chunk(
+    store: Store, chunk: str, files: Sequence[Row], replaces: Sequence[str] = (), run: str | None = None
+) -> list[str]:
+    """Write the parts of a chunk, then its manifest. Repeating the call, even concurrently, gives the same files.
+
+    Args:
+        store: The archive.
+        chunk: Name of the chunk.
+        files: Rows of the table `files`. For those with `json`, the rows of the pack are written too.
+        replaces: Chunks that it supersedes. Their rows for other files are carried over.
+        run: The run's token, from `lock.locked`.
+
+    Returns:
+        The ids of files that were left out because their JSON is unreadable. They must be parsed again.
+    """
+    parts: Parts = {name: [] for name in TABLES}
+    pending: dict[str, list[Row]] = {name: [] for name in TABLES}
+    kept: list[Row] = []
+    lost: list[str] = []
+    previous = _previous_rows(store, replaces)
+    for row in files:
+        row = {**row, "added": row.get("recorded")} | _inherited_columns(previous.get(row["id"]), row)
+        if row.get("json") is None:
+            kept.append(row)
+            continue
+        try:
+            pack = read_pack(store, row["json"])
+        except (OSError, ValueError):
+            lost.append(row["id"])
+            continue
+        context = context_of_file(pack, row)
+        for name, rows in rows_of(pack, context).items():
+            pending[name] += rows
+        _convert(pending, parts, _BATCH_ROWS)
+        kept.append(row | file_columns(pack, context, row.get("name")))
+    _convert(pending, parts, 1)
+    if not kept:
+        return lost
+    parts["files"].append(to_arrow("files", kept))
+    packs = {row["pack"] for row in kept if row.get("json")}
+    for old in replaces:
+        _carry_over(store, old, parts, packs, {row["id"] for row in kept})
+    commit_tables(store, chunk, parts, replaces, run)
+    return lost
+
+
+def _convert(pending: Mapping[str, list[Row]], parts: Parts, at_least: int) -> None:
+    """Move the rows of each table that has enough of them into its parts."""
+    for name, rows in pending.items():
+        if len(rows) >= at_least:
+            parts[name].append(to_arrow(name, rows))
+            rows.clear()
+
+
+def set_council(store: Store, files: Collection[str], council: str, run: str | None = None) -> None:
+    """Write the rows of some files again, from their stored JSON, with the council that the user names.
+
+    Args:
+        store: The archive.
+        files: Ids of the files.
+        council: The name.
+        run: Token of the run that commits, from `lock.locked`.
+    """
+    selected = select_files(load_catalogue(store), is_in("id", files))
+    columns = dict.fromkeys(LINKED_COLUMNS) | {"council": council, "council_from": "user"}
+    for chunk, rows in selected.items():
+        write_chunk(store, new_chunk(), [row | columns for row in rows], [chunk], run)
+
+
+def remove_files(store: Store, files: Collection[str], run: str | None = None) -> None:
+    """Remove rows that have no records from `files`, by id. `run` is the run's token, from `lock.locked`."""
+    for chunk in select_files(load_catalogue(store), is_in("id", files)):
+        parts: Parts = {}
+        _carry_over(store, chunk, parts, (), files)
+        commit_tables(store, new_chunk(), parts, [chunk], run)
+
+
+def select_files(catalogue: Catalogue, condition: pc.Expression) -> dict[str, list[Row]]:
+    """Return the rows of `files` that match a condition, by chunk."""
+    parts = ((chunk, read_part(catalogue.store, "files", chunk)) for chunk in catalogue.chunks_with("files"))
+    return {chunk: rows for chunk, part in parts if (rows := part.filter(condition).to_pylist())}
+
+
+def rewrite_chunks(
+    catalogue: Catalogue,
+    chunks: Iterable[str],
+    change: Callable[[Mapping[str, pa.Table]], Mapping[str, pa.Table]],
+    run: str | None = None,
+) -> None:
+    """Replace chunks with what a function makes of their tables, unless that is the same. Small ones are merged."""
+    for group in _merged(catalogue, chunks):
+        parts: Parts = {}
+        for chunk in group:
+            for name in catalogue.chunks[chunk].tables:
+                parts.setdefault(name, []).append(_full_part(catalogue.store, name, chunk))
+        before = {
+            name: pa.concat_tables(one, promote_options="default").combine_chunks() for name, one in parts.items()
+        }
+        after = change(before)
+        if any(name not in before or not table.equals(before[name]) for name, table in after.items()):
+            commit_tables(catalogue.store, new_chunk(), {name: [table] for name, table in after.items()}, group, run)
+
+
+def _merged(catalogue: Catalogue, chunks: Iterable[str]) -> list[list[str]]:
+    """Group consecutive chunks that are small enough to be one."""
+    groups: list[list[str]] = []
+    room = 0
+    for chunk in sorted(chunks):
+        rows = sum(catalogue.chunks[chunk].tables.values())
+        if rows > room:
+            groups.append([])
+            room = MERGED_ROWS
+        groups[-1].append(chunk)
+        room -= rows
+    return groups
+
+
+def _previous_rows(store: Store, chunks: Iterable[str]) -> dict[str, Row]:
+    """The rows of `files` in some chunks, by id, except those that failed."""
+    columns = ("id", "status", "added", "recorded", "council", "council_from")
+    rows = (row for chunk in chunks for row in read_part(store, "files", chunk, columns).to_pylist())
+    return {row["id"]: row for row in rows if row["status"] != "failed"}
+
+
+def _inherited_columns(old: Row | None, new: Row) -> Row:
+    """The columns that survive a rewrite: when the file was added, and the council that the user named."""
+    if old is None:
+        return {}
+    council = {"council": old["council"]} if old["council_from"] == "user" and not new.get("council") else {}
+    return {"added": old["added"] or old["recorded"], **council}
+
+
+def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str] = (), run: str | None = None) -> None:
+    """Write Arrow tables as the parts of a chunk, then its manifest. The other arguments are those of `write_chunk`.
+
+    Raises:
+        Superseded: Another run has taken over the archive.
+    """
+    counts: dict[str, int] = {}
+    for name, tables in parts.items():
+        table = pa.concat_tables(tables, promote_options="default") if tables else None
+        if table is not None and table.num_rows:
+            sink = pa.BufferOutputStream()
+            pq.write_table(table, sink, compression="zstd", row_group_size=100_000)
+            store.write(part_name(name, chunk), sink.getvalue(), flush=True)
+            counts[name] = table.num_rows
+    check_token(store, run)
+    upgrade_format(store)
+    Manifest(chunk, counts, ancestors(store, replaces)).commit(store)
+
+
+def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:
+    """Add a replaced chunk's rows for the packs and files that are not being rewritten."""
+    manifest = read_manifest(store, chunk)
+    for name in manifest.tables if manifest else ():
+        table = _full_part(store, name, chunk)
+        column, gone = ("id", files) if name == "files" else ("pack", packs)
+        stays = pc.invert(pc.is_in(table[column], value_set=pa.array(sorted(gone), pa.string())))
+        parts.setdefault(name, []).append(table.filter(stays))
+
+
+def _full_part(store: Store, name: str, chunk: str) -> pa.Table:
+    """Read a part in the current schema. Tables and columns that a later version added are kept."""
+    written = read_raw_part(store, name, chunk)
+    table = upgrade(name, written) if name in TABLES else written
+    if version_of(written.schema) == SCHEMA_VERSION:
+        known = set(table.column_names)
+        for column in (one for one in written.column_names if one not in known):
+            table = table.append_column(written.schema.field(column), written[column])
+    return table

@@ -1,0 +1,143 @@
+"""Group the labelled entries of an agenda into items, each with its number, title and pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+
+from agendaparse.document import Block, RoleName
+from agendaparse.extractors.agenda.entries import level_of
+from agendaparse.extractors.agenda.titles import without_presenters, without_time_slots
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_exclusion, without_ground
+from agendaparse.grammar.numbers.labels import integers_in
+from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
+
+MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
+MIN_REFERENCES = 5
+
+_TRAILING_RANGE = regex.compile(r" \d{1,3} [-–] \d{1,3}$")
+_TRAILING_DASH = regex.compile(r"\s+[-–—]$")
+
+
+@dataclass(frozen=True, slots=True)
+class ListedItem:
+    """One item of an agenda.
+
+    Attributes:
+        entries: Its heading and the paragraphs under it.
+        number: Its number as printed, or None.
+        level: 0 for an item, 1 or more for a sub-item.
+        title: The heading without page range and exemption.
+        ground: The exemption that was printed in the heading, or None.
+        pages: The first and last printed page of its papers, or None.
+    """
+
+    entries: Sequence[Block]
+    number: str | None
+    level: int
+    title: str
+    ground: Ground | None
+    pages: tuple[int, int] | None
+
+    @property
+    def blocks(self) -> list[Block]:
+        """Its entries and what is printed beside them."""
+        return [block for entry in self.entries for block in (entry, *entry.side_blocks)]
+
+    @property
+    def last_page(self) -> int:
+        """The last PDF page on which it is printed; 0 for a source without pages."""
+        return max(entry.pages[-1] or 0 for entry in self.entries)
+
+
+def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
+    """The items in printed order, with the headings of parts and the motions to exclude the public between them."""
+    groups = without_presenters(without_time_slots(list(_groups(entries))), entries)
+    ranges = [_page_range(group) for group in groups]
+    if _are_references(ranges):
+        ranges = [None] * len(groups)
+    elif not any(ranges):
+        groups, ranges = _with_trailing_ranges(groups)
+    starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
+    return [
+        group[0]
+        if group[0].has_role(RoleName.PART, RoleName.EXCLUSION)
+        else _item(group, _first_and_last(found, starts))
+        for group, found in zip(groups, ranges, strict=True)
+    ]
+
+
+def _are_references(ranges: Sequence[PageRangeText | None]) -> bool:
+    """Whether the numbers beside the items count their papers one by one, which page numbers never do for long."""
+    found = [one for one in ranges if one is not None]
+    numbers = [one.first for one in found if one.first is not None and one.raw.isdecimal()]
+    return len(found) == len(numbers) >= MIN_REFERENCES and all(b == a + 1 for a, b in pairwise(numbers))
+
+
+def _with_trailing_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRangeText | None]]:
+    """Split off the pages that a converter ran into the titles, "Skate Park 21 - 40", if they follow each other."""
+    matches = [
+        _TRAILING_RANGE.search(group[0].text) if group[0].has_role(RoleName.ITEM, RoleName.SUB_ITEM) else None
+        for group in groups
+    ]
+    spans = [integers_in(match.group()) for match in matches if match is not None]
+    in_order = all(first <= last for first, last in spans)
+    if len(spans) < 2 or not in_order or not all(0 < b[0] - a[1] <= MAX_PAGE_GAP for a, b in pairwise(spans)):
+        return list(groups), [None] * len(groups)
+    pairs = list(zip(groups, matches, strict=True))
+    shortened = [
+        [replace(heading, text=heading.text[: match.start()]) if match else heading, *rest]
+        for (heading, *rest), match in pairs
+    ]
+    return shortened, [parse_pages_cell(match.group().strip()) if match else None for match in matches]
+
+
+def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
+    group: list[Block] = []
+    for entry in entries:
+        if entry.has_role(RoleName.DESCRIPTION):
+            group.append(entry)
+        elif entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM, RoleName.PART, RoleName.EXCLUSION):
+            if group:
+                yield group
+            group = [entry]
+    if group:
+        yield group
+
+
+def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
+    heading = group[0]
+    title = without_page_range(heading.text.lstrip("-–— ") or " ".join(heading.struck))
+    ground = None if resolves_exclusion(title) else find_ground(title)
+    if ground is not None:
+        rest = without_ground(title, ground)
+        if rest and ends_mid_phrase(rest):  # "Disclosure of Exempt Information"
+            ground = None
+        else:
+            title = rest or title
+    number = heading.number.value if heading.number is not None else None
+    level = level_of(heading) or int(heading.has_role(RoleName.SUB_ITEM))
+    return ListedItem(group, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
+
+
+def _page_range(group: Sequence[Block]) -> PageRangeText | None:
+    """The first range in the heading, else beside the item, else in the text under it."""
+    heading, *under = group
+    beside = [block.full_text for entry in group for block in entry.attached(RoleName.PAGES)]
+    found = (
+        find_page_range(heading.text or " ".join(heading.struck)),
+        *map(parse_pages_cell, [" ".join(beside), *beside]),  # a narrow column wraps "(Pages 5 -" / "24)"
+        *(find_page_range(entry.text) for entry in under),
+    )
+    return next((one for one in found if one is not None and one.first is not None), None)
+
+
+def _first_and_last(found: PageRangeText | None, starts: Sequence[int]) -> tuple[int, int] | None:
+    """The pages of a range. One printed as "5 onwards" ends before the papers of the next item, if there are any."""
+    if found is None or found.first is None or found.last is None:
+        return None
+    following = next((start for start in starts if start > found.last), None) if found.onwards else None
+    return found.first, found.last if following is None else following - 1

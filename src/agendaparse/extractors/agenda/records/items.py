@@ -1,0 +1,187 @@
+"""Build agenda items from a labelled agenda: description, contacts, group and exemption."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.document import Block, RoleName
+from agendaparse.extractors.agenda import Agenda, ListedItem
+from agendaparse.extractors.common.contacts import read_contacts
+from agendaparse.extractors.common.context import Context
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.exempt import (
+    closes_meeting,
+    find_exemption,
+    find_ground,
+    group_heading,
+    is_always_open,
+    is_closed_title,
+    resolves_exclusion,
+    without_ground,
+)
+from agendaparse.grammar.numbers.pages import without_page_range
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.contact_labels import is_contact_line, names_contact
+from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.common import Contact, PageRange
+
+_WITHDRAWN = regex.compile(
+    r"\b(?:WITHDRAWN|withdrawn(?=\s*[)\]])|(?<=(?:has\s+been|was)\s)withdrawn|Withdrawn(?=\s*$|\s*[)\]]))"
+)
+_NAME = regex.compile(
+    r"\p{Lu}[\p{L}'’\-]+(?:\s+(?:\p{Lu}\.?|\p{Lu}[\p{L}'’\-]+)){1,3}?(?=$|\s*[,–-]\s|\s+(?:(?i:tel|e-?mail|ext)\b|\d))"
+)
+MAX_WITHDRAWAL_CHARS = 90  # a longer paragraph that mentions a withdrawal is about something else
+
+
+@dataclass(frozen=True, slots=True)
+class _Closure:
+    """A heading or motion that excludes the public from the items after it, with the ground it names, if any."""
+
+    ground: str | None
+    blocks: Sequence[Block]
+
+
+@dataclass(slots=True)
+class _Details:
+    """What the text under an item's title says."""
+
+    title: str
+    description: list[str] = field(default_factory=list)
+    exempt: bool = False
+    ground: str | None = None
+    withdrawn: bool = False
+    contacts: list[Contact] = field(default_factory=list)
+
+
+def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
+    """Build the items of a labelled agenda in printed order, each sub-item after its item."""
+    found: list[AgendaItem] = []
+    group: str | None = None
+    closed_part: _Closure | None = None
+    exclusion: _Closure | None = None
+    for listed in agenda.outline:
+        if isinstance(listed, Block):
+            if listed.has_role(RoleName.PART):
+                group, closed_part = _group(listed, closed_part)
+            else:
+                exclusion = exclusion or _closure(listed.text, [listed])
+            continue
+        details = ctx.guarded(_read_details, listed, ctx, about=listed.blocks)
+        if details is None:
+            continue
+        closures = [closed_part, None if is_always_open(listed.title) else exclusion]
+        item = _item(listed, details, group, [one for one in closures if one is not None], ctx)
+        found.append(item)
+        if item.withdrawn and any(entry.struck for entry in listed.entries):
+            ctx.add_diagnostic(
+                "struck-text-removed", f"Item {item.number or item.title!r} is struck through.", listed.blocks
+            )
+        if closes_meeting(item.title, item.description or ""):
+            exclusion = _closure(item.description or "", listed.blocks)
+    _note_gaps(agenda, ctx)
+    return tuple(found)
+
+
+def _closure(text: str, blocks: Sequence[Block]) -> _Closure:
+    ground = find_ground(text)
+    return _Closure(ground.text if ground else None, blocks)
+
+
+def _group(entry: Block, before: _Closure | None) -> tuple[str, _Closure | None]:
+    """The title of a part, and its closure if it is exempt. A ground named in the part before it still applies."""
+    text = entry.full_text
+    title, closed = group_heading(text) or (text.strip(), False)
+    if not closed:
+        return title, None
+    found = find_exemption(text)
+    return title, before if found is None and before else _Closure(found.text if found else None, [entry])
+
+
+def _item(
+    listed: ListedItem, details: _Details, group: str | None, closures: Sequence[_Closure], ctx: Context
+) -> AgendaItem:
+    title = listed.title
+    exempt = bool(details.exempt or closures or is_closed_title(title)) and not resolves_exclusion(title)
+    inherited = next((one for one in closures if one.ground), None) if exempt and not details.ground else None
+    return AgendaItem(
+        number=listed.number,
+        title=title,
+        reference=find_reference(title),
+        description=" ".join(details.description) or None,
+        pages=PageRange(first=listed.pages[0], last=listed.pages[1]) if listed.pages else None,
+        contacts=tuple(details.contacts),
+        group=group,
+        exempt=exempt,
+        exemption=inherited.ground if inherited else details.ground if exempt else None,
+        withdrawn=details.withdrawn,
+        level=listed.level,
+        where=(*ctx.where(listed.blocks), *(ctx.where(inherited.blocks) if inherited else ())),
+    )
+
+
+def _read_details(listed: ListedItem, ctx: Context) -> _Details:
+    heading, *under = listed.entries
+    details = _Details(
+        listed.title, withdrawn=bool(_WITHDRAWN.search(heading.text) or (heading.struck and not heading.text))
+    )
+    if listed.ground is not None:
+        details.exempt, details.ground = True, listed.ground.text or None
+    while under:
+        used = _read_loose_contact(under, details, ctx)
+        if not used:
+            _read_paragraph(under[0], details, ctx)
+        under = under[used or 1 :]
+    for entry in listed.entries:
+        if contacts := entry.attached(RoleName.CONTACT):
+            details.contacts.extend(read_contacts(contacts, ctx))
+    return details
+
+
+def _read_loose_contact(under: Sequence[Block], details: _Details, ctx: Context) -> int:
+    """Read a contact that a converter left in paragraphs of its own: a name, then a number or an address.
+
+    Returns:
+        The number of paragraphs it takes up; 0 if there is none here.
+    """
+    entry = under[0]
+    if entry.lines or entry.label is not None:
+        return 0
+    text = without_page_range(entry.text)
+    name = _NAME.match(text)
+    if name is None:
+        return 0
+    blocks = [replace(entry, text=text)]
+    if name.end() == len(text) and len(under) > 1 and not under[1].lines and is_contact_line(under[1].text):
+        blocks.append(under[1])
+    elif not is_contact_line(text[name.end() :].strip(" ,-–")):
+        return 0
+    contacts = read_contacts(blocks, ctx)
+    if len(contacts) != 1 or not (contacts[0].telephone or contacts[0].email):
+        return 0
+    details.contacts.extend(contacts)
+    return len(blocks)
+
+
+def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
+    """Add a paragraph under the title to the contacts or the description, without its pages and its exemption."""
+    text = entry.text
+    if entry.label is not None and any(c.isalnum() for c in entry.label):
+        text = f"{entry.label} {text}".strip()
+    if names_contact(text) and (contacts := read_contacts([entry], ctx)):
+        details.contacts.extend(contacts)
+        return
+    details.withdrawn = details.withdrawn or (len(text) < MAX_WITHDRAWAL_CHARS and bool(_WITHDRAWN.search(text)))
+    text = without_page_range(text)
+    if not details.exempt and not resolves_exclusion(details.title) and (ground := find_ground(text)) is not None:
+        details.exempt, details.ground = True, ground.text or None
+        text = without_ground(text, ground)
+    if text:
+        details.description.append(text)
+
+
+def _note_gaps(agenda: Agenda, ctx: Context) -> None:
+    for before, after, missing in agenda.gaps:
+        message = f"The agenda has no item {', '.join(missing)} between items {before.value} and {after.value}."
+        ctx.add_diagnostic("agenda-number-gap", message, [agenda.entries[one.index] for one in (before, after)])

@@ -1,0 +1,199 @@
+"""Collect the details of one application, or of several linked ones, from the lines that describe it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from agendaparse.document import Block, Cell
+from agendaparse.extractors.applications.lines import FieldLine
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.outcomes import (
+    ApplicationOutcome,
+    StatedOutcome,
+    decision_sentences,
+    read_decision,
+)
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
+from agendaparse.grammar.applications.subjects import Subject, address_score, clean, split_subject, starts_proposal
+from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.sentences import first_sentence
+
+_BEFORE_REFERENCE = regex.compile(
+    r"\W*(?:(?:agenda )?item(?: no\.?)? \w{1,4}\W*|\w{1,3}[.)] |\d[\d.]* \W*)?(?:to (?:consider|discuss|note) )?",
+    regex.I,
+)
+_NARRATIVE = regex.compile(
+    r"""\b(?: was|were|had|has|have|is|are|be|would|will|declared|considered|presented|spoke|noted|reported
+          | (?:committee|members)\ (?:\w+ly\ )?(?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NOT_A_DESCRIPTION = regex.compile(
+    rf"^(?:the|this|an?|{ANY_TITLE}|members|note|see)\b|\b(?:report|officer|pages?|item)\b", regex.I
+)
+_MENTION = regex.compile(r"\b(?:of|under|to|on|following|permission|approved|previous)\s*$", regex.IGNORECASE)
+_APPLIED_FOR = regex.compile(
+    r"""\b(?:application|proposal)(?:\ before\ \w+|,\ which|\ (?:by|from)(?:\ (?!for\b)[\w&'’.]+){1,6})?
+        \ (?:(?:was|is)\ for|for|(?:sought|seeks)(?:\ \w+){0,3}\ for|(?=to\ (?:renew|vary|review|transfer)\b)):?
+        \ ?(?P<proposal>\S.{5,}?)(?:\.(?:\ |$)|$)""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_REMARK = regex.compile(
+    r"""(?:^|\s*[-–—:.,]\s+|\s+(?=(?-i:\p{Lu})))(?=
+          (?:no\ (?:objections?|comments?)|objections?\b|object(?:ed)?\b|support(?:ed)?\b)
+        | (?:(?:planning\ )?permission\ (?:has\ been\ |was\ )?|application\ )?
+          (?:approved|granted|refused|permitted|deferred|withdrawn)\b(?!\ (?:plans|under|scheme|development))
+        | (?:it\ was|this\ application|the\ (?:application|council|committee|parish\ council))\ \w+ed\b
+        | (?:it|this\ application|the\ application)\ was\b | resolved\b | recommend
+    ) | \s+(?=be\ (?:approved|granted|refused|deferred)\b)""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
+HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
+MAX_ADDRESS_WORDS = 25
+WORDS_PER_FEATURE = 5  # by which an address may be longer for each point of its `address_score`
+OPENING_REMARKS = 3  # lines of narrative in which the proposal may be described
+MAX_HEADING_WORDS = 60
+
+
+class ApplicationText(NamedTuple):
+    """An application as printed, with the blocks and cells that it was read from."""
+
+    reference: str | None
+    site: str | None
+    proposal: str | None
+    outcome: ApplicationOutcome | None
+    outcome_raw: str | None
+    sources: list[Block | Cell]
+
+
+def heading_references(line: FieldLine, *, is_title: bool = False) -> list[ApplicationNumber]:
+    """The references that a line introduces, as opposed to those that a sentence or a proposal mentions."""
+    found = find_references(line.text) if line.field not in ("decision", "recommendation") else []
+    if not found:
+        return []
+    first = found[0]
+    if line.field == "reference" or _BEFORE_REFERENCE.fullmatch(line.text, 0, first.start):
+        labelled = line.field == "reference"
+        return [one._replace(certain=one.certain or labelled) for one in linked_references(line.text, found)]
+    bracketed = [index for index, one in enumerate(found) if line.text[: one.start].rstrip().endswith("(")]
+    is_heading = is_title or (len(line.text.split()) <= MAX_HEADING_WORDS and not _NARRATIVE.search(line.text))
+    if not is_heading or (line.field == "proposal" and not bracketed):
+        return []
+    describes_works = starts_proposal(line.text) and first.end < len(line.text.rstrip(" .)")) and not is_title
+    if (describes_works and not bracketed) or _MENTION.search(line.text, 0, first.start):
+        return []  # "Variation of condition 2 of 29/0412/FUL to allow ..."
+    chosen = found[bracketed[-1] :] if bracketed and starts_proposal(line.text) else found
+    return [one for one in linked_references(line.text, chosen) if one.certain or is_title]
+
+
+@dataclass
+class Draft:
+    """The lines of one application, or of linked applications that share a site and a debate."""
+
+    references: list[ApplicationNumber] = field(default_factory=list)
+    lines: list[FieldLine] = field(default_factory=list)
+    labelled: dict[str, str] = field(default_factory=dict)
+    site: str | None = None
+    proposal: str | None = None
+    remarks: list[FieldLine] = field(default_factory=list)  # the lines, or parts of them, that give no detail
+
+    def add(self, line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> None:
+        """Add a line and take the details that it gives."""
+        known = {one.text for one in self.references}
+        self.references += [one for one in references if one.text not in known]
+        self.lines.append(line)
+        text = line.text
+        if references:
+            text = f"{text[: references[0].start]} - {text[references[-1].end :]}"
+            text = regex.sub(r"\(\s+-\s+\)", " - ", text)
+        if line.field in ("site", "proposal") and (value := clean(text)):
+            self.labelled.setdefault(line.field, value)
+        elif line.field in (None, "reference") and (references or is_title or self._may_be_detail(line)):
+            follows_reference = bool(references) or (bool(self.references) and len(self.lines) == 2)
+            if not self._read_subject(line, text, named=follows_reference) and not references and not is_title:
+                self.remarks.append(line)
+        elif line.field != "other":
+            self.remarks.append(line)
+
+    def _may_be_detail(self, line: FieldLine) -> bool:
+        if line.decision is not None or len(self.lines) > HEADING_LINES or (self.site and self.proposal):
+            return False
+        if any(_NARRATIVE.search(remark.text) for remark in self.remarks):
+            return False
+        return starts_proposal(line.text) or not _NARRATIVE.search(first_sentence(line.text))
+
+    def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
+        """Take a site, a proposal and any decision after them from a heading; return whether it had any of these."""
+        heading, remark = _split_remark(text)
+        subject = split_subject(heading, named=named)
+        if subject.site and len(subject.site.split()) > MAX_ADDRESS_WORDS + WORDS_PER_FEATURE * address_score(
+            subject.site
+        ):
+            subject = Subject(None, subject.proposal)
+        elif subject == Subject() and self.site and self.references and not self.remarks and _is_description(heading):
+            subject = Subject(None, clean(heading))
+        if subject.site and not (self.site and address_score(self.site)):  # an address replaces a parish's name
+            self.site = subject.site if address_score(subject.site) else self.site or subject.site
+        if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):
+            self.proposal = subject.proposal  # it replaces a type, such as "Full application"
+        if remark:
+            self.remarks.append(line._replace(text=remark))
+        return bool(remark) or subject != Subject()
+
+    @property
+    def subject(self) -> Subject:
+        """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
+        site, proposal = self.labelled.get("site") or self.site, self.labelled.get("proposal") or self.proposal
+        match = (
+            None
+            if site and proposal
+            else next(filter(None, map(self._applied_for, self.remarks[:OPENING_REMARKS])), None)
+        )
+        narrated = split_subject(match) if match and site is None else Subject()
+        if match and proposal is None:
+            return Subject(site or narrated.site, narrated.proposal if narrated.site else match)
+        site = site or (narrated.site if narrated.site and address_score(narrated.site) else None)
+        if site is None and "proposal" in self.labelled:
+            site = split_subject(self.labelled["proposal"]).site
+            site = site if site and address_score(site) else None
+        return Subject(site, proposal)
+
+    @staticmethod
+    def _applied_for(line: FieldLine) -> str | None:
+        match = _APPLIED_FOR.search(line.text) if line.decision is None else None
+        return match["proposal"] if match else None
+
+    def applications(self, stated: StatedOutcome | None, decisions: str) -> list[ApplicationText]:
+        """One application for each reference. A clause of the decisions that names one of several decides that one."""
+        site, proposal = self.subject
+        sources = [line.source for line in self.lines]
+        references: Sequence[ApplicationNumber | None] = self.references or [None]
+        found = []
+        for reference in references:
+            own = _own_outcome(reference, decisions) if reference and len(self.references) > 1 else None
+            outcome, raw = own or stated or (None, None)
+            found.append(ApplicationText(reference.text if reference else None, site, proposal, outcome, raw, sources))
+        return found
+
+
+def _is_description(text: str) -> bool:
+    """Whether the line after a site can be a proposal, although it has none of the usual words."""
+    return len(text.split()) > 2 and not _NOT_A_DESCRIPTION.search(text)
+
+
+def _split_remark(text: str) -> tuple[str, str]:
+    match = _REMARK.search(text)
+    return (text[: match.start()], text[match.end() :]) if match else (text, "")
+
+
+def _own_outcome(reference: ApplicationNumber, decisions: str) -> StatedOutcome | None:
+    clauses = [
+        clause
+        for sentence in decision_sentences(decisions)
+        for clause in regex.split(r"(?<=ed),? and (?=\S+ )", sentence)
+    ]
+    own = [clause for clause in clauses if reference.text in clause]
+    own = own or [one for one in clauses if bool(_LISTED_BUILDING.search(one)) == reference.is_listed_building]
+    return next(filter(None, map(read_decision, own)), None)

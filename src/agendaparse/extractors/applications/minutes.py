@@ -1,0 +1,290 @@
+"""The applications decided, or commented on, under one minute."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple, Protocol
+
+from agendaparse.document import Block
+from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
+from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, SUBJECT_MATTER
+from agendaparse.grammar.applications.outcomes import (
+    StatedOutcome,
+    decision_sentences,
+    follows_officers,
+    is_about_application,
+    read_comment,
+    read_decision,
+    read_narrative,
+    read_outcome,
+    recommended_outcome,
+)
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
+from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.text import contains_any
+
+HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
+PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
+MAX_TAB_EM = 3  # a wider gap in a line separates columns
+_ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
+_KEYWORDS = ("plann", "licen", "applica", "cynllunio")
+
+
+class BodyPowers(NamedTuple):
+    """The body that met: whether it is a planning or licensing committee, and whether its council only comments."""
+
+    regulatory: bool
+    consultee: bool
+
+
+class DecisionSpan(Protocol):
+    """A resolution: its range of indexes in the body of its minute, and its text."""
+
+    start: int
+    end: int
+
+    @property
+    def text(self) -> str:
+        """The decision without its cue."""
+
+
+def powers_of(council: str | None, committee: str | None, preamble: Sequence[Block]) -> BodyPowers:
+    """Classify the body that met by its name, or by the lines before the first minute."""
+    opening = " ".join(block.text for block in preamble[:HEADING_BLOCKS])
+    heading = _ATTENDANCE.split(opening)[0]  # job titles in the attendance list name other bodies
+    regulatory = REGULATORY_BODY.search(committee or heading) is not None
+    if CONSULTEE.search(f"{council or heading} {committee or ''}"):
+        return BodyPowers(regulatory, consultee=True)
+    clerk = any(contains_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
+    return BodyPowers(regulatory, consultee=clerk and council is None)
+
+
+def label_applications(
+    heading: Block | None,
+    title: str,
+    blocks: Sequence[Block],
+    resolutions: Sequence[DecisionSpan],
+    powers: BodyPowers,
+    carried: Sequence[str] = (),
+) -> list[ApplicationText]:
+    """Find the applications of one minute.
+
+    Args:
+        heading: The block of its heading, or None.
+        title: Its title.
+        blocks: The blocks under the heading.
+        resolutions: The resolutions among the blocks.
+        powers: The body that met.
+        carried: The wording of the motions that were carried.
+    """
+    text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
+    if not (powers.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
+        return []
+    on_topic = powers.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
+    if not (on_topic or has_type_code(text)):
+        return []
+    lines = with_values(_lines(blocks, resolutions))
+    drafts = _split_by_application(with_values(block_lines(heading, title)) if heading and title else [], lines)
+    found: list[ApplicationText] = []
+    for draft in drafts:
+        decisions = _decisions(draft, resolutions, covers_all=len(drafts) == 1)
+        stated = (
+            _comment(draft, decisions)
+            if powers.consultee
+            else _decided_outcome(draft, decisions, carried if len(drafts) == 1 else ())
+        )
+        draft.references = draft.references or _mentioned_reference(draft, stated)
+        if _is_application(draft, stated, powers, on_topic=on_topic):
+            applications = draft.applications(stated, " ".join(decisions))
+            only_comments = powers.consultee and not (stated and stated.outcome)
+            found += [one._replace(outcome=None) if only_comments else one for one in applications]
+    return _merge_duplicates(found)
+
+
+def _lines(blocks: Sequence[Block], resolutions: Sequence[DecisionSpan]) -> Iterator[FieldLine]:
+    inside = {
+        index: number
+        for number, one in enumerate(resolutions)
+        for index in range(one.start, max(one.end, one.start + 1))
+    }
+    end = 0  # of the blocks that have been read
+    for index, block in enumerate(blocks):
+        if index < end:
+            continue
+        end = index + 1
+        while end < len(blocks) and _is_tabbed_heading(block, blocks[end - 1], blocks[end]):
+            end += 1
+        text = " ".join(part.full_text for part in blocks[index:end]) if end > index + 1 else None
+        lines = [*block_lines(block, text), *(line for part in block.side_blocks for line in block_lines(part))]
+        yield from (line._replace(decision=inside.get(index)) for line in lines)
+
+
+def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
+    """Whether layout split two bold blocks at a short tab, in a line whose `first` block starts with a reference."""
+    left, right = block.first_line_box, beside.first_line_box
+    if left is None or right is None or not (block.bold and beside.bold and len(block.lines) == len(beside.lines) == 1):
+        return False
+    is_near = block.is_left_of(beside) and right.x0 - left.x1 <= MAX_TAB_EM * block.size
+    return is_near and bool(find_references(first.full_text.partition(" ")[0]))
+
+
+def _split_by_application(title: Sequence[FieldLine], lines: Sequence[FieldLine]) -> list[Draft]:
+    """Divide the lines of a minute among its applications. The title starts the first."""
+    drafts = [Draft()]
+    for line in title:
+        drafts[0].add(line, heading_references(line, is_title=True), is_title=True)
+    titled = bool(drafts[0].references)
+    for line in lines:
+        draft = drafts[-1]
+        references = _introduced(line, draft, titled=titled)
+        if _starts_another(line, references, draft):
+            drafts.append(draft := Draft())
+        draft.add(line, references)
+    return drafts
+
+
+def _introduced(line: FieldLine, draft: Draft, *, titled: bool) -> list[ApplicationNumber]:
+    """The references that a line introduces. Under a title with its own, the rest are mostly the site's history."""
+    references = heading_references(line)
+    if not references or {one.text for one in references} <= {one.text for one in draft.references}:
+        return references
+    if titled and not (_is_decided(draft) and line.decision is None and (line.emphasised or line.field == "reference")):
+        return []
+    is_condition = line.decision is not None and not references[0].certain
+    return [] if is_condition else references
+
+
+def _starts_another(line: FieldLine, references: Sequence[ApplicationNumber], draft: Draft) -> bool:
+    if references:
+        if {one.text for one in references} <= {one.text for one in draft.references}:
+            return False
+        if not draft.references:
+            has_address = bool(draft.site and address_score(draft.site) > 1)  # its reference may come much later
+            return _is_decided(draft) or (len(draft.remarks) > 1 and not has_address)
+        site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
+        return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
+    if line.decision is not None or not _is_decided(draft):
+        return False
+    is_address = line.emphasised and line.field is None and address_score(line.text) > 1
+    return is_address or line.field in ("site", "proposal", "other")
+
+
+def _is_decided(draft: Draft) -> bool:
+    return any(line.decision is not None or line.field == "decision" for line in draft.lines)
+
+
+def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, covers_all: bool) -> list[str]:
+    """The text of each decision on an application. With several applications, one resolution may cover them all."""
+    decisions = []
+    for number, group in groupby(draft.remarks, key=lambda line: line.decision):
+        lines = list(group)
+        if number is None:
+            decisions += [line.text for line in lines if line.field == "decision"]
+        else:
+            decisions.append(resolutions[number].text if covers_all else _without_cue(lines, resolutions[number]))
+    return decisions
+
+
+def _without_cue(lines: Sequence[FieldLine], resolution: DecisionSpan) -> str:
+    """The part of a resolution that some lines hold, from where the resolution's own text starts."""
+    text = text_of(lines)
+    return text[max(text.find(resolution.text[:PREFIX_CHARS]), 0) :]
+
+
+def _decided_outcome(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> StatedOutcome | None:
+    """The last decision with an outcome; else an accepted recommendation, a carried motion or the narrative."""
+    cued = [
+        line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
+    ]
+    outcomes = [stated for text in (*cued, *decisions) if (stated := read_decision(text)) is not None]
+    if outcomes:
+        return next((one for one in reversed(outcomes) if one.outcome), outcomes[-1])
+    narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])
+    accepted = next((text for text in decisions if follows_officers(text)), None)
+    if accepted is not None:
+        advised = (read_outcome(line.text) for line in draft.remarks if line.field == "recommendation")
+        return StatedOutcome(
+            next(filter(None, advised), None) or recommended_outcome(narrative), _first_sentence(accepted)
+        )
+    moved = next((one for one in map(read_decision, reversed(carried)) if one is not None and one.outcome), None)
+    return (
+        moved
+        or read_narrative(narrative)
+        or (StatedOutcome(None, _first_sentence(decisions[-1])) if decisions else None)
+    )
+
+
+def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
+    """A consultee's comment. Some boroughs call an area committee a community council; that grants permission."""
+    for text in decisions:
+        stated = read_decision(text)
+        if stated is not None and stated.raw.lower().startswith("planning permission be "):
+            return stated
+    comment = next(filter(None, map(read_comment, (*decisions, text_of(draft.remarks)))), None)
+    comment = comment or (_first_sentence(decisions[0]) if decisions else None)
+    return StatedOutcome(None, comment) if comment else None
+
+
+def _first_sentence(text: str) -> str:
+    return next(decision_sentences(text), text)
+
+
+def _mentioned_reference(draft: Draft, stated: StatedOutcome | None) -> list[ApplicationNumber]:
+    """For an application headed without its number, the only one in its decision or, failing that, its narrative."""
+    if stated is None:
+        return []
+    mentioned = [one for line in draft.remarks for one in find_references(line.text) if one.certain]
+    candidates = [one for one in mentioned if one.text in stated.raw] or [
+        one for one in mentioned if draft.subject.site or (stated.outcome and one.is_planning)
+    ]
+    return candidates[:1] if len({one.text for one in candidates}) == 1 else []
+
+
+def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers, *, on_topic: bool) -> bool:
+    """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
+    if draft.references:
+        reference = draft.references[0]
+        is_relevant = (on_topic or reference.is_planning) and not reference.is_other_case
+        return is_relevant and _is_described(draft, stated, powers)
+    return on_topic and stated is not None and _decides_application(draft, stated, powers)
+
+
+def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers) -> bool:
+    """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
+    reference, (site, proposal) = draft.references[0], draft.subject
+    may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
+    if may_number_decision and (stated is None or not is_about_application(stated.raw)):
+        return False
+    return bool(site or proposal or stated) if reference.certain else bool(site and (proposal or stated))
+
+
+def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers) -> bool:
+    """Whether a decision without any reference is about an application."""
+    site, proposal = draft.subject
+    address = address_score(site) if site else 0
+    if powers.consultee:
+        return bool(proposal and address)
+    names_application = is_about_application(stated.raw) and bool(
+        powers.regulatory or SUBJECT_MATTER.search(stated.raw)
+    )
+    is_about_one = names_application or (powers.regulatory and site is not None and proposal is not None)
+    if stated.outcome is None:
+        return is_about_one and address > 0
+    return is_about_one or (powers.regulatory and address > 1)
+
+
+def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[ApplicationText]:
+    """Merge an application that is listed first and decided later in the same minute."""
+    merged: dict[object, ApplicationText] = {}
+    for number, one in enumerate(applications):
+        key = one.reference or number
+        if (first := merged.get(key)) is not None:
+            decided = one if one.outcome_raw else first
+            site, proposal = first.site or one.site, first.proposal or one.proposal
+            one = decided._replace(site=site, proposal=proposal, sources=[*first.sources, *one.sources])
+        merged[key] = one
+    return list(merged.values())

@@ -1,0 +1,9 @@
+"""The meeting that a front sheet announces: its council, committee, date, venue and contacts.
+
+The papers of a front sheet go in, and a `Meeting` comes out of `records`. Start at `label`, which also has the agenda
+and the membership labelled.
+"""
+
+from agendaparse.extractors.meeting.label import FrontSheet, label_agenda, label_front_sheet
+
+__all__ = ["FrontSheet", "label_agenda", "label_front_sheet"]

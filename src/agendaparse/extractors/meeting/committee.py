@@ -1,0 +1,245 @@
+"""Find the body that meets: collect the names in headings, after labels and in sentences, and keep the likeliest."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise, zip_longest
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.document.rows import follows_below
+from agendaparse.extractors.meeting.council import NamedBody, bilingual_name_lines, is_link
+from agendaparse.extractors.meeting.known_bodies import find_known_committee
+from agendaparse.extractors.meeting.lines import FrontMatter
+from agendaparse.extractors.meeting.statements import statements_of
+from agendaparse.extractors.meeting.venue import lines_under_label
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee, is_council_name
+from agendaparse.grammar.meetings.names import (
+    BODY_LABEL,
+    addressed_body,
+    bodies_that_meet,
+    body_in_heading,
+    full_council_name,
+    is_deciding_member,
+    is_full_council,
+    is_generic_body,
+    is_local_council,
+    is_welsh,
+    names_function,
+    without_meeting_kind,
+    without_owner,
+)
+from agendaparse.grammar.meetings.publishers import corporation_in_heading
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.reports.meeting_lines import is_date_line
+from agendaparse.grammar.text import fold
+
+# The evidence for a name, by where it is printed.
+COUNCIL_SUMMONED = 9.0
+LABELLED = 8.0
+IN_SENTENCE = 4.2
+HEADING = 3.0
+ADDRESSED = 2.5
+RUNNING_HEAD = 1.0
+LARGEST_TYPE = 1.5
+HEADING_STYLE = 1.0
+PER_LINE = 0.3  # of a heading, so that a wrapped name beats its last line
+PER_POSITION = -0.01
+REPEATED = 0.5
+LATER_PAGE = -1.0  # where the guidance for the public is
+OTHER_LANGUAGE = -2.0  # a Welsh name where the council's is read in English
+GENERIC_NAME = -6.0  # "Committee" in "Committee Agenda"
+
+MAX_HEADING_LINES = 4
+MAX_HEADING_STEP = 1.9  # line heights from one line of a heading to the next
+MAX_STATEMENT_CHARS = 900
+SAME_SIZE_PT = 0.5
+
+_SESSION = regex.compile(r"(?:ordinary|regular|extraordinary|special)\s+meeting\b(?!\s+of\b)", regex.IGNORECASE)
+
+
+class _CommitteeCandidate(NamedTuple):
+    """A name with its evidence; `meets` is true if a sentence says that this body meets."""
+
+    weight: float
+    body: NamedBody
+    meets: bool = False
+
+
+def committee_of(front: FrontMatter, council: NamedBody | None, title: PackTitle | None) -> NamedBody | None:
+    """The body that meets, or None if none is named.
+
+    A parish or town council meets as itself. A principal council in full session is "Council" or "County Council".
+
+    Args:
+        front: The text around the agenda, or the heading of minutes.
+        council: The council.
+        title: What the publishing system wrote into the document's title, or None.
+    """
+    candidates = list(_candidates(front, council))
+    body = _best(_agreeing(candidates, title)) or _deciding_member(front)
+    if (known := find_known_committee(front, body.name if body else None)) is not None:
+        return NamedBody(known[0], "printed", [known[1]])
+    if council is not None and _meets_under_own_name(council.name, body):
+        return council
+    if body is None and title is not None:
+        return NamedBody(title.committee, "properties")
+    return body or next(_named_by_function(front), None) or _whole_body(front, council)
+
+
+def _meets_under_own_name(council: str, body: NamedBody | None) -> bool:
+    """Whether a parish or town council is the body that meets. "Town of Ambry" is a place, which has a "Council"."""
+    if not is_local_council(council):
+        return False
+    return body is None or (is_full_council(body.name) and corporation_in_heading(council) is None)
+
+
+def _whole_body(front: FrontMatter, council: NamedBody | None) -> NamedBody | None:
+    """The body that meets if no committee is named: an authority or board itself, or a council in ordinary session."""
+    if council is None or not is_committee(council.name):
+        return None
+    if not is_full_council(council.name):
+        return council
+    is_session = council.source == "printed" and any(_SESSION.match(line.text) for line in front.before_items)
+    return replace(council, name=full_council_name(council.name)) if is_session else None
+
+
+def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:
+    """The candidates that the document's title confirms: the same name, or else a name with a word in common."""
+    if title is None:
+        return candidates
+    same = [one for one in candidates if _name_key(one.body.name) == _name_key(title.committee)]
+    words = set(_name_key(title.committee).split()) - {"and", "the", "of"}
+    return same or [one for one in candidates if words & set(_name_key(one.body.name).split())]
+
+
+def _best(candidates: Sequence[_CommitteeCandidate]) -> NamedBody | None:
+    if not candidates:
+        return None
+    mentions = Counter(_name_key(one.body.name) for one in candidates)
+    best = max(candidates, key=lambda one: one.weight + REPEATED * (mentions[_name_key(one.body.name)] > 1)).body
+    bodies = [one.body for one in candidates]
+    if not is_full_council(best.name):  # "Policy Committee" on a line of its own may end a longer name
+        best = next((one for one in bodies if fold(one.name).endswith(f" {fold(best.name)}")), best)
+    # "Ashby Council Policy Committee" above "Minutes of the Policy Committee"
+    return next((one for one in bodies if fold(best.name).endswith(f" council {fold(one.name)}")), best)
+
+
+def _deciding_member(front: FrontMatter) -> NamedBody | None:
+    names = ((line.text.strip(" .,:"), line) for line in front.before_items)
+    return next((NamedBody(name, "printed", [line]) for name, line in names if is_deciding_member(name)), None)
+
+
+def _named_by_function(front: FrontMatter) -> Iterator[NamedBody]:
+    """Names without a noun such as "Committee": after a label, after "meeting of", or as the heading above the date."""
+    lines = front.before_items
+    for line in lines:
+        label = BODY_LABEL.match(line.text)
+        values = front.values_of(line, label.end()) if label is not None else ()
+        yield from (NamedBody(text, "printed", [value]) for text, value in values if names_function(text))
+    for statement in statements_of(front):
+        names = bodies_that_meet(statement.text[:MAX_STATEMENT_CHARS]) if statement.before_items else ()
+        yield from (NamedBody(name, "printed", statement.lines) for name in names if names_function(name))
+    for line, below in zip_longest(lines, lines[1:]):
+        is_set_off = line.emphasised and below is not None and is_date_line(below.text)
+        if is_set_off and names_function(line.text) and not is_job_title(line.text):
+            yield NamedBody(line.text, "printed", [line])
+
+
+def _name_key(name: str) -> str:
+    return fold(name.replace("&", "and")).removeprefix("the ")
+
+
+def _candidates(front: FrontMatter, council: NamedBody | None) -> Iterator[_CommitteeCandidate]:
+    """The committees that are named. The council's own name counts only where a sentence says that it meets."""
+    for weight, body, meets in (*_in_headings(front, council), *_in_sentences(front), *_in_running_head(front)):
+        name = without_meeting_kind(without_owner(body.name, council.name) if council else body.name)
+        if council is not None and _name_key(name) == _name_key(council.name):
+            if meets:
+                yield _CommitteeCandidate(COUNCIL_SUMMONED, replace(body, name=full_council_name(council.name)), True)
+        elif is_committee(name) and not is_council_name(name):
+            weight += GENERIC_NAME * is_generic_body(name) + OTHER_LANGUAGE * (_is_english(council) and is_welsh(name))
+            yield _CommitteeCandidate(weight, replace(body, name=name), meets)
+
+
+def _is_english(council: NamedBody | None) -> bool:
+    return council is not None and not is_welsh(council.name)
+
+
+def _in_headings(front: FrontMatter, council: NamedBody | None) -> Iterator[_CommitteeCandidate]:
+    own = fold(council.name) if council is not None else ""
+    name_lines = [line for line in council.lines if fold(line.text.strip(" .,:")) in own] if council else []
+    skipped = {id(line) for line in (*name_lines, *bilingual_name_lines(front), *lines_under_label(front))}
+    lines = [line for line in front.before_items if id(line) not in skipped and not is_link(line)]
+    english = _is_english(council)
+    largest = max(map(_size, lines), default=0.0)
+    for position, line in enumerate(lines):
+        if (labelled := _after_label(front, line, english=english)) is not None:
+            yield _CommitteeCandidate(LABELLED, labelled)
+        if (body := _heading_at(lines[position : position + MAX_HEADING_LINES], english=english)) is not None:
+            weight = HEADING + PER_LINE * len(body.lines) + PER_POSITION * position
+            weight += LARGEST_TYPE * (0 < largest <= _size(line) + SAME_SIZE_PT) + HEADING_STYLE * (
+                line.kind == "heading"
+            )
+            yield _CommitteeCandidate(weight + LATER_PAGE * (line.first_page != lines[0].first_page), body)
+
+
+def _after_label(front: FrontMatter, line: Block, *, english: bool) -> NamedBody | None:
+    """The body after a label, as in "Meeting: Planning Committee"."""
+    label = BODY_LABEL.match(line.text)
+    values = front.values_of(line, label.end()) if label is not None else ()
+    named = ((body_in_heading(text, english=english), value) for text, value in values)
+    return next((NamedBody(name, "printed", [value]) for name, value in named if name is not None), None)
+
+
+def _heading_at(lines: Sequence[Block], *, english: bool) -> NamedBody | None:
+    """The body named by the fewest of these lines, from the first, that are set as one heading."""
+    for count in range(1, len(lines) + 1):
+        if not _is_one_heading(lines[:count]):
+            break
+        name = body_in_heading(" ".join(line.text for line in lines[:count]), english=english)
+        if name is not None:
+            return NamedBody(name, "printed", list(lines[:count]))
+    return None
+
+
+def _is_one_heading(lines: Sequence[Block]) -> bool:
+    """Whether lines are in one style, close below each other, and none is a council's name."""
+    for above, line in pairwise(lines):
+        if not follows_below(above, line, MAX_HEADING_STEP) or _style(line) != _style(above):
+            return False
+        if find_council_name(above.text) or is_council_name(line.text):
+            return False
+    return True
+
+
+def _in_sentences(front: FrontMatter) -> Iterator[_CommitteeCandidate]:
+    statements = (one for one in statements_of(front) if one.before_items and len(one.text) <= MAX_STATEMENT_CHARS)
+    for position, statement in enumerate(statements):
+        later = LATER_PAGE * (statement.lines[0].first_page != front.lines[0].first_page)
+        if (addressed := addressed_body(statement.text)) is not None:
+            yield _CommitteeCandidate(ADDRESSED + later, NamedBody(addressed, "printed", statement.lines))
+        for name in bodies_that_meet(statement.text):
+            weight = IN_SENTENCE + later + PER_POSITION * (position - len(name.split()))
+            yield _CommitteeCandidate(weight, NamedBody(name, "printed", statement.lines), meets=not later)
+
+
+def _in_running_head(front: FrontMatter) -> Iterator[_CommitteeCandidate]:
+    """Some minutes have no other heading than the one at the top of every page."""
+    for line in front.head_lines:
+        for name in filter(None, (body_in_heading(line.text), *bodies_that_meet(line.text))):
+            yield _CommitteeCandidate(
+                RUNNING_HEAD, NamedBody(name, "printed", location=(front.heads[0].page, front.heads[0].box))
+            )
+
+
+def _size(line: Block) -> float:
+    return line.style.size if line.style is not None else 0.0
+
+
+def _style(line: Block) -> tuple[float, bool, str]:
+    style = line.style
+    return round(_size(line)), bool(style and style.bold), style.font if style else ""

@@ -1,0 +1,278 @@
+"""Find the name of the council: printed, in a logo's alternative text, in the file's properties, or in the text."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block, Box
+from agendaparse.extractors.meeting.known_bodies import find_known_council
+from agendaparse.extractors.meeting.lines import FrontMatter
+from agendaparse.extractors.meeting.statements import statements_of
+from agendaparse.extractors.meeting.venue import lines_under_label
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
+from agendaparse.grammar.meetings.names import bodies_that_meet, is_local_council
+from agendaparse.grammar.meetings.publishers import (
+    corporation_in_heading,
+    names_governing_board,
+    organisation_in_heading,
+)
+from agendaparse.grammar.reports.contacts import find_emails
+from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import active
+
+CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
+MAX_TITLE_CHARS = 400
+MAX_TITLE_WORDS = 14  # of a heading in which any council is taken for the paper's own
+LETTERHEAD_LINES = 6
+
+# "Ashby Parish Council meeting held in"
+_TITLE = regex.compile(r".{5,90}?\bmeeting\b(?=.{0,40}\bheld\b)", regex.IGNORECASE)
+_PICTURE_WORDS = regex.compile(
+    r"""
+      ^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*[:\-–]\s*       # Title:
+    | \b(?:the\s+)?(?:official\s+)?(?:logo|crest|coat\s+of\s+arms|arms|emblem|badge|letterhead|header|banner)\b
+    | \b(?:image|picture|graphic|photo)\s+of\b                                         # Image of
+    | \bof\s+(?=the\b) | ^\s*(?:the|a|an|of)\s+
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_DASH = regex.compile(r"\s+[-–—]\s+")
+_MINUTES_DASH = regex.compile(r"^(?:minutes|agenda)\s+[-–—]\s+", regex.IGNORECASE)
+_COUNCIL_OF = regex.compile(r"council\s+of\s+the\s", regex.IGNORECASE)
+_BRACKETS = regex.compile(r"\([^()]*\)?")
+_CALLED_IN_WELSH = regex.compile(
+    r"\b(?:n?gh?yfarfod|cyfarfod|[cg]yn?h[ae]l\p{L}+|pwyllgor|dyddiad|rhaglen|cofnodion)\b", regex.IGNORECASE
+)
+_CALLED_IN_ENGLISH = regex.compile(r"^(?:notice\s+of\s+meeting|minutes\s+of)\b", regex.IGNORECASE)
+_OWN_MINUTES = regex.compile(  # before the name of the council that confirms them
+    r"\bminutes\s+of\s+(?:(?:the|last|previous|annual|ordinary|meeting|proceedings|of)\s+){1,6}$", regex.IGNORECASE
+)
+_BEFORE_PLACE = frozenset(("the", "of", "and", "&", "london", "royal", "borough", "city", "county"))
+PROPERTIES = ("Author", "Company", "Title", "Subject", "Publisher", "Creator")
+
+
+@dataclass(slots=True)
+class NamedBody:
+    """A body's name and where it comes from.
+
+    Attributes:
+        name: As printed.
+        source: "printed", "picture", "properties" or "text".
+        lines: The lines it was read from.
+        block: The running text that mentions it.
+        location: Page and box of the running head or the picture it was read from.
+    """
+
+    name: str
+    source: str
+    lines: list[Block] = field(default_factory=list)
+    block: Block | None = None
+    location: tuple[int, Box] | None = None
+
+
+def council_of(
+    front: FrontMatter, properties: Mapping[str, str], texts: Iterable[Block] | None = None, venue: str | None = None
+) -> NamedBody | None:
+    """The council: printed, in a picture's alternative text, in the properties, or else in the text.
+
+    Args:
+        front: The front matter.
+        properties: Those of the file.
+        texts: Every block of the pack. None for minutes, which mention many councils: a name in their text is
+            accepted only if the heading or an e-mail address confirms it.
+        venue: Where the meeting is held. A council that is named only there may have lent the room.
+    """
+    if (known := find_known_council(front)) is not None:
+        return NamedBody(known[0], "printed", [known[1]])
+    if active().council is not None:  # the profile is better evidence than a logo, the properties or the text
+        return _printed_council(front)
+    printed = _printed_council(front)
+    return (
+        (None if printed is not None and _is_only_in_venue(printed.name, venue, front) else printed)
+        or _pictured_council(front)
+        or _council_of_properties(properties)
+        or _council_of_text(front, texts, venue)
+    )
+
+
+def _printed_council(front: FrontMatter) -> NamedBody | None:
+    for furniture in front.heads:
+        text = furniture.text.strip(" .,:")
+        if is_council_name(text):
+            return NamedBody(text, "printed", location=(furniture.page, furniture.box))
+    named = list(_named_councils(front))
+    english = [body for body in named if not fold(body.name).startswith("cyngor")]
+    if named:  # of two languages take that of the summons; English if it is in both
+        in_welsh = any(_CALLED_IN_WELSH.search(line.text) for line in front.before_items)
+        in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.before_items)
+        return _as_in_sentence(named[0] if in_welsh and not in_english else [*english, *named][0], front)
+    return next(_names_in_titles(front), None)
+
+
+def _names_in_titles(front: FrontMatter) -> Iterator[NamedBody]:
+    """Councils in the title or the summons, then other publishers at the top of the heading or in its running head."""
+    titles = [
+        (one.text, one.lines)
+        for one in statements_of(front)
+        if one.before_items and len(one.text) < MAX_TITLE_CHARS and not front.lists_member(one.lines[0])
+    ]
+    letterhead = [(line.text.strip(" .,:"), [line]) for line in front.before_items[:LETTERHEAD_LINES]]
+    summons = [(text, lines) for text, lines in titles if any(bodies_that_meet(text))]
+    searches = (
+        (_council_in_title, titles),
+        (corporation_in_heading, [*letterhead, *summons]),
+        (organisation_in_heading, [*letterhead[:1], *summons]),  # further down it may be the venue
+    )
+    for find, texts in searches:
+        yield from (NamedBody(name, "printed", lines) for text, lines in texts if (name := find(text)))
+    for head in front.heads:
+        if name := corporation_in_heading(head.text) or organisation_in_heading(head.text):
+            yield NamedBody(name, "printed", location=(head.page, head.box))
+
+
+def _is_only_in_venue(name: str, venue: str | None, front: FrontMatter) -> bool:
+    heading = " ".join(line.text for line in (*front.head_lines, *front.before_items))
+    address = " ".join([venue or "", *(line.text for line in lines_under_label(front))])
+    return fold(name) in fold(address) and fold(heading).count(fold(name)) == 1
+
+
+def _as_in_sentence(body: NamedBody, front: FrontMatter) -> NamedBody:
+    """The name as a sentence prints it, if letter-spacing has split a word or the line is only the end of the name."""
+    words = fold(body.name).split()
+    for statement in statements_of(front):
+        other = find_council_name(statement.text) if len(statement.text) < MAX_TITLE_CHARS else None
+        if other is None:
+            continue
+        is_respaced = len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words)
+        is_longer = fold(other).endswith(f" {fold(body.name)}") and any(one is body.lines[0] for one in statement.lines)
+        is_wrapped = is_longer and any(name.startswith(other) for name in bodies_that_meet(statement.text))
+        if is_respaced or is_wrapped:
+            return NamedBody(other, "printed", statement.lines)
+    return body
+
+
+def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
+    """Lines that are the name of a council; bilingual front sheets print it in both languages."""
+    for number, line in enumerate(front.before_items):
+        text = line.text.strip(" .,:")
+        before_dash = _DASH.split(_MINUTES_DASH.sub("", text), maxsplit=1)[0]  # "Ashby Council - Planning Committee"
+        if is_link(line) or _represents(front, line):
+            continue
+        if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
+            above = [
+                *front.before_items[:number][-1:],
+                *(one for one in front.before_items if front.below(one) is line),
+            ]
+            above = [one for one in above if " " in text or one.emphasis == line.emphasis]  # "Council" may be the body
+            first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
+            if first is not None:
+                yield NamedBody(f"{first.text} {text}", "printed", [first, line])
+        elif len(languages := text.split(" / ")) == 2 and all(map(is_council_name, languages)):
+            yield from (NamedBody(name, "printed", [line]) for name in languages)
+        elif is_council_name(before_dash):
+            yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
+
+
+def _represents(front: FrontMatter, line: Block) -> bool:
+    """Whether a line is beside a member, and names the council that they sit for."""
+    before = front.left_of(line) if "council" in line.text.lower() else None
+    return before is not None and front.lists_member(before)
+
+
+def bilingual_name_lines(front: FrontMatter) -> list[Block]:
+    """The lines of a council's name where it is printed in Welsh and in English; none where it is not."""
+    named = list(_named_councils(front))
+    welsh = {fold(body.name).startswith("cyngor") for body in named}
+    return [line for body in named for line in body.lines] if len(welsh) == 2 else []
+
+
+def _council_in_title(text: str) -> str | None:
+    """The council named in a heading or in the sentence that calls the meeting."""
+    bodies = list(bodies_that_meet(text))
+    named = next((name for body in bodies if (name := find_council_name(body)) is not None), None)
+    if named is not None and _COUNCIL_OF.match(named):  # in "Council of the City of Ambry" the city is the publisher
+        return corporation_in_heading(named) or named
+    if named is not None or bodies:
+        return named
+    text = _BRACKETS.sub("", text)
+    title = _TITLE.match(text)
+    return (
+        find_council_name(title.group() if title else text) if title or len(text.split()) <= MAX_TITLE_WORDS else None
+    )
+
+
+def _pictured_council(front: FrontMatter) -> NamedBody | None:
+    for page, image in front.images:
+        words = _PICTURE_WORDS.sub(" ", image.alt or "")
+        text = " ".join(words.split())
+        name = find_council_name(text) or corporation_in_heading(text)
+        if name is not None:
+            return NamedBody(name, "picture", location=(page, image.box))
+    return None
+
+
+def _council_of_properties(properties: Mapping[str, str]) -> NamedBody | None:
+    for key in PROPERTIES:
+        value = properties.get(key, "")
+        if is_council_name(value) and not value.casefold().startswith("your "):
+            return NamedBody(find_council_name(value) or value, "properties")
+    return None
+
+
+def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None, venue: str | None) -> NamedBody | None:
+    """The name the document uses most; between equals, the one its e-mail addresses fit."""
+    if any(names_governing_board(line.text) for line in front.before_items[:LETTERHEAD_LINES]):
+        return None
+    names: Counter[str] = Counter()
+    first: dict[str, tuple[str, Block]] = {}
+    domains: set[str] = set()
+    for block in front.texts if texts is None else texts:
+        text = block.text
+        if "@" in text:
+            domains.update(found.value.partition("@")[2].casefold() for found in find_emails(text))
+        if front.lists_member(block) or not any(cue in text for cue in ("ouncil", "OUNCIL", "Borough of")):
+            continue
+        name = find_council_name(text)
+        if name is not None:
+            key = fold(name)
+            names[key] += CERTAIN if _OWN_MINUTES.search(text[: text.find(name)]) else 1
+            first.setdefault(key, (name, block))
+    if not names:
+        return None
+    title = fold(" ".join(line.text for line in front.before_items))
+    confirmed = {key for key in names if _fits(key, domains) or _is_place_in_title(key, title, names[key], venue)}
+    best = max(names, key=lambda key: names[key] + (CERTAIN if key in confirmed else 0))
+    contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)
+    if (texts is None or contradicted) and best not in confirmed and names[best] < CERTAIN:
+        return None
+    name, block = first[best]
+    return NamedBody(name, "text", block=block)
+
+
+def _is_place_in_title(name: str, title: str, mentions: int, venue: str | None) -> bool:
+    """Whether the heading has a council's place: "Ashby Annual Parish Meeting". One mention cannot confirm itself."""
+    words = set((title if mentions > 1 else title.replace(name, "")).split())
+    if not is_local_council(name):  # many bodies meet in a city, so its name in the venue confirms nothing
+        words -= set(fold(venue or "").split())
+    return _place_of(name) in words - NOT_A_PLACE - set(MONTHS)
+
+
+def _place_of(name: str) -> str:
+    """The first word of the place in a folded name."""
+    return next((word for word in name.split() if word not in _BEFORE_PLACE), "")
+
+
+def _fits(name: str, domains: set[str]) -> bool:
+    """Whether an e-mail domain holds the place in a council's name, or is its initials ("lbea.gov.uk")."""
+    words = [word for word in name.split() if word not in ("of", "and", "the", "&")]
+    place, initials = _place_of(name), "".join(word[0] for word in words)
+    return any((len(place) > 3 and place in domain) or domain.startswith(f"{initials}.") for domain in domains)
+
+
+def is_link(line: Block) -> bool:
+    """Whether a line of a web page is a link, such as "Your Council" in its navigation."""
+    return bool(line.links) and not line.lines and line.kind != "heading"

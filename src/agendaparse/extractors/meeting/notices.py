@@ -1,0 +1,47 @@
+"""Standing notices of a front sheet: fire drill, recording, public participation."""
+
+from __future__ import annotations
+
+from agendaparse.document import Block
+from agendaparse.extractors.meeting.lines import FrontMatter
+from agendaparse.grammar import lazy_regex as regex
+
+_NOTICE = regex.compile(
+    r"""
+      fire\s+(?:alarm|drill|exit|bell|evacuation) | \balarm\s+(?:sounds?|is|system)      # If the fire alarm sounds
+    | \bevacuat | \bassembly\s+point | \bemergency\s+exit
+    | \b(?:record(?:ed|ing|ings)|film(?:ed|ing)|webcast(?:ing)?|broadcast               # The meeting may be filmed
+          |live[\s\-]?stream(?:ed|ing)?|photograph(?:s|ed|y|ing)?)\b
+    | \bpublic\s+(?:participation|speaking|questions?|forum|session|gallery)\b
+    | \b(?:public|residents|electors|press)\b[^.]{0,90}                               # The public are welcome to attend
+      \b(?:welcome|attend|speak|ask|observe|address|register|invited|entitled|seats?)\b
+    | \bwish(?:es|ing)?\s+to\s+(?:speak|address|ask|attend|film|record)\b | \bseats?\s+for\s+the\s+public\b
+    | \bmobile\s+(?:phones?|devices?|telephones?)\b | \bhearing\s+(?:loop|aid) | \bwheelchair\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NO_NOTICE = regex.compile(
+    r"""
+    \b(?: exempt\s+items? | exempt\s+information | schedule\s+12a | public\s+bodies        # the exclusion of the public
+        | likely\s+(?:not\s+)?to\s+be\s+open | be\s+excluded | not\s+be\s+open
+        | summoned | hereby\s+give\s+notice | to\s+transact | following\s+business          # the summons
+        | different\s+format | large\s+print
+    )\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+MIN_WORDS = 5
+
+
+def notices_of(front: FrontMatter) -> list[tuple[str, Block]]:
+    """The notices around the items, each with its block."""
+    found: list[tuple[str, Block]] = []
+    for lines in front.blocks:
+        block = lines[0].sources[0]
+        text = block.text
+        if len(text.split()) < MIN_WORDS or not text.rstrip(" )”\"'*").endswith((".", "!", ":")):
+            continue
+        if text.startswith("(") or not _NOTICE.search(text) or _NO_NOTICE.search(text):
+            continue
+        found.append((f"{block.label} {text}" if block.label and block.label[0].isalnum() else text, block))
+    return found

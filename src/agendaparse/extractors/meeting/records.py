@@ -1,0 +1,103 @@
+"""Build the `Meeting` from a labelled front sheet."""
+
+from __future__ import annotations
+
+import datetime as dt
+
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import FrontSheet
+from agendaparse.extractors.meeting.announcement import Announcement
+from agendaparse.extractors.meeting.contacts import meeting_contacts
+from agendaparse.extractors.meeting.council import NamedBody
+from agendaparse.extractors.meeting.dates import MeetingDate
+from agendaparse.models.common import Signatory
+from agendaparse.models.diagnostic import Diagnostic
+from agendaparse.models.meeting import Meeting
+
+
+def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
+    """Build the meeting, or return None if the front sheet announces none."""
+    found = sheet.announcement
+    if found is None:
+        return None
+    date = _date(found, ctx)
+    note_sources(found.council, found.committee, ctx)
+    lines = [line for _, lines in found.evidence() for line in lines]
+    pictures = [ctx.cite_box(*body.location) for body in (found.council, found.committee) if body and body.location]
+    return Meeting(
+        council=found.council.name if found.council else None,
+        committee=found.committee.name if found.committee else None,
+        date=date,
+        time=_time(found, date, ctx),
+        venue=found.venue[0] if found.venue else None,
+        published=found.published[0].date if found.published else None,
+        kind=found.kind,
+        supplement=found.supplement,
+        contacts=meeting_contacts(found, ctx),
+        signatories=tuple(
+            Signatory(name=one.name, role=one.role, where=ctx.where(one.lines)) for one in found.signatures
+        ),
+        notices=tuple(text for text, _ in found.notices),
+        where=(*ctx.where(lines), *dict.fromkeys(pictures)),
+    )
+
+
+def note_year(mention: MeetingDate, ctx: Context) -> None:
+    """Report a date that is printed without its year."""
+    date = mention.date
+    if date.year_from == "default":
+        message = f"{date.raw} has no year; {date.date.year} was inferred from the other dates in the paper."
+        ctx.add_diagnostic("date-year-inferred", message, mention.line)
+
+
+def _date(found: Announcement, ctx: Context) -> dt.date | None:
+    """The printed date, checked against its weekday and the document's title; otherwise the date in that title."""
+    title, mention = found.pack_title, found.date
+    if mention is None:
+        if title is not None:
+            _note_property("date", title.date.isoformat(), ctx)
+        return title.date if title else None
+    printed = mention.date
+    note_year(mention, ctx)
+    if printed.weekday_mismatch:
+        ctx.add_diagnostic("date-weekday-mismatch", f"{printed.raw} is not a {printed.weekday}.", mention.line)
+    if title is not None and title.date != printed.date:
+        message = f"The front sheet says {printed.date}, the document's title says {title.date}."
+        ctx.add_diagnostic("meeting-conflict", message, mention.line)
+    return printed.date
+
+
+def _time(found: Announcement, date: dt.date | None, ctx: Context) -> dt.time | None:
+    if found.time is not None:
+        return found.time[0].time
+    title = found.pack_title
+    if title is None or title.time is None or title.date != date:
+        return None
+    _note_property("time", title.time.strftime("%H:%M"), ctx)
+    return title.time
+
+
+def note_sources(council: NamedBody | None, committee: NamedBody | None, ctx: Context) -> None:
+    """Report a council or committee whose name is not printed in the heading."""
+    _note_source("council", council, ctx)
+    if committee != council:
+        _note_source("committee", committee, ctx)
+
+
+def _note_source(field: str, body: NamedBody | None, ctx: Context) -> None:
+    if body is None:
+        return
+    if body.source == "picture" and body.location is not None:
+        message = f"{body.name!r} is the alternative text of a picture."
+        where = (ctx.cite_box(*body.location),)
+        ctx.diagnostics.append(Diagnostic(code="alternative-text-used", message=message, where=where))
+    elif body.source == "properties":
+        _note_property(field, body.name, ctx)
+    elif body.block is not None:
+        ctx.add_diagnostic(
+            "council-from-text", f"The heading names no council; the text mentions {body.name}.", body.block
+        )
+
+
+def _note_property(field: str, value: str, ctx: Context) -> None:
+    ctx.add_diagnostic("meeting-from-properties", f"The {field} ({value}) was read from the document's properties.")

@@ -1,0 +1,261 @@
+"""Find the venue of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from agendaparse.document import Block
+from agendaparse.extractors.common.front_lines import is_before_items
+from agendaparse.extractors.meeting.dates import MEETING_WORDS, PUBLISHED, MeetingDate
+from agendaparse.extractors.meeting.lines import FrontMatter, is_directly_below, join_line_texts
+from agendaparse.extractors.meeting.statements import statements_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.meetings.venues import POSTCODE, is_place
+from agendaparse.grammar.reports.contact_labels import is_contact_line
+
+_LABEL_WORDS = r"""
+    (?: meeting \s+ (?:place|venue|location)                       # Meeting place
+      | (?:venue|place) (?:\s+of\s+(?:the\s+)?meeting)?            # Venue of the meeting
+      | location | where | held \s+ (?:at|in) | lleoliad | man \s+ cyfarfod )
+"""
+_LABEL = regex.compile(
+    rf"""
+      {_LABEL_WORDS} (?:\s*/\s*{_LABEL_WORDS})? \s* (?:[:\-–]+\s*|$)     # Lleoliad / Venue:
+    | (?:venue|location) \s+ (?-i:(?=\p{{Lu}}|\d))                      # Venue Village Hall
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_LABEL_INSIDE = regex.compile(r"(?<=\S\s+)(?:venue|place|location|lleoliad)\s*:\s*(?=\S)", regex.IGNORECASE)
+_IN_SENTENCE = regex.compile(
+    r"""
+    (?<![\p{L}]) (?:(?i:in|at|yn|via|within)|@) \s+ (?:(?:the|THE|yr?)\s+)?
+    (?P<place>
+        (?: \p{Lu} | \d | [\"“'‘]                                                         # Mill Hall, 4 Mill Lane
+          | (?:\p{Ll}+\s)? (?:halls?|rooms?|chamber|offices?|centre|school|pavilion)\b     # village hall
+        ) [^⟦⟧;]*?
+    )
+    (?= \s* (?:
+          [,.]? \s* (?:(?i:on|at|from|commencing|starting|beginning|nos|ar|am)|@|[-–])?   # ... on ⟦a date or time⟧
+          \s* (?:the\s+)? (?:(?:nos|(?:ar\s+)?dd?ydd)\s+\p{Lu}\p{Ll}+,?\s*)? ⟦
+        | ,?\s+ (?: to\s+(?:transact|consider|deal|discuss|conduct)                       # ... to transact the business
+                  | for\s+the\s+(?:purpose|transaction|following|business)
+                  | when\b | immediately | following | where\b | which\b | commencing | starting
+                  | i\s+drafod | er\s+mwyn
+                  | and\s+(?:you|via|will|on|virtually|remotely|online|began|started|opened|commenced   # ... and online
+                            |(?:live-?)?streamed|broadcast|webcast)\b )
+        | \s+ (?i:the\s+meeting|agenda)\b
+        | (?<!\b(?:St|Rd|Ave|Bldgs?)) \.\s | [.\s_]*$                                     # the end of the sentence
+    ))
+    """,
+    regex.VERBOSE,
+)
+_IN_THE = regex.compile(r"^(?i:in|at)\s+(?:the\s+|THE\s+)?(?=\p{Lu})")
+_NO_PLACE = regex.compile(
+    r"""
+    (?: (?:an?\s+)?(?:\p{L}+\s+)?meeting\s+of                                # at a special meeting of
+      | public | private | person | camera | attendance | hybrid | virtual   # in private
+      | accordance | short | line | response | addition | order              # in accordance with
+    )\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+"""Words after "held in" that are no place."""
+
+_INTRODUCED = regex.compile(r"(?:\bheld|\btake[sn]?\s+place|\btook\s+place|\bmeet(?:ing)?|⟧)[\s,]*$", regex.IGNORECASE)
+_SPANS = regex.compile(r"⟦[^⟧]*⟧")
+_DASHES = regex.compile(r"\s[-–—|]\s|^\s*[-–—|]|[-–—|]\s*$")
+_CONNECTORS = regex.compile(
+    r"""
+      ^(?:(?:at|in|on|via|@|the|from|prompt|sharp|venue)\b[\s,]*)+                 # before the place
+    | (?<![\s,])[\s,]+(?:at|on|in|from|commencing|starting|beginning)$             # after it
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_MINUTES = regex.compile(r"\b(?:minutes?|notes|agenda|cofnodion|held)\b", regex.IGNORECASE)
+_HELD = regex.compile(r"\bmeetings?\s+(?:\p{L}+\s+){0,4}held\s+(?:in\s+person\s+)?(?:in|at)\b", regex.IGNORECASE)
+_OTHER_TEXT = regex.compile(
+    r"""
+    ^(?: a\s*g\s*e\s*n\s*d\s*a | rhaglen | membership | members | quorum            # the next heading
+       | contact | ask\s+for | tel | e-?mail | despatched | clerk\b                 # the sender
+       | to\s*: | dear | all\b | councillors?\b | yours                             # a letter
+       | please | note | for\s+the\b | the\s+(?:meeting|agenda|business|press|public)
+    )
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+MAX_LINES = 4
+MAX_WRAPPED_WORDS = 3  # of an address that runs over into the next line
+MAX_VENUE_CHARS, MAX_VENUE_WORDS = 200, 20
+MAX_TIME_LINE_CHARS = 30
+MAX_STATEMENT_CHARS = 900
+
+
+def venue_of(front: FrontMatter, mentions: Sequence[MeetingDate]) -> tuple[str, list[Block]] | None:
+    """The venue of the meeting and the lines it was read from.
+
+    Args:
+        front: The front matter.
+        mentions: The mentions of the meeting's date, the likeliest first.
+    """
+    return next(_venues(front, mentions), None)
+
+
+def lines_under_label(front: FrontMatter) -> list[Block]:
+    """The lines that start the address after a label that is alone. A body named in them only owns the room."""
+    lines = front.before_items
+    starts = [i + 1 for i, line in enumerate(lines) if line.text.rstrip(": ").lower() in ("venue", "location", "place")]
+    return [
+        line
+        for start in starts
+        for index, line in enumerate(lines[start : start + 2])
+        if index == 0 or lines[start].word_count == 1  # a line of one word was broken
+    ]
+
+
+def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
+    """The candidates, best first: after a label, in the sentence with the date, near the date, in any sentence."""
+    yield from filter(None, (_labelled(front, line) for line in front.before_items))
+    yield from ((place, one.lines) for one in mentions if (place := _in_sentence(one.text)) is not None)
+    yield from ((join_line_texts(lines).strip(" ,.;"), lines) for one in mentions if (lines := _near_date(front, one)))
+    for statement in statements_of(front):
+        is_about_meeting = (MEETING_WORDS if statement.before_items else _HELD).search(statement.text)
+        if is_about_meeting and len(statement.text) < MAX_STATEMENT_CHARS:
+            yield from ((place, statement.lines) for place in [_in_sentence(statement.text, strict=True)] if place)
+
+
+def _labelled(front: FrontMatter, line: Block) -> tuple[str, list[Block]] | None:
+    """The venue after a label on a line, with the lines that its address continues on."""
+    label = _LABEL.match(line.text) or _LABEL_INSIDE.search(line.text)  # "Time: 7 pm Venue: Village Hall"
+    if label is None or len(line.text) > MAX_VENUE_CHARS:
+        return None
+    values = [one for one in front.values_of(line, label.end()) if one[1] is line or not _LABEL.match(one[0])]
+    if not values:
+        return None
+    text, value = next((one for one in values if is_place(one[0])), values[0])
+    lines = [value]
+    while len(lines) < MAX_LINES and (below := front.below(lines[-1])) is not None and not _is_other_text(below.text):
+        in_value_column = value is not line and _is_in_value_column(front, line, lines[-1], below)
+        if not (text.endswith(",") or in_value_column or _continues_address(lines[-1], below)):
+            break
+        lines.append(below)
+        text = f"{text} {below.text}"
+    text = " ".join(text.strip(" ,.;").split())
+    return (text, lines) if text and not find_dates(text) else None
+
+
+def _is_in_value_column(front: FrontMatter, label: Block, above: Block, line: Block) -> bool:
+    """Whether a line is under the value of a label, with no label of its own to its left."""
+    same_block = line.sources[0] is above.sources[0]
+    return same_block or (is_directly_below(above, line) and front.left_of(line) in (None, label))
+
+
+def _continues_address(above: Block, line: Block) -> bool:
+    is_wrapped = line.word_count <= MAX_WRAPPED_WORDS and ":" not in line.text
+    same_block = line.sources[0] is above.sources[0]
+    return POSTCODE.search(line.text) is not None or (same_block and (is_wrapped or is_place(line.text)))
+
+
+def _in_sentence(text: str, *, strict: bool = False) -> str | None:
+    """The place in a sentence such as "will be held in the Council Chamber on ... at ..."."""
+    masked = _masked(text)
+    if masked == text and not strict:
+        return None
+    for match in _IN_SENTENCE.finditer(masked, overlapped=True):
+        place = match["place"].strip(" ,.;:-–—")
+        before = masked[: match.start()]
+        is_introduced = MEETING_WORDS.search(before) or "⟦" in before or before.strip() == ""
+        if not is_introduced or not 3 < len(place) < MAX_VENUE_CHARS or is_committee(place) or is_council_name(place):
+            continue
+        if _NO_PLACE.match(place):
+            continue
+        if is_place(place) or (not strict and ("," in place or _INTRODUCED.search(before))):
+            return place
+    return None
+
+
+def _masked(text: str) -> str:
+    """The text with its dates and times masked."""
+    spans = [(d.start, d.end) for d in find_dates(text, default_year=LEAP_YEAR)]
+    spans += [(t.start, t.end) for t in find_meeting_times(text)]
+    for start, end in sorted(spans, reverse=True):
+        text = f"{text[:start]}⟦{'·' * max(0, end - start - 2)}⟧{text[end:]}"
+    return text
+
+
+def _beside_date(text: str) -> str | None:
+    """A place beside the date and time, with no preposition: "13 May 2021 - Ash Pavilion - 7pm"."""
+    for part in _SPANS.split(_masked(text)):
+        texts = (text.strip(" ,.;:-–—()") for text in _DASHES.split(part))
+        places = [place for text in texts if _names_place(place := _CONNECTORS.sub("", text).strip(" ,.;:-–—"))]
+        if places:  # a room and its building may both have a dash before them
+            return part[part.index(places[0]) : part.index(places[-1]) + len(places[-1])]
+    return None
+
+
+def _names_place(text: str) -> bool:
+    return is_place(text) and not _is_other_text(text) and not _MINUTES.search(text) and not MEETING_WORDS.search(text)
+
+
+def _is_other_text(text: str) -> bool:
+    return (
+        _OTHER_TEXT.match(text) is not None
+        or is_contact_line(text)
+        or PUBLISHED.search(text) is not None
+        or is_council_name(text)
+        or bool(find_dates(text))
+        or (is_committee(text) and not is_place(text))
+    )
+
+
+def _near_date(front: FrontMatter, mention: MeetingDate) -> list[Block]:
+    """The lines that name the venue: that of the date, else those under it, else the one above it."""
+    line = mention.line
+    place = _beside_date(line.text) if len(mention.text) < MAX_VENUE_CHARS else None
+    if place is not None:
+        return [replace(line, text=place)]
+    if below := _lines_below(front, line):
+        return below
+    above = next((one for one in front.before_items if front.below(one) is line), None)
+    place = _place_on(above) if above is not None else None
+    return [replace(above, text=place)] if above is not None and place is not None else []
+
+
+def _lines_below(front: FrontMatter, date_line: Block) -> list[Block]:
+    line = front.below(date_line)
+    while line is not None and _is_only_time(line.text):
+        line = front.below(line)
+    found: list[Block] = []
+    while line is not None and len(found) < MAX_LINES and is_before_items(line):
+        continues = bool(found) and (found[-1].text.endswith(",") or _cuts_postcode(found[-1].text, line.text))
+        place = line.text if continues and not _is_other_text(line.text) else _place_on(line)
+        if place is None:
+            break
+        found.append(replace(line, text=place if found else _IN_THE.sub("", place)))
+        line = front.below(line)
+    return found
+
+
+def _is_only_time(text: str) -> bool:
+    return len(text) < MAX_TIME_LINE_CHARS and bool(find_meeting_times(text)) and _beside_date(text) is None
+
+
+def _cuts_postcode(above: str, below: str) -> bool:
+    return POSTCODE.fullmatch(f"{above.rpartition(' ')[2]} {below}") is not None
+
+
+def _place_on(line: Block) -> str | None:
+    """The place in a line next to the date: alone, with the time, or after "Meeting held at"."""
+    in_sentence = _in_sentence(line.text, strict=True) if MEETING_WORDS.search(line.text) else None
+    if in_sentence is not None or _MINUTES.search(line.text):
+        return in_sentence
+    if _masked(line.text) != line.text:
+        return _beside_date(line.text)
+    return (
+        line.text
+        if is_place(line.text) and not _is_other_text(line.text) and len(line.text.split()) <= MAX_VENUE_WORDS
+        else None
+    )

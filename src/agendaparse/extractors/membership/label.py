@@ -1,0 +1,358 @@
+"""Find the membership list on a front sheet or in a forward plan.
+
+The text is read row by row. A label ("Membership", "Substitutes", "Labour (3)") starts a section of the list. The
+section takes the names below the label and to its right, as far as the next label in the same row.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import groupby
+from typing import TYPE_CHECKING, NamedTuple
+
+from agendaparse.document import Block, Box
+from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
+from agendaparse.extractors.common.front_lines import is_before_items
+from agendaparse.extractors.membership.rows import SAME_EDGE, rows_of_lines
+from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
+from agendaparse.grammar.names.attendees import is_plausible_list
+from agendaparse.grammar.names.members import (
+    ends_list,
+    has_initials,
+    has_own_title,
+    is_certain_member,
+    is_chair_by_surname,
+    is_column_title,
+    is_proper_officer,
+    is_role_or_party,
+    is_vacancy,
+    members_in,
+    mentions_wards,
+    role_of,
+)
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.grammar.reports.contact_labels import is_contact_line
+from agendaparse.grammar.text import fold
+
+if TYPE_CHECKING:
+    from agendaparse.models.meeting import MemberRole
+
+MIN_UNDER_HEADING = 2  # members that make a list under a heading
+MIN_WITHOUT_HEADING = 3
+MAX_PARTS_OF_ENTRY = 3  # a name and its portfolio; a line with more is a list of names
+MAX_STRAY_ROWS = 1  # consecutive rows without a name that do not end a section
+RIGHT_EDGE_TOLERANCE = 1.0  # points by which the cells of a right-aligned column may differ
+NAME_COLUMN_SHARE = 0.75  # of the cells of a later column that must be names
+MAX_GAP = 4.0  # line heights of empty space after which a name needs a title to belong to the list
+
+
+class ListedMember(NamedTuple):
+    """One member and the line that names them."""
+
+    person: PersonText
+    role: MemberRole
+    party: str | None
+    line: Block
+
+
+@dataclass(slots=True, eq=False)
+class _MembershipSection:
+    """Names that share a role and a party.
+
+    Attributes:
+        names_in_columns: False if its label says that the later columns are wards or portfolios.
+        left: Where its column begins, in points; 0 if it is the first.
+        office: The office that its label gives to every name ("Councillors:").
+        trusted: Whether a name without a title is accepted.
+        has_surnames: Whether the list gives surnames alone, without an office.
+        rows: Its rows that name people.
+        strays: The number of rows since the last of those.
+        fallback: The section that resumes once this one has its one person, the chair or vice-chair.
+        order: Its position in reading order, which goes down each column.
+    """
+
+    role: SectionRole = "member"
+    party: str | None = None
+    office: str | None = None
+    trusted: bool = False
+    has_surnames: bool = False
+    names_in_columns: bool = True
+    left: float = 0.0
+    rows: list[list[TextCell]] = field(default_factory=list)
+    strays: int = 0
+    fallback: _MembershipSection | None = None
+    order: tuple[int, float] = (0, 0.0)
+
+    def people(self, segment: TextCell) -> list[PersonText]:
+        people = members_in(segment.text, office=self.office, trusted=self.trusted)
+        if people or not self.has_surnames or self.office is not None:
+            return people
+        return [replace(one, office=None) for one in members_in(segment.text, office="Councillor")]
+
+
+@dataclass(slots=True)
+class _MembershipList:
+    """A membership list while it is read; `active` holds the sections that can still take names, from the left."""
+
+    sections: list[_MembershipSection] = field(default_factory=list)
+    active: list[_MembershipSection] = field(default_factory=list)
+    headed: bool = False
+    strays: int = 0  # rows between those with names
+    page: int = 0
+
+    def section_at(self, segment: TextCell) -> _MembershipSection | None:
+        return next((one for one in reversed(self.active) if one.left <= segment.box.mid_x), None)
+
+
+def find_members(lines: Sequence[Block]) -> list[ListedMember]:
+    """Find the membership: the first list under a heading, or else the first run of councillors."""
+    lists = (one for _, part in groupby(lines, key=is_before_items) for one in _read_lists(rows_of_lines(list(part))))
+    for found in sorted(lists, key=lambda one: not one.headed):
+        members = _members(found)
+        is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
+        if is_long_enough and _is_plausible(found, members):
+            return members
+    return []
+
+
+def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:
+    lines = (row[-1].text for section in found.sections for row in section.rows)
+    return is_plausible_list([member.person for member in members], lines, found.strays)
+
+
+def _read_lists(rows: Sequence[list[TextCell]]) -> list[_MembershipList]:
+    lists = [_MembershipList()]
+    for index, row in enumerate(rows):
+        labels = _labels_in(row)
+        if not lists[-1].active:
+            if not _can_start(lists[-1], row, labels):
+                continue
+            if not _resumes(lists[-1], row, labels):
+                lists.append(_MembershipList())
+        _read_row(lists[-1], row, labels, rows[index + 1] if index + 1 < len(rows) else [])
+    return lists
+
+
+def _labels_in(row: Sequence[TextCell]) -> dict[int, MembershipLabel]:
+    """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
+    labels: dict[int, MembershipLabel] = {}
+    for index, segment in enumerate(row):
+        label = read_list_label(segment.text)
+        if label is None:
+            continue
+        follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
+        under_name = label.role in CHAIR_ROLES and len(row) == 1 and not segment.block.emphasised
+        if ":" in segment.text or not (under_name or (follows_name and is_role_or_party(segment.text))):
+            labels[index] = label
+    return labels
+
+
+def _can_start(current: _MembershipList, row: Sequence[TextCell], labels: dict[int, MembershipLabel]) -> bool:
+    if any(label.starts_list for label in labels.values()) or _resumes(current, row, labels):
+        return True
+    return any(is_certain_member(segment.text) for segment in row)
+
+
+def _resumes(current: _MembershipList, row: Sequence[TextCell], labels: dict[int, MembershipLabel]) -> bool:
+    """Whether a label continues a list that a note on the same page interrupted, as "Substitutes" after "Quorum"."""
+    return bool(labels) and row[0].page == current.page and any(section.rows for section in current.sections)
+
+
+def _read_row(
+    found: _MembershipList,
+    row: Sequence[TextCell],
+    labels: dict[int, MembershipLabel],
+    below: Sequence[TextCell],
+) -> None:
+    """Start the sections of a row's labels, and give each section its share of the row's other text."""
+    _start_sections(found, row, labels)
+    texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
+    cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
+    if found.headed and any(is_chair_by_surname(cell.text) for cell in cells):
+        for one in found.active:
+            one.has_surnames = True
+    for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
+        if section is not None:
+            _add_row(found, section, [cell for _, cell in group], below)
+
+
+def _start_sections(found: _MembershipList, row: Sequence[TextCell], labels: dict[int, MembershipLabel]) -> None:
+    if not labels and not found.active:
+        first = next(segment for segment in row if is_certain_member(segment.text))
+        _activate(found, _MembershipSection(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
+    found.headed = found.headed or any(label.is_heading for label in labels.values())
+    started = [_new_section(found, label, row[index], row, len(labels)) for index, label in labels.items()]
+    if started:
+        found.active = [one for one in found.active if _runs_beside(one, started, row)]
+    for section in started:
+        _activate(found, section)
+
+
+def _new_section(
+    found: _MembershipList,
+    label: MembershipLabel,
+    segment: TextCell,
+    row: Sequence[TextCell],
+    labels_in_row: int,
+) -> _MembershipSection:
+    """The section of a label. It inherits what the label leaves open from the section above it."""
+    above = found.section_at(segment) or _MembershipSection()
+    above = above.fallback or above
+    inherits_role = label.role is None and (above.role == "substitute" or not label.party)
+    role: SectionRole = label.role or (above.role if inherits_role else "member")
+    keeps_office = not above.rows or label.party is not None
+    section = _MembershipSection(
+        role,
+        label.party or (above.party if label.role is None or role in CHAIR_ROLES else None),
+        label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
+        trusted=label.names_follow or above.trusted,
+        has_surnames=above.has_surnames,
+        names_in_columns=not any(mentions_wards(one.text) for one in row)
+        and (label.is_heading or above.names_in_columns),
+        left=_left_edge(found, segment, row, labels_in_row),
+    )
+    section.order = above.order if role in CHAIR_ROLES else (len(found.sections), section.left)
+    if role in CHAIR_ROLES:
+        section.fallback = replace(above, rows=[], strays=0, trusted=True, left=min(above.left, section.left))
+    return section
+
+
+def _runs_beside(section: _MembershipSection, started: Sequence[_MembershipSection], row: Sequence[TextCell]) -> bool:
+    """Whether a section continues in its own column when new ones start in a row."""
+    if section.left < started[0].left:
+        return True
+    if len(started) > 1 or section.left <= started[0].left + SAME_EDGE:
+        return False
+    return started[0].role in CHAIR_ROLES or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
+
+
+def _left_edge(found: _MembershipList, label: TextCell, row: Sequence[TextCell], labels_in_row: int) -> float:
+    """Where the column of a label begins. The first label of a row takes all that is left of it too."""
+    edge = label.box.x0 - SAME_EDGE
+    in_later_column = labels_in_row == 1 and any(abs(one.left - edge) <= SAME_EDGE for one in found.active if one.left)
+    return edge if label is not row[0] or in_later_column else 0.0
+
+
+def _activate(found: _MembershipList, section: _MembershipSection) -> None:
+    found.active = sorted([*found.active, section], key=lambda one: one.left)
+    if section not in found.sections:
+        found.sections.append(section)
+
+
+def _add_row(
+    found: _MembershipList, section: _MembershipSection, cells: list[TextCell], below: Sequence[TextCell]
+) -> None:
+    """Give a section its share of a row, or end the section if that names nobody."""
+    ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
+    if not ended and any(_is_listed(section, cell, below) for cell in cells):
+        found.strays += section.strays
+        section.rows.append(cells)
+        section.strays, section.trusted, found.page = 0, True, cells[0].page
+        if section.fallback is not None:
+            found.active.remove(section)
+            if not any(one.left == section.fallback.left for one in found.active):
+                _activate(found, section.fallback)
+    elif not _is_neutral(section, cells):
+        section.strays += 1
+        if section.strays > MAX_STRAY_ROWS or ended:
+            found.active.remove(section)
+
+
+def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[TextCell]) -> bool:
+    """Whether a cell names members. A name without a title must be in the list's style and be no signature."""
+    if not (people := section.people(cell)):
+        return False
+    if is_certain_member(cell.text) or (section.rows and people[0].office and starts_with_person(cell.text)):
+        return True
+    if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box, SAME_EDGE) for one in below[:1]):
+        return False
+    if not section.rows:
+        return not section.strays or not cell.block.emphasised or starts_with_person(cell.text)
+    previous = section.rows[-1][0]
+    bottom = previous.block.lines[-1].box.bottom if previous.block.lines else cell.box.top
+    if cell.page != previous.page or cell.box.top - bottom > MAX_GAP * cell.box.height:
+        return starts_with_person(cell.text) or bool(previous.block.position.table and previous.page == cell.page)
+    return not cell.block.emphasised or previous.block.emphasised
+
+
+def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
+    """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
+    first = cells[0]
+    if is_vacancy(first.text) or is_column_title(first.text):
+        return True
+    return any(row[0].box.x1 < first.box.x0 for row in section.rows[-1:]) and not any(
+        in_one_column(first.box, cell.box, SAME_EDGE) and section.people(cell) for row in section.rows for cell in row
+    )
+
+
+def _members(found: _MembershipList) -> list[ListedMember]:
+    members: dict[tuple[str, str], ListedMember] = {}
+    for section in sorted(found.sections, key=lambda one: one.order):
+        for cell, person in _people_in(section) if section.role != "advising" else ():
+            role = role_of(person, section.role)
+            if role is not None:
+                member = ListedMember(person, role, person.party or section.party, cell.block)
+                members.setdefault((fold(person.name), role), member)
+    chairs = {name for name, role in members if role in CHAIR_ROLES}
+    return [member for (name, role), member in members.items() if role != "member" or name not in chairs]
+
+
+def _people_in(section: _MembershipSection) -> Iterator[tuple[TextCell, PersonText]]:
+    """The people of a section. If every line starts with its own title, words after a comma are a ward or portfolio."""
+    cells = list(_name_cells(section))
+    one_to_a_line = len(cells) >= MIN_WITHOUT_HEADING and all(has_own_title(cell.text) for cell in cells)
+    for cell in cells:
+        people = section.people(cell)
+        for at, person in enumerate(people):
+            is_description = at and one_to_a_line and len(people) <= MAX_PARTS_OF_ENTRY
+            if not is_description or person.role or starts_with_person(person.raw) or has_initials(person.name):
+                yield cell, person
+
+
+def _name_cells(section: _MembershipSection) -> Iterator[TextCell]:
+    """The names of a section, column by column, each with the role or party printed beside it after a tab."""
+    columns = _columns(section.rows)
+    for column in (one for one in columns if _holds_names(section, one, columns)):
+        for cell in column:
+            row = next(row for row in section.rows if cell in row)
+            after = row[row.index(cell) + 1 :]
+            end = next((index for index, one in enumerate(after) if is_certain_member(one.text)), len(after))
+            qualifiers = [one.text for one in after[:end] if is_role_or_party(one.text)]
+            yield replace(cell, text="\t".join([cell.text, *qualifiers]))
+
+
+def _columns(rows: Sequence[Sequence[TextCell]]) -> list[list[TextCell]]:
+    """Cluster cells by alignment. Cells that never share a row are one column, however they are aligned."""
+    if all(len(row) == 1 for row in rows):
+        return [[row[0] for row in rows]]
+    return group_into_columns((cell for row in rows for cell in row), lambda cell: cell.box, _are_aligned)
+
+
+def _are_aligned(a: Box, b: Box) -> bool:
+    return in_one_column(a, b, SAME_EDGE) or abs(a.x1 - b.x1) < RIGHT_EDGE_TOLERANCE
+
+
+def _holds_names(
+    section: _MembershipSection, column: Sequence[TextCell], columns: Sequence[Sequence[TextCell]]
+) -> bool:
+    """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
+    if len(columns) == 1 or any(_is_titled(cell) for cell in column):
+        return True
+    if any(2 * sum(starts_with_person(cell.text) for cell in other) > len(other) for other in columns):
+        return all([cell] in section.rows for cell in column)
+    if column is columns[0]:
+        return True
+    if not section.names_in_columns:
+        return False
+    named = [cell for cell in column if section.people(cell) and not is_role_or_party(cell.text)]
+    enough = min(NAME_COLUMN_SHARE * len(column), max(2, len(column) - 1))  # one odd cell does not lose the others
+    return len(named) >= enough and _mostly_initials(column) == _mostly_initials(columns[0])
+
+
+def _is_titled(cell: TextCell) -> bool:
+    return is_certain_member(cell.text) or (starts_with_person(cell.text) and bool(members_in(cell.text)))
+
+
+def _mostly_initials(column: Sequence[TextCell]) -> bool:
+    return 2 * sum(has_initials(cell.text) for cell in column) > len(column)

@@ -1,0 +1,28 @@
+"""Build the membership from a labelled front sheet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.membership.label import ListedMember
+from agendaparse.grammar.text import normalise
+from agendaparse.models.common import Person
+from agendaparse.models.meeting import Member
+
+
+def extract_membership(members: Iterable[ListedMember], ctx: Context) -> tuple[Member, ...]:
+    """Build the members in printed order, including substitutes and co-opted members."""
+    return tuple(_member(listed, ctx) for listed in members)
+
+
+def _member(listed: ListedMember, ctx: Context) -> Member:
+    where, text = ctx.where([listed.line]), listed.person
+    person = Person(
+        name=normalise(text.name),
+        office=text.office,
+        post_nominals=text.post_nominals,
+        raw=normalise(text.raw),
+        where=where,
+    )
+    return Member(person=person, role=listed.role, party=normalise(listed.party) if listed.party else None, where=where)

@@ -1,0 +1,197 @@
+"""Who chaired a meeting whose attendance list does not say so: the person elected, or who opened it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import pairwise, zip_longest
+from typing import TYPE_CHECKING
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.parse import PersonText, find_people
+from agendaparse.grammar.names.person import OFFICE
+from agendaparse.grammar.names.titles import CIVIC_STYLE
+from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import contains_any
+
+if TYPE_CHECKING:
+    from agendaparse.extractors.minutes.outline import OutlineItem
+
+_ROLE = (
+    r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>(?:vice|leas)[\s-]*|deputy\s+)?"
+    r"(?:ch?athaoirleach|chair|conven[eo]r)(?P<end>\w*)"
+)
+_ELECTED = regex.compile(
+    rf"""(?ix)
+      \b (?:re-?)? (?:elect|appoint)(?:ed|ing)? \s+ (?P<who>[^.;:]{{3,60}}?)
+      \s+ (?:as|to\s+be|to) \s+ {_ROLE}                                      # "to elect Cllr Ash as Chairman"
+    | \b (?:be|was|is|were|and|being) \s+ (?:\w+ly\s+|hereby\s+)* (?:nominated\s+and\s+)?
+      (?:re-?)? (?:elected|appointed|seconded) \s+ (?:as\s+|to\s+(?:be\s+)?)? {_ROLE}     # "was duly elected Chairman"
+    | \b (?:would|will|should) \s+ (?:be|act\s+as) \s+ {_ROLE}               # "would act as Chair for this meeting"
+      (?= \s+ (?:for|of) \s+ (?:the\s+purposes?\s+of\s+)? (?:the|this) \s+ meeting \b )
+    """
+)
+_DULY = regex.compile(  # "Cllr Ash was duly elected", under "Election of Chairman"
+    r"\b(?:was|and|being)\s+(?:\w+ly\s+)*(?:re-?)?(?:elected|appointed)(?!\s+(?:as|to)\b)", regex.IGNORECASE
+)
+_OF_TITLE = regex.compile(
+    rf"\b(?:elect|appoint|nominat)\w*\s+(?:(?:of|for)\s+)?(?:an?\s+|new\s+)*{_ROLE}(?P<rest>.*)|^{_ROLE}(?P<rest>)$",
+    regex.IGNORECASE,
+)
+_TWO_ROLES = regex.compile(r"\b(?:and|&)\b.{0,20}\bvice|/\s*vice", regex.IGNORECASE)
+_MOVER = regex.compile(
+    r"\b(?:by|proposed|seconded|nominated|proposer|seconder|moved)\s*[:–-]?\s*(?:\S+\s+and\s+)?$", regex.IGNORECASE
+)
+_MOVES = regex.compile(r"\s*(?:proposed|nominated|seconded|moved)\b(?!\s+(?:by|and)\b)", regex.IGNORECASE)
+_AND_ROLE = regex.compile(rf"\s+(?:as\s+|to\s+be\s+)?{_ROLE}", regex.IGNORECASE)
+_NOMINATES = regex.compile(r"\s+(?:then\s+)?(?:proposed|nominated)\s+(?:that\s+)?", regex.IGNORECASE)
+_NOMINATED = regex.compile(r"\s+(?:was|had\s+been)\s+(?:proposed|nominated)\b", regex.IGNORECASE)
+_WHO = r"(?P<who>[^,.;:()]{3,40}?)"
+_OPENED_MEETING = regex.compile(
+    rf"""(?ix) (?: (?<!vice[\s-]) \b {CHAIR} [\s,(:]+ {_WHO}                   # "The Chair, Cllr Ash, welcomed all"
+               | {_WHO} \s* [,(] \s* (?:as\s+)? (?:the\s+)? {CHAIR}           # "Cllr Ash, as Chair, opened"
+                 (?:\s+of\s+the\s+(?:council|committee|meeting))?
+    ) [,)]? \s+ (?:then\s+)? (?:\p{{Ll}}{{3,}}ed|spoke|began|said|gave|took) \b
+    | \b (?={OFFICE}) (?P<who>[^,;:()]{{3,40}}?) \s+ called \s+ the \s+ (?:\w+\s+){{0,2}} meeting \s+ to \s+ order
+    | \b called \s+ to \s+ order \b [^;]{{0,30}}? \b by \s+ (?={OFFICE}) (?P<who>[^,;:()]{{3,30}})"""
+)
+_MENTIONS_CHAIR = regex.compile(rf"{CHAIR}|to\s+order", regex.IGNORECASE)
+_MAX_BEFORE_CUE = 120  # characters of `_OPENED_MEETING` before the word for the chair
+_MAYOR = regex.compile(
+    rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
+    (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
+)
+_COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|president|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
+_CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
+_COMMITTEE = regex.compile(r"(?:committee|panel|board|cabinet|executive|working|forum)(?!\s+room)", regex.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Election:
+    """Somebody elected, as "chair" or "vice_chair"."""
+
+    person: PersonText
+    role: str
+
+
+def elections_in(heading: OutlineItem, known: Sequence[PersonText]) -> Iterator[Election]:
+    """Find who was elected to the chair in an item.
+
+    Args:
+        heading: The item.
+        known: The attendees, who may be named without a title.
+    """
+    title = _OF_TITLE.search(heading.title or "")
+    title = None if title is not None and _TWO_ROLES.search(title["rest"]) else title
+    texts = [block.text for block in heading.body if title or _mentions_chair(block.text)]
+    found = [one for text in texts for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
+    if title is not None and not found:
+        named = [one for text in texts for one in _nominated(text, known)]
+        if len({one.name for one in named}) == 1:  # nobody stood against them
+            found.extend(_election(named, title))
+    yield from found
+
+
+def _mentions_chair(text: str) -> bool:
+    return contains_any(text.lower(), ("chair", "conven", "athaoir"))
+
+
+def _nominated(text: str, known: Sequence[PersonText]) -> Iterator[PersonText]:
+    """The people nominated in "Cllr Ash proposed Cllr Elm" or "Cllr Elm was proposed by Cllr Ash"."""
+    people = find_known(text, known, find_people(text))
+    for person, following in zip_longest(people, people[1:]):
+        if following is not None and _NOMINATES.fullmatch(text, person.end, following.start):
+            yield following
+        elif _NOMINATED.match(text, person.end):
+            yield person
+
+
+def _in_sentence(sentence: str, title: regex.Match[str] | None, known: Sequence[PersonText]) -> Iterator[Election]:
+    """The people elected in a sentence, as opposed to their proposers and seconders."""
+    matches = list(_ELECTED.finditer(sentence)) if _mentions_chair(sentence) else []
+    duly = _DULY.search(sentence) if title is not None and not matches else None
+    if not matches and duly is None:
+        return
+    people = find_known(sentence, known, find_people(sentence))
+    chosen = [one for one in people if not _is_mover(one, sentence)]
+    for match in matches:
+        start, end = match.span("who") if match["who"] else (0, match.start() + 1)
+        yield from _election([one for one in chosen if start <= one.start < end], match)
+        for one in people:  # "... and Cllr Elm Vice Chairman"
+            if one.start > match.end() and (second := _AND_ROLE.match(sentence, one.end)) is not None:
+                yield from _election([one], second)
+    if duly is not None and title is not None:
+        yield from _election([one for one in chosen if one.end <= duly.start()], title)
+
+
+def _is_mover(person: PersonText, sentence: str) -> bool:
+    return bool(_MOVER.search(sentence[: person.start]) or _MOVES.match(sentence, person.end))
+
+
+def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[Election]:
+    if people and not (role["end"] or "").lower().startswith("s"):  # "Chairs": of several bodies
+        yield Election(people[-1], "vice_chair" if role["vice"] else "chair")
+
+
+def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
+    """Give the chair and vice-chair to the people elected in the meeting, unless the list gave them to somebody."""
+    for election in elections:
+        if any(entry.role == election.role for entry in roster.entries):
+            continue
+        at = roster.find(election.person)
+        if at is not None and roster.entries[at].status in ("present", "virtual"):
+            roster.entries[at].role = "chair" if roster.entries[at].role == "chair" else election.role
+
+
+def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
+    """Take the chair from a sentence such as "The Chairman, Cllr Ash, welcomed everybody"."""
+    if _has_chair(roster):
+        return
+    for block in blocks:
+        cue = _MENTIONS_CHAIR.search(block.text)
+        match = _OPENED_MEETING.search(block.text, max(0, cue.start() - _MAX_BEFORE_CUE)) if cue else None
+        people = find_known(match["who"], roster.people, find_people(match["who"])) if match is not None else []
+        if len(people) != 1:
+            continue
+        at = roster.find(people[0])
+        if at is None and roster.entries:  # the list names those present besides the chair
+            roster.set_entries([Attendee(people[0], "present", "chair", sources=list(block.sources)), *roster.entries])
+            return
+        if at is not None and roster.entries[at].status == "present":
+            roster.entries[at].role = "chair"
+            return
+
+
+def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:
+    """Take the chair from a label that is printed apart from the lists, above an attendee: "Chair" / "Cllr Ash"."""
+    for label, below in pairwise(() if _has_chair(roster) else blocks):
+        people = people_listed(below.text) if _CHAIR_LABEL.fullmatch(label.text) else []
+        is_name_alone = len(people) == 1 and people[0].raw.rstrip(".") == below.text.rstrip(".")
+        at = roster.find(people[0]) if is_name_alone else None
+        if at is not None and roster.entries[at].status == "present":
+            roster.entries[at].role = "chair"
+            return
+
+
+def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:
+    """At a meeting of the full council, take the mayor or speaker who is listed first as the chair.
+
+    Args:
+        title: The blocks above the attendance list.
+        roster: The people.
+    """
+    if not roster.entries or _has_chair(roster) or _COMMITTEE.search(" ".join(one.text for one in title)):
+        return
+    first = roster.entries[0]
+    offices = (first.position or "", first.person.office or "", *first.person.notes)
+    if first.status == "present" and any(_MAYOR.fullmatch(one) or _COUNCIL_CHAIR.fullmatch(one) for one in offices):
+        first.role = "chair"
+
+
+def _has_chair(roster: Roster) -> bool:
+    return any(entry.role == "chair" for entry in roster.entries)

@@ -1,0 +1,223 @@
+"""The names under one label, and the status that each person gets from it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.consecutive import group_consecutive
+from agendaparse.extractors.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine, is_staff_label
+from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
+from agendaparse.extractors.minutes.attendance.sentences import read_substitute_note
+from agendaparse.extractors.minutes.attendance.status import Listed, is_employee, post_of, statuses_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import AttendanceKind
+from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, people_listed, split_long_name
+from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
+from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people
+from agendaparse.grammar.names.person import ANY_NAME, HONORARY_POST, is_plural_office, singular_office
+from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.models import AttendanceStatus
+
+_ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
+_SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s\([^()]*\))?+")
+_SURNAMES = regex.compile(rf"{_SURNAME.pattern}(?:(?:,?\s(?:and|&)|[,;])\s{_SURNAME.pattern})*+\.?")
+_MEMBERS_AND = regex.compile(rf"(?:\p{{L}}+\s)?(?:members|{CLLRS}|present|attendance)\s(?:and|&)\s", regex.IGNORECASE)
+_CLERK_LABEL = regex.compile(r"(?:the\s+)?(?P<title>[\p{L} ]*clerk|clerc)\b", regex.IGNORECASE)
+
+
+@dataclass(slots=True)
+class NameList:
+    """The lines under one label.
+
+    Attributes:
+        kind: What the label announces.
+        label: The label as printed.
+        role: The role of the first person, under a label such as "Chair:".
+        office: The office that the label gives to everybody: "Councillors".
+        all_members: Whether the label says that everybody in the list is a member.
+        has_subheadings: Whether labels of places or bodies divide the list.
+        interrupted: Whether a sentence came between its lines.
+        skipped: The number of lines since its label or its last line that had neither a name nor a post.
+        strays: The number of such lines between its lines.
+        is_empty: Whether no line was ever added.
+        lines: The lines that are not yet in the roster.
+    """
+
+    kind: AttendanceKind
+    label: str = ""
+    role: str | None = None
+    office: str | None = None
+    all_members: bool = False
+    has_subheadings: bool = False
+    interrupted: bool = False
+    skipped: int = 0
+    strays: int = 0
+    is_empty: bool = True
+    lines: list[ListLine] = field(default_factory=list)
+
+    def add(self, line: ListLine) -> None:
+        """Append a line of names."""
+        self.lines.append(line)
+        self.is_empty, self.strays, self.skipped = False, self.strays + self.skipped * bool(self.lines[1:]), 0
+
+    @property
+    def is_unfinished(self) -> bool:
+        """Whether the last line ends with a comma or "and"."""
+        return bool(self.lines) and _ENDS_WITH_SEPARATOR.search(self.lines[-1].text) is not None
+
+
+def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> None:
+    """Add the people of a list to a roster.
+
+    Args:
+        names: The list.
+        roster: Receives the people.
+        has_present_label: Whether another label of the block says "Present", so that "In attendance" means others.
+    """
+    found = _without_stray_words(_with_run_ons_split(list(_people_in(names, roster))))
+    people = [person for person, _ in found]
+    unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
+    if not is_plausible_list(people, (line.text for line in names.lines), names.strays + len(unused)):
+        roster.rejected += [person.name for person in people]
+        return
+    kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
+    is_mixed = _starts_with_members(names, people, roster)
+    kind = "present" if is_mixed else kind
+    clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
+    list_start, all_members = len(roster.entries), names.all_members and not is_mixed
+    entries = [Listed(person, lines[0].status or kind, _has_staff_label(person, lines)) for person, lines in found]
+    for (person, lines), status in zip(found, statuses_of(entries, all_members=all_members), strict=True):
+        if status is None:
+            continue
+        own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
+        sources = [source for line in own or lines for source in line.block.sources]
+        if status in ("apologies", "absent"):
+            read_substitute_note(person, roster, sources)
+        position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
+        role = _role_at_meeting(person, status, kind) or names.role
+        attendee = Attendee(person, status, role, position, person.substituting_for, sources, listed_as=kind)
+        attendee.starred = any(line.text.endswith("*") for line in own)
+        roster.add(attendee, list_start=list_start)
+        names.role = None
+
+
+ListedPerson = tuple[PersonText, Sequence[ListLine]]
+"""A person and the lines they were read from."""
+
+
+def _role_at_meeting(person: PersonText, status: AttendanceStatus, kind: AttendanceKind) -> str | None:
+    """A person's role as chair or vice-chair. A visitor with a post chairs another body."""
+    is_visitor = person.position and status != "present" and kind in ("officer", "also_present")
+    return person.role if person.role in ("chair", "vice_chair") and not is_visitor else None
+
+
+def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
+    """Read each entry by itself and the other lines as running text. A plural office applies to the entries below."""
+    for lines in _groups(names.lines):
+        if not lines[0].is_entry:
+            text = _running_text(names.office, lines)
+            people = people_listed(text) or _surnames(text, names, roster)
+            yield from ((person, lines) for person in people)
+            if people and " and " not in text and "," not in text:
+                names.office = _plural_office(text) or names.office
+            continue
+        text = "\t".join(line.text for line in lines)
+        names.office = _plural_office(text) or names.office
+        for person in read_entry(text):
+            inherits = names.office and not person.office and not is_employee(person)
+            yield replace(person, office=singular_office(names.office or "") or None) if inherits else person, lines
+
+
+def _plural_office(text: str) -> str | None:
+    name = ANY_NAME.match(text)
+    return name["office"] if name is not None and is_plural_office(name["office"] or "") else None
+
+
+def _surnames(text: str, names: NameList, roster: Roster) -> list[PersonText]:
+    """Read surnames without an office, "Ash, Elm (Chair) and Fir", in minutes that name nobody in any other way."""
+    if not names.label or not _SURNAMES.fullmatch(text) or any(" " in one.person.raw for one in roster.entries[1:]):
+        return []
+    people = parse_people(f"Councillors: {text}")
+    is_list = len(people) == len(_SURNAME.findall(text)) and len(people) + len(roster.entries) >= MIN_COUNCILLORS
+    return [replace(one, office=None) for one in people] if is_list else []
+
+
+def _with_run_ons_split(found: list[ListedPerson]) -> list[ListedPerson]:
+    """Split long names, which are columns run together, if that leaves a list of two-word names.
+
+    A name that is too long for one person and cannot be split is dropped, and so is reported as unaccounted for.
+    """
+    split = [(one, lines) for person, lines in found for one in split_long_name(person)]
+    is_plausible = len(split) > MIN_FULL_NAMES and all(person.name.count(" ") < 2 for person, _ in split)
+    return split if is_plausible else [one for one in found if _own_words(one[0]) <= MAX_NAME_WORDS]
+
+
+def _own_words(person: PersonText) -> int:
+    """The number of capitalised words in a name, without its honorifics and initials."""
+    words = person.name.removeprefix(person.honorific or "").split()
+    return sum(word[0].isupper() and len(word.replace(".", "")) > 2 for word in words)
+
+
+def _without_stray_words(found: list[ListedPerson]) -> list[ListedPerson]:
+    """Drop a single word on a line of its own, such as a column heading, from a list of full names."""
+    stray = [(person, lines) for person, lines in found if lines[0].is_entry and _is_unconfirmed_word(person)]
+    full_names = sum(" " in person.name for person, _ in found)
+    return [one for one in found if one not in stray] if full_names > 2 * len(stray) else found
+
+
+def _is_unconfirmed_word(person: PersonText) -> bool:
+    return " " not in person.name and not (person.office or person.role or is_job_title(person.position or ""))
+
+
+def _groups(lines: Sequence[ListLine]) -> list[list[ListLine]]:
+    """Group each entry with a post on the line below it, and consecutive lines of running text with each other."""
+    return group_consecutive(lines, _continues_group)
+
+
+def _continues_group(group: Sequence[ListLine], line: ListLine) -> bool:
+    if is_staff_label(line.text):
+        return False
+    in_text = not group[0].is_entry
+    if in_text and _ENDS_WITH_SEPARATOR.search(group[-1].text) and "\t" not in line.text and not line.status:
+        return True  # the last name of a running list
+    return not line.is_entry and (in_text or not line.is_names)
+
+
+def _running_text(office: str | None, lines: Sequence[ListLine]) -> str:
+    text = f"{office}:" if office else ""
+    for line in lines:
+        is_open = text.endswith(":") or _ENDS_WITH_SEPARATOR.search(text[-6:])
+        text += (" " if is_open else "\n" if text else "") + line.text
+    return text
+
+
+def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present_label: bool) -> AttendanceKind:
+    """Decide whether "In attendance" heads the members, the officers or visitors."""
+    councillors = sum(person.office is not None for person in people)
+    employees = sum(map(is_employee, people))
+    is_only_list = not has_present_label and employees < len(people)
+    members_known = any(one.status == "present" and one.role is None for one in roster.entries)
+    anybody_present = any(one.status == "present" for one in roster.entries)
+    if (not members_known and councillors >= MIN_COUNCILLORS) or (not anybody_present and is_only_list):
+        return "present"
+    return "officer" if 2 * employees >= len(people) - councillors else "attending"
+
+
+def _starts_with_members(names: NameList, people: Sequence[PersonText], roster: Roster) -> bool:
+    """Whether the first list holds the members although its label names others too: "Councillors and officers".
+
+    A community council's "Officers" are its chair, secretary and treasurer.
+    """
+    if names.kind not in ("officer", "public", "apologies") or any(one.status == "present" for one in roster.entries):
+        return False
+    has_chair = any(one.role == "chair" for one in people[:1])
+    if _MEMBERS_AND.match(names.label) is None:
+        return has_chair and names.kind == "officer" and any(HONORARY_POST.match(one.position or "") for one in people)
+    return has_chair or names.kind != "apologies"
+
+
+def _has_staff_label(person: PersonText, lines: Sequence[ListLine]) -> bool:
+    """Whether a person without an office has a post or department as their label: "Legal Adviser: Ann Ash"."""
+    label = lines[0].text.rpartition("\t")[2]  # in a grid the label follows the name, as its post
+    return not person.office and not person.role and is_staff_label(label)

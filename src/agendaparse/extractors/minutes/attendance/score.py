@@ -1,0 +1,166 @@
+"""How well a roster accounts for the names and labels in an attendance block, and how plausible its statuses are."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence, Set
+from itertools import pairwise
+from typing import NamedTuple
+
+from agendaparse.extractors.minutes.attendance.list_lines import ListLine, has_verb
+from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import has_only_label_words, names_a_status
+from agendaparse.grammar.names.attendees import is_confirmed
+from agendaparse.grammar.names.cells import is_name_cell, is_titled
+from agendaparse.grammar.names.parse import PersonText, find_people, starts_with_person
+from agendaparse.grammar.names.person import is_job_title, name_shaped
+from agendaparse.grammar.names.segments import is_key
+from agendaparse.grammar.names.words import HONORIFICS
+from agendaparse.models import AttendanceStatus
+
+PERSON = 1.0
+NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
+PART_OF_POST = 0.0  # a bare name that starts with a word of somebody's post, or with their initials
+FRAGMENT = -0.25  # a single word in a list of full names: half of a name that was split
+RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
+MARK = 1.0  # a mark beside a name was understood
+ROLE = 0.25  # the chair or vice-chair was found
+NAME_AS_POST = -0.25  # a job title that looks like another person's name
+NOBODY_PRESENT = -3.0  # there is a label for those present, but nobody has that status
+BROKEN_LABEL = -0.75  # a line of a label's words that is no label: the rest of that label is misread
+REPEATED_LABEL = -0.75  # a second "Present" after another label's names is the end of a longer label
+EMPTY_LABEL = -0.5  # one label of a status directly follows another
+MISPLACED_MEMBER = -0.25  # a councillor among the officers or the public
+CONTRADICTION = -1.5  # one person is both present and absent
+FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
+_PARTS = regex.compile(r"\s*(?:[,;:\t\n]|\band\b|&)\s*")
+_BRACKETS = regex.compile(r"\([^()]*\)")
+
+
+class OtherWords(NamedTuple):
+    """What the readings of one block take not to be names.
+
+    Attributes:
+        certain: Headings and posts that the layout shows to be such.
+        in_posts: The words of the attendees' posts.
+        initials: The initials printed beside their names.
+    """
+
+    certain: Set[str]
+    in_posts: Set[str]
+    initials: Set[str]
+
+    @classmethod
+    def of(cls, certain: Set[str], default: Roster) -> OtherWords:
+        """Collect the words. The roster is that of the default reading, which follows the page most closely."""
+        attendees = default.entries
+        in_posts = {word for one in attendees for word in (one.position or "").split()}
+        initials = {note for one in attendees for note in one.person.notes if is_key(note, one.person.name)}
+        return cls(certain, in_posts, initials)
+
+
+def score_reading(lines: Sequence[ListLine], roster: Roster, others: OtherWords) -> float:
+    """Score the people that a reading found in its lines, and their statuses."""
+    names = [one.person.name for one in roster.entries]
+    full_names = sum(" " in name for name in names) >= FULL_NAME_SHARE * len(names)
+    people = sum(_score(one, others, full_names=full_names) for one in roster.entries)
+    return people + MARK * sum(one.status is not None for one in lines) + _status_score(lines, roster)
+
+
+def _status_score(lines: Sequence[ListLine], roster: Roster) -> float:
+    """The penalty for signs that people are under the wrong label."""
+    labels = [line.text[: line.label[1]] for line in lines if line.label is not None and line.label[0] == "present"]
+    stating = [label.strip(" :-–").lower() for label in labels if names_a_status(label)]
+    statuses = statuses_in(roster)
+    nobody_present = bool(labels and statuses) and not any("present" in own for own in statuses.values())
+    broken = sum(line.label is None and not line.is_names and has_only_label_words(line.text) for line in lines)
+    return (
+        NOBODY_PRESENT * nobody_present
+        + BROKEN_LABEL * broken
+        + EMPTY_LABEL * sum(_is_status_alone(above) and _is_status_alone(line) for above, line in pairwise(lines))
+        + REPEATED_LABEL * stating[1:].count("present")
+        + CONTRADICTION * sum(len(own) > 1 for name, own in statuses.items() if " " in name)
+    )
+
+
+def _is_status_alone(line: ListLine) -> bool:
+    is_label = line.label is not None and line.label[1] >= len(line.text) and not has_verb(line.text)
+    return is_label and names_a_status(line.text)
+
+
+def statuses_in(roster: Roster) -> dict[str, set[AttendanceStatus]]:
+    """The statuses of each name. Officers count as also present, because few papers keep the two apart."""
+    statuses: dict[str, set[AttendanceStatus]] = {}
+    for one in roster.entries:
+        statuses.setdefault(one.person.name, set()).add("also_present" if one.status == "officer" else one.status)
+    return statuses
+
+
+def disputed_names(roster: Roster, rivals: Iterable[Roster]) -> list[str]:
+    """The people of a roster to whom a rival gives only other statuses."""
+    own, others = statuses_in(roster), [statuses_in(rival) for rival in rivals]
+    return [name for name in own if any(name in one and own[name].isdisjoint(one[name]) for one in others)]
+
+
+def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float:
+    person = attendee.person
+    if any(text.startswith(person.name) for text in others.certain) and not is_titled(person.raw):
+        return NON_NAME
+    first_word = person.name.partition(" ")[0]
+    if first_word in others.initials or (first_word in others.in_posts and not is_confirmed(person)):
+        return PART_OF_POST
+    words = [
+        word
+        for word in person.name.removeprefix(person.honorific or "").replace("-", " ").split()
+        if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
+    ]
+    if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
+        return FRAGMENT
+    return (
+        PERSON
+        + RUN_TOGETHER * (sum(word[0].isupper() for word in words) > 3)
+        + ROLE * (attendee.role is not None)
+        + MISPLACED_MEMBER * (person.office is not None and attendee.listed_as in ("officer", "public"))
+        + NAME_AS_POST * bool(attendee.position and is_titled(attendee.position))
+    )
+
+
+def unaccounted_names(
+    lines: Iterable[ListLine], roster: Roster, non_names: Set[str], *, started: bool = False
+) -> list[str]:
+    """Find the name-like words below the first label that are no attendee's name, post or note.
+
+    `started` says that a heading above the lines is their label.
+    """
+    known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
+    known_words = {word.strip("(),;.*") for word in known.split()}
+    attendees = {one.person.name for one in roster.entries}
+    found: list[str] = []
+    for line in lines:
+        started = started or (line.label is not None and not line.text[line.label[1] - 1].isdigit())  # a page number
+        text = line.text[line.label[1] if line.label else 0 :]
+        if not started or all(word.islower() or word.strip("(),;.*") in known_words for word in text.split()):
+            continue
+        if line.label is not None or line.is_names or not has_verb(line.text):
+            found.extend(name for name in _name_like(text) if not _is_known(name, known_words, attendees))
+    return list(dict.fromkeys(found))
+
+
+def _is_known(name: str, known_words: Set[str], attendees: Set[str]) -> bool:
+    """Whether all words of a name are accounted for. One word after a full name, such as a role, need not be."""
+    words = [word.strip(",;.*") for word in name.split()]
+    return all(word in known_words for word in words) or (len(words) > 2 and name.rpartition(" ")[0] in attendees)
+
+
+def _texts_of(attendee: Attendee) -> Iterator[str]:
+    people: list[PersonText | None] = [attendee.person, attendee.substituting_for]
+    for person in filter(None, people):
+        yield from (person.name, person.raw, person.position or "", *person.notes)
+    yield attendee.position or ""
+
+
+def _name_like(text: str) -> Iterator[str]:
+    yield from (person.name for person in find_people(text))
+    for part in _PARTS.split(_BRACKETS.sub("", text)):
+        if name_shaped(part) and is_name_cell(part) and not (starts_with_person(part) or is_job_title(part)):
+            yield part.strip(" .")

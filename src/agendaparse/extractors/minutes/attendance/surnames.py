@@ -1,0 +1,74 @@
+"""Doubtful words in a list of surnames, which the rest of the minutes decide.
+
+"Cllrs Ash Elm and Oak" may lack a comma or start with a first name. "Cllrs Ash and Elm, Oak" may end with a member or
+with a place. Both are taken as printed unless the minutes use the word in the other way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence, Set
+from dataclasses import replace
+from itertools import pairwise
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
+from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.parse import PersonText, find_people
+from agendaparse.grammar.names.words import SURNAMES_TOO
+
+
+def resolve_surnames(blocks: Sequence[Block], roster: Roster) -> None:
+    """Split the entries that hold several surnames, and drop places. `blocks` is the whole text of the minutes."""
+    members = [one for one in roster.entries if _has_office_alone(one.person)]
+    if 2 * sum(" " not in one.person.name for one in members) < len(members) - 1:
+        return  # the list gives first names or initials
+    places = _places(members, blocks)
+    listed = {surname(one.person.name) for one in roster.entries}
+    roster.set_entries([part for one in roster.entries if one not in places for part in _split(one, listed, blocks)])
+
+
+def _has_office_alone(person: PersonText) -> bool:
+    return person.office is not None and person.honorific is None and person.name in person.raw
+
+
+def _split(member: Attendee, listed: Set[str], blocks: Sequence[Block]) -> list[Attendee]:
+    """An entry for each word of a name, if the words before the last are members who are not `listed` otherwise."""
+    person = member.person
+    *before, last = person.name.split()
+    is_doubtful = before and _has_office_alone(person) and listed.isdisjoint(map(surname, before))
+    if not is_doubtful or not all(_is_member(word, blocks) for word in before):
+        return [member]
+    others = (PersonText(word, person.office, raw=word) for word in before)
+    return [
+        *(Attendee(one, member.status, sources=member.sources, listed_as=member.listed_as) for one in others),
+        replace(member, person=replace(person, name=last, raw=person.raw[person.raw.find(last) :])),
+    ]
+
+
+def _places(members: Sequence[Attendee], blocks: Sequence[Block]) -> list[Attendee]:
+    """The words after a complete list that are printed elsewhere without an office, or that end several lists."""
+    last = [one for before, one in pairwise(members) if _follows_list(before.person, one)]
+    last = [one for one in last if not _is_member(one.person.name, blocks)]
+    return [one for one in last if len(last) > 1 or _is_printed_again(one.person.name, blocks)]
+
+
+def _follows_list(before: PersonText, member: Attendee) -> bool:
+    """Whether a single word is the last of its clause, after "and" and one more name."""
+    if not member.person.raw.rstrip(".").isalpha():
+        return False
+    pair = f"{before.raw}, {member.person.name}"
+    around = (source.text.partition(pair) for source in member.sources if pair in source.text)
+    return any(start.endswith((" and ", " & ")) and rest[:1] in ".;" for start, _, rest in around)
+
+
+def _is_member(word: str, blocks: Sequence[Block]) -> bool:
+    people = (one for block in blocks if word in block.text for one in find_people(block.text))
+    return any(one.name == word and one.office is not None for one in people)
+
+
+def _is_printed_again(word: str, blocks: Sequence[Block]) -> bool:
+    """Whether a word that is no everyday word is printed twice, other than at the end of somebody's name."""
+    texts = [block.text for block in blocks if word in block.text or word.upper() in block.text]
+    uses = sum(text.count(word) + text.count(word.upper()) for text in texts)
+    is_name = any(one.name.endswith(word) for text in texts for one in find_people(text))
+    return uses > 1 and not is_name and word.lower() not in SURNAMES_TOO

@@ -1,0 +1,40 @@
+"""The owners of actions, printed at the right margin without a table."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Block, RoleName
+from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
+from agendaparse.grammar.line_breaks import Break, judge_break
+
+
+def attach_owners(body: Sequence[Block]) -> list[Block]:
+    """Attach each name at the right margin to the paragraph before it, and rejoin that paragraph if it was split."""
+    found: list[Block] = []
+    interrupted: Block | None = None
+    for block in body:
+        if interrupted is not None and _continues(interrupted, block):
+            interrupted.text = f"{interrupted.text} {block.text}"
+            interrupted.sources += block.sources
+            continue
+        interrupted = None
+        match = (
+            OWNER.fullmatch(block.text)
+            if block.has_role(RoleName.ACTION) and block.indent > RIGHT_MARGIN_START
+            else None
+        )
+        above = found[-1] if found else None
+        if match is None or above is None or above.table is not None or above.indent > RIGHT_MARGIN_START:
+            found.append(block)
+        else:
+            above.attach(RoleName.ACTION, Block(text=match["owner"]))
+            above.sources += block.sources
+            interrupted = above
+    return found
+
+
+def _continues(interrupted: Block, block: Block) -> bool:
+    """Whether a block continues the sentence that a name at the margin interrupted."""
+    plain = block.label is None and block.table is None and not block.bullet and block.indent <= RIGHT_MARGIN_START
+    return plain and judge_break(interrupted.text, block.text) >= Break.LOWER_CASE

@@ -1,0 +1,62 @@
+"""The clauses of a decision, whether each has a block of its own or they run on in one paragraph."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.blocks import text_of_blocks
+from agendaparse.extractors.minutes.body.continuation import starts_list
+from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.numbers.labels import Label
+
+
+@dataclass(frozen=True, slots=True)
+class DecisionClause:
+    """A lettered or numbered clause. If `inline`, its text is only a part of its blocks."""
+
+    label: str
+    text: str
+    blocks: Sequence[Block]
+    inline: bool = False
+
+
+def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list[DecisionClause]:
+    """Return the top-level clauses of a decision.
+
+    Args:
+        text: The text of the decision.
+        first: The block with its cue.
+        continuation: The blocks that continue it.
+    """
+    opening = next((block for block in continuation if block.number is not None and block.label is not None), None)
+    if opening is None or not starts_list(opening):  # the first clause may be in the block of the cue
+        inline = [
+            DecisionClause(one.label, one.text, [first, *continuation], inline=True) for one in split_clauses(text)
+        ]
+        if inline:
+            return inline
+    if opening is None or opening.number is None:
+        return []
+    groups: list[tuple[Label, list[Block]]] = []
+    for block in continuation:
+        if block.number is not None and block.label is not None and _is_same_level(opening.number, block.number):
+            groups.append((block.number, [block]))
+        elif groups:
+            groups[-1][1].append(block)
+    if len(groups) < 2 and not starts_list(opening):
+        return []
+    return [
+        DecisionClause(label.value, f"{blocks[0].text} {text_of_blocks(blocks[1:])}".strip(), blocks)
+        for label, blocks in groups
+    ]
+
+
+def _is_same_level(first: Label, label: Label) -> bool:
+    """Return whether a label is in the series of the first clause: "(b)" after "(a)", but not "i." or "1.1" below."""
+    if first.style != label.style:
+        return False
+    if first.kind == label.kind:
+        return first.kind != "decimal" or first.depth == label.depth
+    return (first.kind, label.kind) == ("letter", "roman") and len(label.value) == 1  # "(i)" after "(h)"

@@ -1,0 +1,339 @@
+"""Find the decisions of a minute: each cue, and the blocks that its text runs over."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence, Set
+from dataclasses import dataclass, field
+from functools import cached_property
+from itertools import takewhile, zip_longest
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.block_roles import DECIDED
+from agendaparse.extractors.minutes.blocks import cues_in, opening_cue_of, text_of_blocks
+from agendaparse.extractors.minutes.body.clauses import DecisionClause, find_clauses
+from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
+from agendaparse.extractors.minutes.body.false_cues import without_false_cues
+from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
+from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph, paragraph_starts
+from agendaparse.extractors.minutes.body.quotations import inside_quotations
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decisions import (
+    INTRODUCTION,
+    VERBS,
+    VOTE_NOTE,
+    Cue,
+    Verb,
+    decision_end,
+    opening_cue,
+    trailer_start,
+)
+from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.debates.motions import has_move, mentions_move
+from agendaparse.grammar.debates.narrative import (
+    is_action,
+    is_narrative,
+    is_operative,
+    is_reason,
+    is_recital,
+    is_vote_line,
+    starts_with_deciding_verb,
+)
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
+from agendaparse.grammar.sentences import is_finished, is_unfinished
+
+_LEAD_IN_ONLY = regex.compile(
+    rf"(?:(?i:that|to|and|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
+)
+_ONE_QUOTATION = regex.compile(r"[“\"](?P<text>[^“”\"]+)[”\"]\.?")
+_ONLY_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
+_BODY_BEFORE_LIST = regex.compile(
+    rf"""{INTRODUCTION}(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)
+    (?:\s+(?:unanimously|thereafter|therefore|then))? \s*(?:[:;]\s*[-–—]*|[-–—]+)?""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "RESOLVED"
+    r"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{Lu}[\p{L}-]+|(?<=\.\s)(?:Members|Councillors))"
+    r"(?:\s+(?:also|further|then))?)?\s*$"
+)
+_STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)
+_DECISION_CAPTION = regex.compile(
+    r"""
+    (?: resolved | agreed | decided | (?P<advice>recommended)               # without emphasis or a colon
+      | recommendations?\ to\ (?:the\ |full\ )?(?:council|cabinet|executive)
+      | (?P<noted>noted(?=:))                                               # Noted:
+      | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
+      | decision\ (?:no\.?\ )?\d[\d/.]*                                     # Decision No. 31/12
+      | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
+    ) [\s:–-]*""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
+MAX_CAPTION_CHARS = 100
+
+
+@dataclass
+class Decision:
+    """A decision in the body of a minute.
+
+    Attributes:
+        cue: Its cue.
+        first: The block with the cue.
+        inline_text: Its text in that block.
+        start, end: Its range of indexes in the body.
+        continuation: The blocks that continue it.
+        clauses: Its lettered or numbered clauses.
+        motion_index: The position among the minute's motions of the one that it records.
+    """
+
+    cue: Cue
+    first: Block
+    inline_text: str
+    start: int
+    end: int
+    continuation: list[Block] = field(default_factory=list)
+    clauses: list[DecisionClause] = field(default_factory=list)
+    motion_index: int | None = None
+
+    @property
+    def printed_cue(self) -> str:
+        """The words of its block before its text."""
+        return self.first.text[: self.cue.end]
+
+    @cached_property  # first read when its blocks are complete
+    def text(self) -> str:
+        """The whole decision, without the cue and without a vote or reasons run into its last block."""
+        below = text_of_blocks(self.continuation)
+        reasons_started = "reason" in text_of_blocks(self.continuation[:-1]).lower()
+        if self.continuation and self.continuation[-1].table is None and not reasons_started:
+            below = below[: trailer_start(below, len(below) - len(self.continuation[-1].text) + 1)]
+        # "It was agreed that;" / "That ..."
+        repeats_that = below[:5].lower() == "that " or not self.cue.starts_paragraph
+        inline_text = "" if below and repeats_that and _ONLY_THAT.fullmatch(self.inline_text) else self.inline_text
+        text = f"{inline_text} {below}".strip()
+        return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
+
+
+def find_decisions(
+    body: Sequence[Block], paragraphs: Sequence[ItemParagraph], set_out: Sequence[MotionBlock] = ()
+) -> list[Decision]:
+    """Return the decisions of a minute in printed order. `set_out` are its motions that are set out as blocks."""
+    starts = paragraph_starts(paragraphs)
+    quoted = inside_quotations(body)
+    motions = [motion for motion in set_out if motion.wording or motion.cue is None]
+    found: list[Decision] = []
+    index = 0
+    for motion in [*motions, None]:
+        before = body[: max(motion.start, 0)] if motion is not None else body
+        while index < len(before):
+            here = [] if index in quoted else _decisions_at(before, index, starts)
+            found += [decision for decision in here if _has_wording(decision.text)]
+            index = here[-1].end if here else index + 1
+        if motion is not None:
+            found += filter(None, [_decision_of(motion)])
+            index = motion.end
+    found = without_false_cues(found, body)
+    for decision in found:
+        decision.clauses = find_clauses(decision.text, decision.first, decision.continuation)
+    return found
+
+
+def _has_wording(text: str) -> bool:
+    """Return whether a text can be a decision: it is more than a lead-in, a number, or a motion's movers."""
+    is_label = not parts_of(text).isdisjoint((Part.MOVER, Part.SECONDER, Part.SLASH, Part.CUE))
+    return not is_label and any(map(str.isalpha, text)) and _LEAD_IN_ONLY.fullmatch(text) is None
+
+
+def _decision_of(motion: MotionBlock) -> Decision | None:
+    """Return the resolution in a motion that did not fail. It needs a cue, as a caption or in the wording."""
+    if motion.outcome not in (None, "carried") or not motion.wording:
+        return None
+    if motion.cue is not None:
+        first = next(block for block in motion.head if motion.cue.text in block.text)
+        verb: Verb = "recommended" if motion.cue.text.lower().endswith("recommendation") else "resolved"
+        verb = "resolved" if motion.cue.part is Part.ADVICE else verb
+        cue, wording = Cue(verb, 0, len(first.text), punctuated=True), motion.wording
+        if (own := opening_cue_of(wording[0])) is not None and own.verb == "resolved" and not own.present_tense:
+            return Decision(own, wording[0], wording[0].text[own.end :], motion.start, motion.end, wording[1:])
+        return Decision(cue, first, "", motion.start, motion.end, wording)
+    for at, block in enumerate(motion.wording):
+        if (own := opening_cue_of(block)) is not None and own.formal and not own.present_tense:
+            return Decision(own, block, block.text[own.end :], motion.start, motion.end, motion.wording[at + 1 :])
+        if is_operative(block.text) and not is_recital(block.text):  # a cue below it introduces only one clause
+            break
+    return None
+
+
+def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[Decision]:
+    """Return the decisions that start in one block."""
+    block = body[index]
+    if block.table is not None or _quotes_a_cue(block) or _is_wrapped_noun(body, index):
+        return []
+    if block.role is DECIDED:
+        return [_decision_field(body, index)]
+    if (listed := _listed_under_body(body, index, starts)) is not None:
+        return [listed]
+    cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
+    if not cues and _heads_decision(body, index):
+        caption = block.text.lower().rstrip(" :–-")
+        verb = VERBS.built_in.get(caption, "recommended" if caption.startswith("recommend") else "resolved")
+        cues = [Cue(verb, 0, len(block.text), punctuated=True)]
+    found = []
+    for cue, following in zip_longest(cues, cues[1:]):
+        stop = decision_end(block.text, cue, following)
+        inline_text = block.text[cue.end : stop].strip()
+        decision = Decision(
+            cue, block, _LINK_TO_NEXT_CUE.sub("", inline_text) if following else inline_text, index, index + 1
+        )
+        if following is None and not cue.in_text and (stop >= len(block.text.rstrip()) or inline_text.endswith(":")):
+            _continue_below(decision, body, starts)
+        found.append(decision)
+    return found
+
+
+def _decision_field(body: Sequence[Block], index: int) -> Decision:
+    """Read the "Decision" field of a notice. It needs no cue, but may start with one."""
+    block = body[index]
+    continuation = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
+    cue = opening_cue_of(block) if block.label is None else None
+    if cue is None or not cue.formal or not (continuation or block.text[cue.end :]):
+        cue = Cue("resolved", 0, 0)
+    return Decision(cue, block, block.full_text[cue.end :], index, index + 1 + len(continuation), continuation)
+
+
+def _heads_decision(body: Sequence[Block], index: int) -> bool:
+    """Return whether a caption that is not a cue by itself has the wording of a decision under it.
+
+    The caption alone is not enough: in a parish, "Decisions" often heads those of the district council.
+    """
+    text = body[index].text
+    caption = _DECISION_CAPTION.fullmatch(text) if len(text) <= MAX_CAPTION_CHARS else None
+    if index + 1 == len(body):
+        return False
+    below = body[index + 1]
+    if caption is None:  # "Council Resolution 31/12"
+        is_cue = "resolution" in text.lower() and parts_of(text) - {Part.SERIAL} == {Part.CUE}
+        return is_cue and is_operative(below.text)
+    if caption["noted"]:
+        return below.number is not None
+    if caption["advice"]:  # as a heading it may introduce the officers' advice
+        return below.text.startswith(("that ", "to "))
+    return is_operative(below.text) or (starts_list(below) and starts_with_deciding_verb(below.text))
+
+
+def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
+    index = decision.start + 1
+    if not decision.inline_text and index < len(body) and _is_vote_note(body[index]):
+        index += 1
+    first = body[index] if index < len(body) and not decision.inline_text else None
+    if first is not None and first.label is None and _repeats_cue(first):
+        return
+
+    def interrupts(block: Block) -> bool:
+        return _interrupts(block) and not (block is first and _completes_cue(block, decision))
+
+    continuation = Continuation(decision.first, decision.inline_text, starts, interrupts, is_aside=_is_aside)
+    blocks = continuation.read(body[index:])
+    if blocks:
+        decision.continuation = _without_notes(blocks, decision.inline_text)
+        decision.end = index + len(blocks)
+
+
+def _repeats_cue(block: Block) -> bool:
+    """Return whether the block under a caption such as "Decision" starts with "Resolved" itself."""
+    cue = opening_cue_of(block)
+    if cue is None or cue.start > 0 or cue.present_tense:
+        return False
+    return cue.verb == "resolved" or (cue.verb == "agreed" and cue.capitals)
+
+
+def _is_aside(text: str) -> bool:
+    return is_action(text) or is_vote_line(text)
+
+
+def _without_notes(blocks: Sequence[Block], inline_text: str) -> list[Block]:
+    """Leave out the action, vote or reason after each clause. The reasons for a refusal or a condition are kept."""
+    kept: list[Block] = []
+    keeps_reasons = _HAS_OWN_REASONS.search(inline_text) is not None
+    for block in blocks:
+        if not _is_aside(block.text) and (keeps_reasons or not is_reason(block.text)):
+            kept.append(block)
+            keeps_reasons = keeps_reasons or _HAS_OWN_REASONS.search(block.text) is not None
+    return kept
+
+
+def _completes_cue(block: Block, decision: Decision) -> bool:
+    """Return whether the block under a standalone cue is its text, although it reads like a result or a decision."""
+    states_agreement = decision.cue.verb == "agreed" and block.text.startswith("The ")
+    is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold) or states_agreement
+    if is_field_value and is_finished(block.text) and not _STARTS_WITH_MOVER.match(block.text):
+        return opening_cue_of(block) is None
+    if block.table is not None or mentions_move(block.text) or parse_side(block.text) is not None:
+        return False
+    if (cue := opening_cue_of(block)) is not None:
+        return not cue.formal and not is_unfinished(block.text)
+    return "resolved" in decision.first.text.lower()
+
+
+def _is_vote_note(block: Block) -> bool:
+    return VOTE_NOTE.fullmatch(block.text) is not None and not is_operative(block.text.lstrip("("))
+
+
+def _interrupts(block: Block) -> bool:
+    """Return whether a block starts another decision, or reports a motion or a vote."""
+    if block.table is not None:
+        return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
+    if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
+        is_clause = block.label is not None and not cue.capitals and starts_with_deciding_verb(block.text)
+        return not (is_clause and not cue.punctuated) and not (cue.in_text and block.label is not None)
+    if block.label is not None or block.bullet or is_operative(block.text):
+        return False
+    return bool(has_move(block.text) or find_results(block.text) or parse_side(block.text))
+
+
+def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> Decision | None:
+    """Read a list under "The Council:-" whose entries start with a verb: "i. NOTED ...", "ii. AGREED ..."."""
+    block = body[index]
+    if (
+        index + 1 == len(body)
+        or not (starts_list(body[index + 1]) or body[index + 1].bullet)
+        or is_finished(block.text)
+    ):
+        return None
+    lead = _BODY_BEFORE_LIST.fullmatch(block.text)
+    if lead is None or not starts_with_deciding_verb(body[index + 1].text):
+        return None
+    continuation = Continuation(block, block.text, starts, lambda one: one.label is None and _interrupts(one)).read(
+        body[index + 1 :]
+    )
+    cue = Cue("resolved", 0, 0 if lead["that"] else len(block.text), punctuated=True)
+    return Decision(cue, block, block.text[cue.end :], index, index + 1 + len(continuation), continuation)
+
+
+def _is_motion_text(body: Sequence[Block], index: int) -> bool:
+    """Return whether "Council resolves to" is part of a motion: it follows a mover, or precedes a mover or a vote."""
+    for block in reversed(body[:index]):
+        if mentions_move(block.text):
+            return True
+        if find_results(block.text):
+            return False
+    return any(mentions_move(block.text) or find_results(block.text) for block in body[index + 1 :])
+
+
+def _quotes_a_cue(block: Block) -> bool:
+    return block.text[:1] in '“"' and opening_cue(block.text.lstrip('“"')) is not None
+
+
+def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
+    """Return whether "Decision - 24/97" is the rest of a sentence that the line above leaves open."""
+    block = body[index]
+    if (
+        index == 0
+        or block.label is not None
+        or block.emphasised
+        or not block.text.startswith(("Decision", "Resolution"))
+    ):
+        return False
+    above = body[index - 1]
+    return above.table is None and not above.emphasised and above.text[-1:].isalpha() and is_narrative(above.text)

@@ -1,0 +1,102 @@
+"""Drop what has a decision cue but is not a decision of the meeting, judged against the rest of its minute."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import zip_longest
+from typing import TYPE_CHECKING
+
+from agendaparse.document import Block
+from agendaparse.grammar.debates.advice import (
+    adopts_advice,
+    advises_outcome,
+    is_advice_cue,
+    is_plain_recommended,
+    recommends_formally,
+    repeats_advice,
+)
+from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
+
+if TYPE_CHECKING:
+    from agendaparse.extractors.minutes.body.decisions import Decision
+
+MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
+
+
+def without_false_cues(decisions: Sequence[Decision], body: Sequence[Block]) -> list[Decision]:
+    """Return the decisions of a minute without excerpts, narrative and the officers' advice."""
+    return _without_advice(_without_narrative(_without_excerpts(decisions), body), body)
+
+
+def _without_excerpts(decisions: Sequence[Decision]) -> list[Decision]:
+    """Drop a decision that a web page cuts short with an ellipsis, if the minute also has it in full."""
+    texts = [one.text for one in decisions]
+
+    def is_excerpt(text: str) -> bool:
+        start = text.rstrip(".… ")
+        return text.endswith(("...", "…")) and any(other != text and other.startswith(start) for other in texts)
+
+    return [one for one, text in zip(decisions, texts, strict=True) if not is_excerpt(text)]
+
+
+def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
+    """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
+    formal = [one for one in decisions if one.cue.verb == "resolved" and _is_prominent(one)]
+    last_decided = max((one.start for one in decisions if not one.cue.in_text), default=-1)
+
+    def is_narrative(one: Decision) -> bool:
+        if one.cue.in_text:
+            introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.inline_text
+            return one.start < last_decided or introduces
+        if _is_formal(one) or not formal or mentions_move(one.first.text):
+            return False
+        return one.first.label is not None or one.start < formal[-1].start
+
+    return [one for one in decisions if not is_narrative(one)]
+
+
+def _is_formal(decision: Decision) -> bool:
+    """Return whether a cue cannot be narrative. "The Committee decided that it had heard enough" can."""
+    is_plain_verb = decision.first.text.startswith(("decided", "determined"), decision.cue.start)
+    return decision.cue.formal and (decision.cue.punctuated or not is_plain_verb)
+
+
+def _without_advice(decisions: Sequence[Decision], body: Sequence[Block]) -> list[Decision]:
+    """Drop the recommendations that were made to the meeting, which minutes copy from the report with their cue."""
+    return [
+        one
+        for one, following in zip_longest(decisions, decisions[1:])
+        if not (one.cue.verb == "recommended" and following and _is_advice(one, following, body))
+    ]
+
+
+def _is_advice(recommendation: Decision, following: Decision, body: Sequence[Block]) -> bool:
+    """Return whether the meeting decides on a recommendation, which is therefore not its own.
+
+    That is so if the next decision adopts or repeats it, or if it has an officer's cue. A plain "RECOMMENDED" is also
+    advice if the meeting words its own recommendations differently, or if a motion is moved directly after it.
+    """
+    cue, next_cue = recommendation.printed_cue, following.printed_cue
+    if adopts_advice(recommendation.text):
+        return False
+    if adopts_advice(following.text) or (is_advice_cue(cue) and not is_advice_cue(next_cue)):
+        return True
+    if following.cue.verb == "recommended":
+        return is_plain_recommended(cue) and recommends_formally(next_cue)
+    if repeats_advice(following.text, recommendation.text) or advises_outcome(recommendation.text):
+        return True
+    return is_plain_recommended(cue) and _is_moved_only_after(recommendation, following, body)
+
+
+def _is_moved_only_after(recommendation: Decision, following: Decision, body: Sequence[Block]) -> bool:
+    """Return whether a motion with its own wording directly follows a recommendation that nobody had moved."""
+    above = body[max(0, recommendation.start - 1) : recommendation.start + 1]
+    if recommendation.end > following.start or any(has_move(block.text) for block in above):
+        return False
+    return any(move.text for move in find_moves(body[recommendation.end].text))
+
+
+def _is_prominent(decision: Decision) -> bool:
+    return decision.cue.capitals or (
+        decision.cue.starts_paragraph and (decision.cue.punctuated or not decision.inline_text)
+    )

@@ -1,0 +1,68 @@
+"""The debate of one minute: its motions, and what became of each.
+
+    blocks -> `reader` -> events -> `ballots` -> events with complete votes -> `machine` -> motions
+
+`events` and `tally` define the values that are passed along. `wording`, `roll_calls` and `vote_tables` help the reader
+with the parts that take several blocks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.body.decisions import Decision
+from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
+from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
+from agendaparse.extractors.minutes.debate.ballots import join_ballots
+from agendaparse.extractors.minutes.debate.events import Question
+from agendaparse.extractors.minutes.debate.machine import Debate
+from agendaparse.extractors.minutes.debate.reader import EventReader
+from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
+from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, pair_resolutions
+from agendaparse.grammar.debates.votes import names_special_majority
+from agendaparse.grammar.names.parse import PersonText
+
+__all__ = ["Question", "Tally", "TallySide", "label_debate", "link_decisions"]
+
+
+def label_debate(
+    heading: Block | None,
+    body: Sequence[Block],
+    paragraphs: Sequence[ItemParagraph],
+    decisions: Sequence[Decision],
+    attending: Mapping[int, Sequence[PersonText]],
+    set_out: Sequence[MotionBlock] = (),
+) -> list[Question]:
+    """Return the motions of one minute, in the order in which they were moved.
+
+    Args:
+        heading: The heading of the minute, which may name the movers.
+        body: The blocks under the heading.
+        paragraphs: The same blocks grouped into paragraphs, to which a vote may refer by number.
+        decisions: The decisions found in the blocks.
+        attending: The people known to attend, who may be named without a title or by their office. The keys are the
+            indexes of the blocks from which their roles hold, starting with 0.
+        set_out: The motions that are set out as blocks.
+    """
+    debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
+    for event in join_ballots(EventReader(body, paragraphs, decisions, attending, set_out).read(heading)):
+        debate.apply(event)
+    return debate.motions
+
+
+def link_decisions(body: Sequence[Block], decisions: Sequence[Decision], motions: Sequence[Question]) -> None:
+    """Set the `motion_index` of each decision of a minute."""
+    if not (decisions and motions):
+        return
+    indexes: dict[int, int] = {}  # blocks that were split from one source share it
+    for index, block in enumerate(body):
+        indexes |= {id(source): index for source in (block, *block.sources)}
+    printed = []
+    for one in motions:
+        places = [indexes[id(source)] for source in one.sources if id(source) in indexes] or [-1]
+        last = max(places) if one.resolved_at is None else one.resolved_at
+        printed.append(PrintedMotion(min(places), last, one.kind, one.outcome, one.text, one.proposer is not None))
+    resolutions = [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions]
+    for decision, motion_index in zip(decisions, pair_resolutions(printed, resolutions), strict=True):
+        decision.motion_index = motion_index

@@ -1,0 +1,120 @@
+"""Join the statements about one vote: "The amendment was put", "For (6) ...", "Amendment lost" are one ballot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from agendaparse.extractors.minutes.debate.events import Ballot, Division, Event
+from agendaparse.grammar.debates.questions import QuestionReference
+
+
+def join_ballots(events: Iterable[Event]) -> list[Event]:
+    """Return the events with each run of ballots that describe the same vote joined into one."""
+    joined: list[Event] = []
+    for event in events:
+        last = joined[-1] if joined else None
+        if isinstance(last, Ballot) and isinstance(event, Ballot) and _are_sides_of_division(last, event):
+            supporters = [(one.reference, one.tally.sides["ayes"]) for one in (last, event)]
+            joined[-1] = Division(supporters, event.tally.sides.get("abstentions"), last.sources + event.sources)
+        elif isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
+            _merge_into(last, event)
+        elif isinstance(last, Ballot) and isinstance(event, Division) and not (last.tally or last.outcome):
+            joined[-1] = event  # "On a division there voted:" only announces it
+        elif isinstance(last, Division) and isinstance(event, Division) and _is_same_division(last, event):
+            joined[-1] = _with_counts(event, last) if _has_names(event) else _with_counts(last, event)
+        else:
+            joined.append(event)
+    return joined
+
+
+def _are_sides_of_division(first: Ballot, second: Ballot) -> bool:
+    """Return whether two ballots give only the supporters of an amendment and only those of the motion."""
+    only_supporters = set(first.tally.sides) == set(second.tally.sides) - {"abstentions"} == {"ayes"}
+    kinds = {first.reference.kind, second.reference.kind}
+    return only_supporters and first.outcome is None and kinds == {"amendment", "motion"}
+
+
+def _has_names(division: Division) -> bool:
+    return any(side.voters for _, side in division.supporters)
+
+
+def _is_same_division(first: Division, second: Division) -> bool:
+    """Return whether one division gives the names and the other the counts of the same vote, in either order."""
+    sizes = [{reference.kind: side.size for reference, side in one.supporters} for one in (first, second)]
+    return _has_names(first) != _has_names(second) and sizes[0] == sizes[1]
+
+
+def _with_counts(named: Division, counted: Division) -> Division:
+    for _, side in named.supporters:
+        side.count = side.size
+    return Division(named.supporters, named.abstentions or counted.abstentions, counted.sources + named.sources)
+
+
+def _is_same_vote(first: Ballot, second: Ballot) -> bool:
+    """Return whether the second ballot can continue the first.
+
+    A tally and an outcome that contradict each other stay separate, so that the machine can try another question.
+    """
+    if first.tally.contradicts(second.outcome) or second.tally.contradicts(first.outcome):
+        return False
+    if first.outcome and second.outcome and first.outcome != second.outcome:
+        return False
+    if second.with_movers or (second.put and first.outcome) or not first.tally.is_completed_by(second.tally):
+        return False
+    return not _is_another_count(first, second) and _is_same_question(first, second)
+
+
+def _is_another_count(first: Ballot, second: Ballot) -> bool:
+    """Return whether the second ballot starts a new vote after one that was counted, even with the same numbers."""
+    if not first.tally.is_counted:
+        return False
+    if second.put:
+        return second.tally.is_counted or second.outcome is None
+    return second.tally.is_counted and first.outcome is not None and second.outcome is not None
+
+
+def _is_same_question(first: Ballot, second: Ballot) -> bool:
+    a, b = first.reference, second.reference
+    details = (
+        (a.paragraph, b.paragraph),
+        (a.mover, b.mover),
+        (a.ordinal, b.ordinal),
+        (a.part, b.part),
+        (a.group, b.group),
+    )
+    if any(x is not None and y is not None and x != y for x, y in details):
+        return False
+    if a.part is not None and b.part is None and second.put:
+        return False
+    if b.kind is None or a.kind == b.kind:
+        return True
+    if a.kind is None:
+        return first.outcome is None or b.kind == "motion"
+    if a.kind == "motion":  # "The motion was put" may refer to any question
+        return not first.tally or b.kind != "amendment"
+    if b.kind == "motion" and a.kind in ("amendment", "procedural"):
+        return first.outcome is None and not second.put
+    return b.kind == "motion"
+
+
+def _merge_into(first: Ballot, second: Ballot) -> None:
+    first.reference = _most_specific(first.reference, second.reference)
+    first.put = first.put or second.put
+    first.tally.update(second.tally)
+    first.outcome = first.outcome or second.outcome
+    first.decided = first.decided or second.decided
+    first.sources += second.sources
+
+
+def _most_specific(a: QuestionReference, b: QuestionReference) -> QuestionReference:
+    return replace(
+        a,
+        kind=b.kind or a.kind if a.kind in (None, "motion") else a.kind,
+        paragraph=a.paragraph or b.paragraph,
+        mover=a.mover or b.mover,
+        ordinal=a.ordinal or b.ordinal,
+        part=a.part or b.part,
+        group=a.group or b.group,
+        nominee=a.nominee or b.nominee,
+    )

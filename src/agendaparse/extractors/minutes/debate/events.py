@@ -1,0 +1,136 @@
+"""The events of a debate, and the question that they are about."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
+from agendaparse.grammar.debates.motions import MotionKind
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
+from agendaparse.grammar.debates.votes import Outcome
+from agendaparse.grammar.names.parse import PersonText
+
+
+@dataclass(slots=True, eq=False)
+class Question:
+    """A motion or an amendment before the meeting. The first fields are those of the `Motion` model.
+
+    Attributes:
+        stated_aim: What it would do, where the minutes say so without its wording.
+        subject: The words before its movers that say who or what is proposed.
+        group: The political group after which the minutes name it.
+        formal: Whether it is certainly a motion, and not a suggestion in the discussion.
+        amended: Whether an amendment to it was carried or accepted.
+        unseconded: Whether the minutes say that nobody seconded it, so that it cannot be put to the vote.
+        inferred: Whether its outcome follows from its tally, and is not declared.
+        conflicts: The blocks that declare another outcome for it after it was decided.
+        resolved_at: The index of the block with the resolution that shows that it was carried.
+    """
+
+    kind: MotionKind
+    proposer: PersonText | None = None
+    seconder: PersonText | None = None
+    text: str | None = None
+    struck: list[str] = field(default_factory=list)
+    outcome: Outcome | None = None
+    tally: Tally = field(default_factory=Tally)
+    label: str | None = None
+    sources: list[Block] = field(default_factory=list)
+    stated_aim: Aim | None = None
+    subject: str = ""
+    group: str | None = None
+    formal: bool = True
+    amended: bool = False
+    unseconded: bool = False
+    inferred: bool = False
+    conflicts: list[Block] = field(default_factory=list)
+    resolved_at: int | None = None
+
+    @property
+    def aim(self) -> Aim | None:
+        """Whether it would grant, refuse or defer."""
+        return aim_of(self.text or "") or self.stated_aim
+
+
+@dataclass(slots=True)
+class Moved:
+    """A question was moved.
+
+    Attributes:
+        recalled: Whether the words may only refer to a question that was moved earlier.
+        after_decision: Whether the movers are printed after the decision and its vote.
+    """
+
+    question: Question
+    recalled: bool = False
+    after_decision: bool = False
+
+
+@dataclass(slots=True)
+class Seconded:
+    """A question was seconded in a sentence of its own. If `recalled`, the words only refer to an earlier seconding."""
+
+    question: Question
+    recalled: bool = False
+
+
+@dataclass(slots=True)
+class Unseconded:
+    """Nobody seconded the question that was moved last."""
+
+    sources: list[Block]
+
+
+@dataclass(slots=True)
+class Accepted:
+    """The mover of the motion accepted an amendment, so that it needs no vote."""
+
+    sources: list[Block]
+
+
+@dataclass(slots=True)
+class Ballot:
+    """A question was put, its votes were counted, its outcome was declared, or any of these. A withdrawal is one too.
+
+    Attributes:
+        reference: What the minutes call the question.
+        put: Whether they say that it was put to the vote.
+        decided: What was done with an application, if they say that instead of the outcome.
+        with_movers: Whether it is in the sentence that names the movers, and so about their question.
+        on_division: Whether the minutes call it a division.
+        label: The number of the paragraph that it starts in.
+        may_be_survey: Whether its counts could be the answers to a survey, and so do not show that there was a motion.
+    """
+
+    reference: QuestionReference = field(default_factory=QuestionReference)
+    put: bool = False
+    tally: Tally = field(default_factory=Tally)
+    outcome: Outcome | None = None
+    decided: Aim | None = None
+    with_movers: bool = False
+    on_division: bool = False
+    label: str | None = None
+    sources: list[Block] = field(default_factory=list)
+    may_be_survey: bool = False
+
+
+@dataclass(slots=True)
+class Division:
+    """Members voted for the motion or for an amendment in a single vote, as in Scotland."""
+
+    supporters: list[tuple[QuestionReference, TallySide]]
+    abstentions: TallySide | None
+    sources: list[Block]
+
+
+@dataclass(slots=True)
+class Resolved:
+    """The block at `index` records a decision. If `with_movers`, it completes the sentence that names the movers."""
+
+    text: str
+    with_movers: bool = False
+    index: int | None = None
+
+
+Event = Moved | Seconded | Unseconded | Accepted | Ballot | Division | Resolved

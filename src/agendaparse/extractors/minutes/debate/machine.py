@@ -1,0 +1,415 @@
+"""The state machine that follows a debate.
+
+The state is a stack of pending questions: the main motion at the bottom, amendments and procedural motions above it.
+A vote is on the question that the minutes name, or else on the topmost one that fits their words. Minutes omit events,
+so no event requires an earlier one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import reduce
+from operator import add
+
+from agendaparse.extractors.minutes.debate.events import (
+    Accepted,
+    Ballot,
+    Division,
+    Event,
+    Moved,
+    Question,
+    Resolved,
+    Seconded,
+    Unseconded,
+)
+from agendaparse.extractors.minutes.debate.tally import Tally
+from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural
+from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, declines
+from agendaparse.grammar.debates.results import outcome_in_decision
+from agendaparse.grammar.debates.votes import Outcome
+from agendaparse.grammar.names.parse import PersonText, same_person
+from agendaparse.grammar.text import folded_words
+
+_MAIN = ("original", "substantive")
+
+
+class Debate:
+    """Applies the events of one minute in order."""
+
+    def __init__(self, *, simple_majority: bool = True) -> None:
+        """Start with no question before the meeting. Without `simple_majority`, more ayes than noes prove nothing."""
+        self._simple_majority = simple_majority
+        self._questions: list[Question] = []
+        self._pending: list[Question] = []
+        self._last_moved: Question | None = None
+        self._last_named: Question | None = None  # whose movers were named last, also if only to refer to it
+        self._last_put: Question | None = None
+        self._last_resolved: Question | None = None  # carried by the latest resolution, which its vote may follow
+        self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
+
+    @property
+    def motions(self) -> list[Question]:
+        """The questions so far, without suggestions that nobody seconded or voted on."""
+        return [question for question in self._questions if question.formal]
+
+    def apply(self, event: Event) -> None:
+        """Advance the debate by one event."""
+        match event:
+            case Moved():
+                self._on_moved(event)
+            case Seconded():
+                self._on_seconded(event)
+            case Unseconded():
+                self._on_unseconded(event)
+            case Accepted():
+                self._on_accepted(event)
+            case Ballot() if self._decides_between_rivals(event):
+                sides = event.tally.sides
+                supporters = [
+                    (QuestionReference("motion"), sides["ayes"]),
+                    (QuestionReference("amendment"), sides["noes"]),
+                ]
+                self._on_division(Division(supporters, sides.get("abstentions"), event.sources))
+            case Ballot() if event.reference.every and event.outcome is not None:
+                for amendment in [one for one in self._pending if one.kind == "amendment"]:
+                    amendment.sources += event.sources
+                    self._decide(amendment, event.outcome)
+            case Ballot():
+                self._on_ballot(event)
+            case Division():
+                self._on_division(event)
+            case Resolved():
+                self._on_resolved(event)
+
+    # Transitions
+
+    def _on_moved(self, event: Moved) -> None:
+        question = event.question
+        earlier = self._moved_before(event)
+        self._last_named = earlier or question
+        if earlier is not None:
+            earlier.proposer = earlier.proposer or question.proposer
+            earlier.seconder, earlier.text = earlier.seconder or question.seconder, earlier.text or question.text
+            earlier.formal = earlier.formal or question.formal
+            earlier.sources += question.sources
+            return
+        if question.kind == "substantive":
+            self._pending.clear()
+        self._push(question)
+        self._last_moved = None if event.recalled else question
+        self._last_put = self._last_resolved = None
+
+    def _on_seconded(self, event: Seconded) -> None:
+        """Give the seconder to the last motion that has none. If there is none, the minutes left out the moving."""
+        new = event.question
+        unseconded = [one for one in reversed(self._pending) if one.proposer and one.seconder is None]
+        if not unseconded and self._last_moved is not None and self._last_moved.seconder is None:
+            unseconded = [self._last_moved]  # its outcome was printed first
+        if unseconded and not _is_same_person((question := unseconded[0]).proposer, new.seconder):
+            question.seconder, question.formal, question.text = new.seconder, True, question.text or new.text
+            question.sources += new.sources
+        elif not (
+            unseconded or event.recalled or any(_is_same_person(q.seconder, new.seconder) for q in self._pending)
+        ):
+            self._on_moved(Moved(new))
+
+    def _on_unseconded(self, event: Unseconded) -> None:
+        if self._pending and (question := self._pending[-1]).seconder is None:
+            question.unseconded = question.formal = True
+            question.sources += event.sources
+
+    def _on_accepted(self, event: Accepted) -> None:
+        amendment = next((one for one in reversed(self._pending) if one.kind == "amendment"), None)
+        if amendment is not None:
+            amendment.sources += event.sources
+            self._amend_main_motion(amendment)
+            self._pending.remove(amendment)
+
+    def _on_ballot(self, ballot: Ballot) -> None:
+        question = self._question_put(ballot)
+        if question is None:
+            return
+        self._last_put = question
+        self._end_debate_on(question)
+        question.sources += ballot.sources
+        question.tally.update(ballot.tally)
+        question.formal = question.formal or _shows_motion(ballot, question)
+        outcome = ballot.outcome or _outcome_of_decision(question, ballot.decided)
+        if outcome is not None and question.outcome not in (None, outcome) and not question.inferred:
+            question.conflicts += ballot.sources
+        elif outcome is not None:
+            self._decide(question, outcome)
+        elif question.outcome is None and (majority := self._majority(question.tally)) is not None:
+            self._decide(question, majority, inferred=True)
+
+    def _majority(self, tally: Tally) -> Outcome | None:
+        """Return the outcome that follows from a tally alone."""
+        if tally.is_unopposed and self._simple_majority:
+            return "carried"
+        is_unsure = tally.majority == "carried" and not self._simple_majority and tally.sides["noes"].size > 0
+        return None if is_unsure else tally.majority
+
+    def _on_division(self, event: Division) -> None:
+        """Record a division on each of its questions: the ayes are its own supporters, the noes all the others."""
+        rivals: list[Question] = []
+        for reference, _ in event.supporters:
+            rivals.append(self._question_in_division(reference, rivals))
+        sides = [side for _, side in event.supporters]
+        most = max(side.size for side in sides)
+        leaders = [question for question, side in zip(rivals, sides, strict=True) if side.size == most]
+        for question, side in zip(rivals, sides, strict=True):
+            question.tally = Tally({"ayes": side, "noes": reduce(add, (one for one in sides if one is not side))})
+            if event.abstentions is not None:
+                question.tally.sides["abstentions"] = event.abstentions
+            question.sources += event.sources
+            question.formal = True
+            question.outcome = "lost" if question not in leaders else "carried" if len(leaders) == 1 else None
+        self._pending = [one for one in self._pending if one not in rivals or one.outcome is None]
+        self._tied, self._last_put = leaders if len(leaders) > 1 else [], leaders[0]
+
+    def _on_resolved(self, event: Resolved) -> None:
+        """A resolution shows that the pending motion was carried, unless it decides the opposite."""
+        moved = self._questions[-1] if self._questions else None
+        if event.with_movers and moved and moved.kind != "amendment" and event.text.startswith(moved.text or ""):
+            moved.text = event.text
+            moved.kind = "procedural" if moved.kind == "original" and is_procedural(event.text) else moved.kind
+        question, self._last_resolved = self._question_resolved(event.text), None
+        named, outcome = outcome_in_decision(event.text) or (None, None)
+        if question is not None and outcome is not None and named == question.kind == "amendment":
+            self._decide(question, outcome)
+        if question is None or question.kind == "amendment" or question.amended:
+            return
+        voted_on_later_motion = self._last_put is moved and moved is not question
+        if question.kind != "procedural" and voted_on_later_motion and is_procedural(event.text):
+            return  # the resolution of the procedural motion just carried
+        self._end_debate_on(question)
+        if named != "amendment" and outcome in ("lost", "withdrawn"):
+            self._decide(question, outcome)
+        elif not _decides_otherwise(event.text, question):
+            self._decide(question, "carried")
+            self._last_resolved, question.resolved_at = question, event.index
+
+    # Changes of state
+
+    def _push(self, question: Question) -> Question:
+        self._questions.append(question)
+        self._pending.append(question)
+        return question
+
+    def _decide(self, question: Question, outcome: Outcome, *, inferred: bool = False) -> None:
+        """Give a question its outcome, apply that to the questions below it, and take it off the stack."""
+        question.outcome, question.inferred = outcome, inferred
+        if question in self._tied:  # the casting vote decides both sides of the division
+            for rival in self._tied:
+                rival.outcome = rival.outcome or ("lost" if outcome == "carried" else "carried")
+            self._tied, self._pending = [], []
+        if question not in self._pending:
+            return
+        below = self._pending[: self._pending.index(question)]
+        if outcome == "carried" and question.kind == "amendment":
+            self._amend_main_motion(question)
+        self._pending.remove(question)
+        if outcome == "carried" and question.kind in _MAIN and question.formal:  # rival motions are now moot
+            self._pending.clear()
+        elif outcome == "carried" and below and question.kind == "procedural" and is_deferral(question.text or ""):
+            self._decide(below[-1], "deferred")
+
+    def _amend_main_motion(self, amendment: Question) -> None:
+        below = self._pending[: self._pending.index(amendment)]
+        if (main := next((one for one in reversed(below) if one.kind == "original"), None)) is not None:
+            main.amended = True
+
+    def _end_debate_on(self, question: Question) -> None:
+        """A vote on a question shows that a closure motion still pending above it was carried."""
+        for closure in [one for one in self._pending if one is not question and _is_closure(one)]:
+            self._decide(closure, "carried")
+
+    def _substantive(self, ballot: Ballot) -> Question:
+        """Return the substantive motion, which replaces the original one on the stack."""
+        main = next((one for one in reversed(self._pending) if one.kind in _MAIN), None)
+        if main is not None and main.kind == "substantive":
+            return main
+        self._pending = [one for one in self._pending if one.kind == "procedural"]
+        return self._push(Question("substantive", label=ballot.label))
+
+    # Which question is meant
+
+    def _decides_between_rivals(self, ballot: Ballot) -> bool:
+        """Return whether "on a division the motion was carried by 4 votes to 3" also defeats a pending amendment."""
+        motion_won = ballot.reference.kind == "motion" and ballot.outcome == ballot.tally.majority == "carried"
+        return ballot.on_division and motion_won and [one.kind for one in self._pending] == ["original", "amendment"]
+
+    def _question_resolved(self, text: str) -> Question | None:
+        """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
+        stack = [one for one in reversed(self._pending) if not (_is_closure(one) or one.unseconded)]
+        if len(stack) > 1 and all(one.kind == "original" and _words_of(one) for one in stack):
+            words = set(folded_words(text))
+            return max(stack, key=lambda one: len(words & _words_of(one)) / len(words | _words_of(one)))
+        return stack[0] if stack else None
+
+    def _question_put(self, ballot: Ballot) -> Question | None:
+        """Return the question that a ballot is about; None if the ballot is not a vote on any.
+
+        In order of preference, it is:
+
+        1. a part of a motion that is voted on separately, which becomes a question of its own;
+        2. a question that the ballot names or that is pending, or the substantive motion if that was amended;
+        3. the question just resolved or put, if the ballot only adds its counts or outcome;
+        4. a new question without a mover, if the votes are counted. A vote is stored on its motion, so "RESOLVED that
+           ... 10 for, 2 against" gives a motion although the minutes report no moving.
+        """
+        reference, last = ballot.reference, self._last_put
+        if reference.part is not None and (ballot.tally or ballot.outcome):
+            return self._push(Question("substantive", text=reference.part, label=ballot.label))
+        question = next((one for one in self._candidates(ballot) if _is_consistent(one, ballot)), None)
+        under_debate = self._pending or (self._questions and (last is None or last.kind != "original"))
+        if reference.kind == "substantive" and question is None and under_debate:
+            return self._substantive(ballot) if ballot.put or ballot.tally or ballot.outcome else None
+        if question is not None:
+            amended = question.amended and ballot.outcome not in ("withdrawn", "deferred")
+            return self._substantive(ballot) if amended else question
+        for decided in filter(None, (self._last_resolved if ballot.tally else None, last)):
+            if _matches_reference(decided, reference) and _restates(decided, ballot):
+                return decided
+        if ballot.tally.is_counted and not ballot.may_be_survey:
+            kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
+            return self._push(Question(kind, label=ballot.label))
+        return None
+
+    def _candidates(self, ballot: Ballot) -> Iterator[Question]:
+        """Yield the questions that a ballot can be about, the most likely first."""
+        reference, last = ballot.reference, self._last_put
+        if ballot.with_movers and self._last_named is not None:
+            yield self._last_named
+        yield from self._named(reference)
+        if last is not None and last.inferred and not ballot.put and reference.kind in (None, last.kind):
+            yield last  # the outcome that follows a tally
+        stack = sorted(self._pending, key=lambda one: one.formal)[::-1]
+        fitting = [one for one in stack if _matches_reference(one, reference)]
+        yield from sorted(fitting, key=lambda one: reference.aim not in (None, one.aim))
+        rivals = [one for one in stack if one.kind == "original"]
+        if reference.kind == "amendment" and not fitting and len(rivals) > 1:
+            rivals[0].kind = "amendment"  # a second motion that only the vote calls an amendment
+            yield rivals[0]
+
+    def _named(self, reference: QuestionReference) -> list[Question]:
+        """Return the questions that a reference identifies by a name or a number, the latest first."""
+        questions = [
+            one for one in reversed(self._questions) if _matches_reference(one, reference) or reference.kind == "motion"
+        ]
+        if reference.paragraph is not None:
+            return [one for one in questions if one.label == reference.paragraph and one.proposer is not None]
+        if reference.mover is not None:
+            mover = reference.mover.split()[-1]
+            named = [one for one in questions if one.proposer and one.proposer.name.split()[-1] == mover]
+            return sorted(named, key=lambda one: one not in self._pending)
+        if reference.nominee is not None:
+            return [one for one in self._pending[::-1] if _words_of(one).issuperset(folded_words(reference.nominee))]
+        if reference.group is not None and (named := [one for one in questions if one.group == reference.group]):
+            return sorted(named, key=lambda one: one not in self._pending)
+        if reference.ordinal is not None:
+            numbered = questions[::-1][reference.ordinal - 1 : reference.ordinal]
+            return [one for one in numbered if one in self._pending or one is self._last_put]
+        return []
+
+    def _question_in_division(self, reference: QuestionReference, assigned: list[Question]) -> Question:
+        """Return one question of a division. The winner of one division takes part in the next."""
+        undecided = [*self._pending, *([self._last_put] if self._last_put else [])]
+        if reference.kind == "amendment":
+            fitting = [one for one in undecided if one.kind == "amendment"] or self._pending[:0:-1]
+        else:
+            mains = [one for one in undecided if one.kind in _MAIN]
+            fitting = mains[:1] if not any(one.kind == "amendment" for one in undecided) else mains[::-1]
+            fitting += undecided[::-1]
+        question = next((one for one in [*self._named(reference), *fitting] if one not in assigned), None)
+        question = question or self._push(Question("original"))
+        question.kind = "amendment" if reference.kind == "amendment" else question.kind
+        return question
+
+    def _moved_before(self, event: Moved) -> Question | None:
+        """Return the earlier question whose movers are only named again."""
+        new = event.question
+        last = self._questions[-1] if self._questions else None
+        was_announced = last in self._pending and last.kind == new.kind == "substantive" if last else False
+        if last is not None and last.proposer is None and (event.after_decision or was_announced):
+            return last
+        for old in reversed(self._questions if event.recalled else self._pending[-1:]):
+            if not _is_same_person(old.proposer, new.proposer):
+                continue
+            same_wording = not old.text or not new.text or old.text == new.text
+            if old.seconder is None and old.kind == new.kind and old in self._pending and same_wording:
+                return old
+            same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
+            in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
+            if event.recalled and same_pair and ((old in self._pending and same_wording) or in_summary):
+                return old
+        return None
+
+
+def _matches_reference(question: Question, reference: QuestionReference) -> bool:
+    """Return whether the minutes can call a question what the reference calls it."""
+    if reference.kind == "motion":
+        return question.kind != "amendment"
+    return reference.kind in (None, question.kind)
+
+
+def _is_consistent(question: Question, ballot: Ballot) -> bool:
+    """Return whether a ballot is consistent with what is already known about a question."""
+    if question.unseconded and (ballot.put or ballot.tally or ballot.outcome == "carried"):
+        return False
+    if _aims_differ(question.aim, ballot.decided) and (not ballot.tally or ballot.tally.majority == "carried"):
+        return False  # such counts are those of the decision that was taken instead
+    return question.tally.is_completed_by(ballot.tally)
+
+
+def _shows_motion(ballot: Ballot, question: Question) -> bool:
+    """Return whether a ballot makes a motion of a suggestion. An outcome alone does so only after "proposed that"."""
+    if ballot.put or ballot.tally or ballot.reference.kind is not None:
+        return True
+    return ballot.outcome in ("carried", "lost") and (question.text or "").startswith("that ")
+
+
+def _restates(question: Question, ballot: Ballot) -> bool:
+    """Return whether a ballot only adds counts or an outcome to a question that was already put or resolved."""
+    if not question.tally.is_completed_by(ballot.tally):
+        return False
+    if ballot.outcome is None or question.outcome in (None, ballot.outcome) or question.inferred:
+        return not (ballot.put and ballot.tally.contradicts(question.outcome))
+    return not ballot.tally and ballot.reference.kind is not None
+
+
+def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | None:
+    """Return "carried" if what was decided about an application is what the question proposed, or may be.
+
+    A motion that has its own wording, and does not only adopt a recommendation, would say that it is to refuse.
+    """
+    has_own_wording = question.text is not None and "recommend" not in question.text.lower()
+    if decided is None or (decided == "refuse" and question.aim is None and has_own_wording):
+        return None
+    return None if _aims_differ(question.aim, decided) else "carried"
+
+
+def _decides_otherwise(decision: str, question: Question) -> bool:
+    """Return whether a decision is not what a question proposes: it has another aim, or is to wait or not to act."""
+    aim = aim_of(decision)
+    if _aims_differ(question.aim, aim):
+        return True
+    if question.text is None or question.text in decision:
+        return False
+    return declines(decision, question.text) or (aim == "defer" and question.aim is None)
+
+
+def _words_of(question: Question) -> set[str]:
+    return set(folded_words(question.text or question.subject))
+
+
+def _aims_differ(a: Aim | None, b: Aim | None) -> bool:
+    return a is not None and b is not None and a != b
+
+
+def _is_closure(question: Question) -> bool:
+    return question.kind == "procedural" and is_closure(question.text or "")
+
+
+def _is_same_person(a: PersonText | None, b: PersonText | None) -> bool:
+    return a is not None and b is not None and (a.name == b.name or same_person(a, b) is not None)

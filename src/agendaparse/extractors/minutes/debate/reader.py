@@ -1,0 +1,319 @@
+"""Turn the blocks of a minute into the events of its debate. Nothing here decides which question a vote is on."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from itertools import zip_longest
+
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.minutes.blocks import text_of_blocks
+from agendaparse.extractors.minutes.body.decisions import Decision
+from agendaparse.extractors.minutes.body.motion_blocks import IN_HEADING, MotionBlock, motion_above
+from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph, paragraph_starts
+from agendaparse.extractors.minutes.body.quotations import quotation_end, starts_quotation
+from agendaparse.extractors.minutes.debate.events import (
+    Accepted,
+    Ballot,
+    Division,
+    Event,
+    Moved,
+    Question,
+    Resolved,
+    Seconded,
+    Unseconded,
+)
+from agendaparse.extractors.minutes.debate.roll_calls import read_roll_call
+from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
+from agendaparse.extractors.minutes.debate.vote_tables import read_vote_table
+from agendaparse.extractors.minutes.debate.wording import wording_below
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import is_outcome_line
+from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.debates.narrative import is_operative
+from agendaparse.grammar.debates.questions import QuestionReference
+from agendaparse.grammar.debates.results import VoteResult, approved_before, elected_after, find_results, outcome_after
+from agendaparse.grammar.debates.roll_calls import parse_division
+from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
+from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.sentences import sentences
+
+MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
+MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
+
+_STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|prop)\b", regex.IGNORECASE)
+_RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
+    r"\bsecond\w+\b.{0,160}?\band(?:\s+it\s+was)?(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
+)
+
+
+class EventReader:
+    """Reads the events of one minute; see `label_debate` for the arguments."""
+
+    def __init__(
+        self,
+        body: Sequence[Block],
+        paragraphs: Sequence[ItemParagraph],
+        decisions: Sequence[Decision],
+        attending: Mapping[int, Sequence[PersonText]],
+        set_out: Sequence[MotionBlock] = (),
+    ) -> None:
+        """Index the paragraphs and decisions by block."""
+        self._body = body
+        self._attending_from, self._attending = attending, attending[0]
+        self._starts = paragraph_starts(paragraphs)
+        self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.blocks}
+        self._decision_at = {decision.start: decision for decision in decisions}
+        self._decision_before = {decision.end: decision for decision in decisions}
+        self._in_decision = {id(block) for decision in decisions for block in decision.continuation}
+        self._set_out_at = {motion.start: motion for motion in set_out}
+        self._events: list[Event] = []
+        self._last_event = -1  # the index of the last block with a move or a vote
+        self._last_move: int | None = None
+        self._moved_in_heading = False
+
+    def read(self, heading: Block | None) -> list[Event]:
+        """Return the events in printed order."""
+        index = self._read_heading(heading) if heading is not None else 0
+        while index < len(self._body):
+            self._attending = self._attending_from[max(at for at in self._attending_from if at <= index)]
+            index = self._read_set_out(index) or self._read_recorded_vote(index) or self._read_block(index)
+        return self._events
+
+    def _read_set_out(self, index: int) -> int | None:
+        """Read a motion that is set out as a block from this index, and return the index after its wording."""
+        motion = self._set_out_at.get(index)
+        if motion is None:
+            return None
+        sources = list(sources_of(motion.head))
+        above = None if motion.wording else self._decision_above(index)
+        if motion.is_moved:
+            label = self._labels.get(id(motion.head[-1]))
+            question = Question(motion.kind, motion.proposer, motion.seconder, label=label, sources=list(sources))
+            _add_wording(question, motion.wording)
+            if above is not None:
+                self._add_wording_above(question, index)
+            _note_procedure(question)
+            self._events.append(Moved(question, self._moved_in_heading, after_decision=above is not None))
+            self._last_move = motion.end - 1
+        self._last_event = motion.end - 1
+        stated = motion.stated or (self._body[motion.end].text if motion.end < len(self._body) else "")
+        if motion.stated or (is_outcome_line(stated) and not find_results(stated)):
+            tally = Tally.from_text(parse_vote(stated), sources)
+            self._events.append(Ballot(tally=tally, outcome=outcome_of(stated), with_movers=True, sources=sources))
+        elif above is not None and motion.outcome is None:
+            self._events.append(Ballot(outcome="carried", with_movers=True))
+        for at in range(index, motion.end) if motion.outcome is None or not motion.is_moved else ():
+            self._read_decision(at, with_movers=False)
+        return motion.end
+
+    def _read_heading(self, heading: Block) -> int:
+        """Read a motion whose movers are in the heading, and return the index after its wording."""
+        if (end := self._read_set_out(IN_HEADING)) is not None:
+            return end
+        run_in = heading.text.find(self._body[0].text) if self._body and self._body[0].text else -1
+        moves = find_moves(heading.text[:run_in] if run_in >= 0 else heading.text, self._attending)
+        if len(moves) != 1 or moves[0].proposer is None or moves[0].seconder is None:
+            return 0
+        question = self._question(moves[0], heading)
+        self._events.append(Moved(question))
+        self._moved_in_heading = True
+        if question.text is not None:
+            return 0
+        nearby = self._body[:MAX_BLOCKS_BEFORE_QUOTATION]
+        start = next((at for at, block in enumerate(nearby) if starts_quotation(block)), 0)
+        wording = wording_below(self._body, start - 1, self._starts, announced=moves[0].follows)
+        _add_wording(question, wording)
+        return start + len(wording)
+
+    def _read_recorded_vote(self, index: int) -> int | None:
+        """Read a recorded vote that starts at a block, and return the index after it."""
+        block = self._body[index]
+        if block.table is not None and id(block) in self._in_decision:
+            return None
+        roll = read_vote_table(self._body, index, self._attending) or read_roll_call(self._body, index, self._attending)
+        if roll is None:
+            return None
+        self._read_text(roll.before, index)
+        self._events.append(roll.event)
+        self._read_text(roll.after, roll.end - 1)
+        self._last_event = roll.end - 1
+        for at in range(index, roll.end):
+            self._read_decision(at, with_movers=False)
+        return roll.end
+
+    def _read_block(self, index: int) -> int:
+        """Read one block with the wording of a motion below it, and return the index of the next block to read."""
+        block = self._body[index]
+        if block.table is not None:
+            return index + 1
+        count = len(self._events)
+        label_is_count = (block.label or "").isdecimal() and block.text.lower().startswith(("vote", "abst"))
+        end = self._read_text(block.full_text if label_is_count else block.text, index)
+        moved = any(isinstance(event, Moved) for event in self._events[count:])
+        if len(self._events) > count:
+            self._last_event = end - 1
+        self._last_move = end - 1 if moved else self._last_move
+        self._read_decision(index, with_movers=moved)
+        return end
+
+    def _read_decision(self, index: int, *, with_movers: bool) -> None:
+        if (decision := self._decision_at.get(index)) is not None:
+            runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
+            self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index))
+
+    def _read_text(self, text: str, index: int) -> int:
+        """Read the moves and results in a text from a block, and return the index after any wording below it."""
+        block, end = self._body[index], index + 1
+        moves = find_moves(text, self._attending)
+        is_clause = block.bullet or (id(block) in self._in_decision and is_operative(text))
+        results = (
+            [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
+        )
+        before_moves = text[: moves[0].start] if moves else text
+        self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, block)
+        for move, following in zip_longest(moves, moves[1:]):
+            own = [one for one in results if move.start < one.end <= (following.start if following else len(text))]
+            end = max(end, self._add_move(move, index, is_last=following is None, voted=bool(own)))
+            self._add_results(own, text, block, move)
+            if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index)):
+                self._events.append(Ballot(outcome=outcome, with_movers=True))
+        return end
+
+    def _add_move(self, move: Move, index: int, *, is_last: bool, voted: bool) -> int:
+        """Add the event for a move, and return the index after its wording."""
+        block = self._body[index]
+        question = self._question(move, block)
+        wording: Sequence[Block] = ()
+        if is_last and move.text is not None:  # the mover's own block may start a long quotation
+            wording = self._body[index + 1 : quotation_end(self._body, index) + 1]
+        elif is_last and not voted:
+            wording = wording_below(self._until_set_out(index), index, self._starts, announced=move.follows)
+        _add_wording(question, wording)
+        if move.is_seconding:
+            self._events.append(Seconded(question, move.recalled))
+        else:
+            after_decision = self._decision_above(index) is not None
+            self._add_wording_above(question, index)
+            if 0 < len(wording) <= MAX_PROCEDURAL_BLOCKS:
+                _note_procedure(question)
+            self._events.append(Moved(question, move.recalled or self._moved_in_heading, after_decision))
+        return index + 1 + len(wording)
+
+    def _until_set_out(self, index: int) -> Sequence[Block]:
+        """Return the body up to the first motion after an index that is set out as a block."""
+        return self._body[: min((start for start in self._set_out_at if start > index), default=len(self._body))]
+
+    def _question(self, move: Move, block: Block) -> Question:
+        return Question(
+            move.kind,
+            move.proposer,
+            move.seconder,
+            move.text,
+            struck=list(block.struck) if move.text is not None else [],
+            label=self._labels.get(id(block)),
+            sources=list(block.sources),
+            stated_aim=move.aim,
+            subject=move.subject,
+            group=move.group,
+            formal=move.formal,
+        )
+
+    def _add_wording_above(self, question: Question, index: int) -> None:
+        """Take the wording from above the movers: the decision that they moved, or what a caption introduces."""
+        if question.text is None and (decision := self._decision_above(index)) is not None:
+            question.text = decision.text
+            question.sources[:0] = sources_of([decision.first, *decision.continuation])
+        elif (motion := motion_above(self._body, self._last_event + 1, index, self._attending)) is not None:
+            question.kind = motion.kind if motion.kind == "amendment" else question.kind
+            _add_wording(question, motion.wording if question.text is None else ())
+
+    def _decision_above(self, index: int) -> Decision | None:
+        """Return the decision whose movers a block names: "Resolved to pay." above "Proposed Cllr Ash ..."."""
+        decision = self._decision_before.get(index)
+        if decision is None or index in self._decision_at or decision.start - 1 == self._last_move:
+            return None
+        own_movers = find_moves(decision.first.text, self._attending)
+        return decision if _STARTS_WITH_MOVER.match(self._body[index].text) and not own_movers else None
+
+    def _implied_outcome(self, move: Move, text: str, index: int) -> Outcome | None:
+        """Return an outcome that is a single word after the movers or the wording, or an approval before them."""
+        after_wording = text[move.end :].partition(move.text)[2] if move.text else ""
+        if outcome := outcome_after(text, move.end) or outcome_after(after_wording, 0):
+            return outcome
+        if move.approved or approved_before(text, move.start) or elected_after(text, move.start, move.end):
+            return "carried"
+        if self._decision_above(index) is not None:
+            return "carried"
+        if move.start or text[move.end :].strip(" .)") or index == 0:
+            return None
+        above = self._body[index - 1]  # the movers have a line of their own
+        about_another = self._last_move is not None and self._last_event == index - 1
+        approved = above.table is None and approved_before(f"{above.text} ", len(above.text) + 1)
+        return "carried" if approved and not about_another else None
+
+    def _add_results(self, results: Sequence[VoteResult], text: str, block: Block, move: Move | None = None) -> None:
+        sources = list(block.sources)
+        stated = text if move is None else " ".join(text[one.start : one.end] for one in results)
+        if (results or "vot" in stated.lower()) and (divisions := _divisions(stated, sources)):
+            self._events += divisions
+            results = [one for one in results if "casting" in text[one.start : one.end] and not one.vote]
+        for result in results:
+            if result.accepted or result.unseconded:
+                self._events.append(Accepted(sources) if result.accepted else Unseconded(sources))
+                continue
+            with_movers = move is not None and result.start < move.end
+            self._events.append(
+                Ballot(
+                    QuestionReference() if with_movers else result.reference,
+                    put=result.put,
+                    tally=Tally.from_text(result.vote, sources),
+                    outcome=result.outcome,
+                    decided=result.decided,
+                    with_movers=with_movers,
+                    on_division=result.on_division,
+                    label=self._labels.get(id(block)),
+                    sources=list(sources),
+                )
+            )
+
+
+def _divisions(text: str, sources: list[Block]) -> list[Division]:
+    """Read the counted divisions in a text: one in each of several sentences, or else one in the whole text."""
+    if "amendment" not in text.lower():
+        return []
+    found = [division for _, sentence in sentences(text) if (division := _division(sentence, sources))]
+    if len(found) > 1:
+        return found
+    division = _division(text, sources)
+    return [division] if division else []
+
+
+def _division(text: str, sources: Sequence[Block]) -> Division | None:
+    sides = parse_division(text)
+    if not sides:
+        return None
+    vote = parse_vote(text)
+    abstained = TallySide(vote.counts["abstentions"]) if vote and "abstentions" in vote.counts else None
+    return Division([(one.reference, TallySide(one.count)) for one in sides], abstained, list(sources))
+
+
+def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
+    if blocks:
+        question.text = strip_quotes(f"{question.text or ''} {text_of_blocks(blocks)}") or None
+        question.struck += [text for block in blocks for text in block.struck]
+        question.sources += sources_of(blocks)
+
+
+def _note_procedure(question: Question) -> None:
+    if question.kind == "original" and is_procedural(question.text or ""):
+        question.kind = "procedural"
+
+
+def _is_wording(result: VoteResult, moves: Sequence[Move], text: str) -> bool:
+    """Return whether a result is only part of what is moved: "moved that the plan is adopted"."""
+    if result.vote is not None or result.unseconded:
+        return False
+    clause = text[result.start : result.end]
+    rests = (clause.replace(move.text, " ") for move in moves if move.text and move.text in clause)
+    return any(outcome_of(rest) is None for rest in rests)

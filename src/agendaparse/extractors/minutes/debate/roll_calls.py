@@ -1,0 +1,258 @@
+"""Recorded votes and divisions: the sides, with their names in the same line, in the lines below or in columns."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.document import Block, Box, Table
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.minutes.debate.events import Ballot, Division
+from agendaparse.extractors.minutes.debate.tally import Tally, TallySide, VoteSource
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.debates.questions import QuestionReference
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
+from agendaparse.grammar.debates.voters import find_voters, is_known, is_name_list, split_count
+from agendaparse.grammar.names.job_titles import ATTENDING
+from agendaparse.grammar.names.members import is_vacancy
+from agendaparse.grammar.names.parse import PersonText, is_person_name, starts_with_person
+from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.values import parse_int
+
+MIN_VOTERS_CALLED = 3  # one by one, for the roll to be complete without any vote against
+MAX_ENTRY_CHARS = 80  # of one voter with a remark
+ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
+COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
+
+_TITLE_ONLY = regex.compile(rf"(?:{ANY_CLLR}|alderm[ae]n)s?\W*", regex.IGNORECASE)  # a sub-heading within a side
+_TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
+
+
+@dataclass(slots=True)
+class RollSide:
+    """The heading of one side and the voters found for it so far."""
+
+    heading: SideText
+    votes: TallySide = field(default_factory=TallySide)
+    box: Box | None = None
+    mentions: int = 0  # of the side: one for each voter in "Ash aye, Elm aye"
+
+
+@dataclass(slots=True)
+class Roll:
+    """The sides of a recorded vote, before it is known whether they make a ballot or a division."""
+
+    sides: list[RollSide] = field(default_factory=list)
+
+    def side(self, heading: SideText) -> RollSide:
+        """Return the side with this heading, and add it if it is new."""
+        found = self.find(heading)
+        if found is None:
+            self.sides.append(found := RollSide(heading))
+        return found
+
+    def find(self, heading: SideText) -> RollSide | None:
+        """Return the side that has the same heading, if any."""
+        same = (one for one in self.sides if one.heading.side == heading.side)
+        if heading.side == "ayes" and not any(one.heading.side == "noes" for one in self.sides):
+            same = (one for one in same if not _are_rivals(one.heading.reference, heading.reference))
+        return next(same, None)
+
+    def to_event(self, blocks: Sequence[Block]) -> Ballot | Division | None:
+        """Return the roll as an event; None if it has too little to be a vote."""
+        sources = list(sources_of(blocks))
+        known = [one for one in self.sides if one.votes.voters or one.votes.count is not None]
+        sides = {one.heading.side: one.votes for one in known if one.heading.side is not None}
+        supporters = [(one.heading.reference, one.votes) for one in known if one.heading.side == "ayes"]
+        if len(supporters) > 1:
+            return Division(supporters, sides.get("abstentions"), sources)
+        if len(sides) < 2 and not any(side.voters for side in sides.values()):
+            return None
+        kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
+        tally = Tally(sides, sources=list(sources))
+        may_be_survey = any(one.heading.may_be_survey for one in known) and "abstentions" not in sides
+        all_said_aye = sides.keys() == {"ayes"} and known[0].mentions >= MIN_VOTERS_CALLED
+        return Ballot(
+            QuestionReference(kind),
+            tally=tally,
+            outcome="carried" if all_said_aye else None,
+            sources=sources,
+            may_be_survey=may_be_survey,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class RollCall:
+    """A recorded vote in the body of a minute.
+
+    Attributes:
+        event: The vote.
+        end: The index after its last block.
+        before: The text of its first block before the first side.
+        after: The text of its last block after the last side.
+    """
+
+    event: Ballot | Division
+    end: int
+    before: str = ""
+    after: str = ""
+
+
+def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
+    """Read a recorded vote whose first side is headed in the block at `start`."""
+    roll, before, after, end = Roll(), "", "", start
+    current: RollSide | None = None
+    for index in range(start, len(body)):
+        block = body[index]
+        if current is not None and (not block.text or _TITLE_ONLY.fullmatch(block.text)):  # or a page number
+            continue
+        lead, headings, tail = _headings_in(block, attending)
+        if headings and (current is None or (not lead and _are_new(roll, headings))):
+            before, after = before or lead, tail
+            for heading in headings:
+                current = _add_side(roll, heading, block, attending)
+        elif current is None or headings:
+            break
+        elif not _add_names(side := _side_above(roll, current, block), block, attending):
+            if not _is_within_list(roll, side, body[index - 1 : index + 2], attending):
+                break
+            add_voters(side.votes, block.text, block.sources, attending)
+        end = index + 1
+        if after:
+            break
+    if end == start or (end == start + 1 and _is_left_to_results(roll, body[start])):
+        return None
+    event = roll.to_event(body[start:end])
+    return RollCall(event, end, before, after) if event is not None else None
+
+
+def _is_left_to_results(roll: Roll, block: Block) -> bool:
+    """Return whether a roll of one block has no names, and `find_results` reads its counts with their outcome."""
+    if any(side.votes.voters for side in roll.sides):
+        return False
+    counted = any(result.vote is not None and len(result.vote.counts) > 1 for result in find_results(block.text))
+    return counted or not {"ayes", "noes"} <= {side.heading.side for side in roll.sides}
+
+
+def add_voters(side: TallySide, text: str, sources: Sequence[VoteSource], attending: Sequence[PersonText]) -> bool:
+    """Add the names in a text to a side, and return whether there were any."""
+    voters = find_voters(text, None if side.voters else side.count, attending) if text else []
+    if voters:
+        side.add(sources, split_count(text)[1], voters)
+    return bool(voters)
+
+
+def _headings_in(block: Block, attending: Sequence[PersonText]) -> tuple[str, Sequence[SideText], str]:
+    """Return the text before the headings of sides in a block, the headings, and the text after their names."""
+    if block.table is not None:
+        return "", _side_in_table(block.table, attending), ""
+    label_is_count = block.label is not None and block.label.isdecimal()  # "1 Member abstained"
+    text = block.full_text if label_is_count else block.text
+    if (found := find_roll(text)) is not None:
+        return text[: found.start].strip(), found.sides, text[found.end :].strip()
+    column = parse_division_column(text)
+    return "", (column,) if column is not None and column.count is not None else (), ""
+
+
+def _side_in_table(table: Table, attending: Sequence[PersonText]) -> list[SideText]:
+    """Return the side that has a table to itself: its heading in the first cell, and members in all the others."""
+    first, *rest = [cell.text for cell in table.cells if cell.text] or [""]
+    side = parse_side(first)
+    if side is None or side.names or not rest or not all(is_known(text, attending) for text in rest):
+        return []
+    return [replace(side, names="; ".join(rest))]
+
+
+def _are_rivals(a: QuestionReference, b: QuestionReference) -> bool:
+    return a != b and a.kind is not None and b.kind is not None and "amendment" in (a.kind, b.kind)
+
+
+def _are_new(roll: Roll, headings: Sequence[SideText]) -> bool:
+    """Return whether headings continue a roll. A side may be headed twice: first with its count, then its names."""
+    earlier = ((roll.find(heading), heading) for heading in headings if heading.side is not None)
+    return all(
+        side is None or (not side.votes.voters and heading.count in (None, side.votes.count))
+        for side, heading in earlier
+    )
+
+
+def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[PersonText]) -> RollSide:
+    side = roll.side(heading)
+    side.box, side.mentions = block.first_line_box, side.mentions + 1
+    side.votes.add(block.sources, heading.count)
+    add_voters(side.votes, heading.names, block.sources, attending)
+    return side
+
+
+def _side_above(roll: Roll, current: RollSide, block: Block) -> RollSide:
+    """Return the side that a block of names belongs to: the last one headed, or of several in a row the one above."""
+    box = current.box
+    if box is None or not block.lines:
+        return current
+    row = [
+        (one.box.x0, one) for one in roll.sides if one.box is not None and abs(one.box.top - box.top) <= ROW_TOLERANCE
+    ]
+    if len({left for left, _ in row}) < 2:
+        return current
+    return min(row, key=lambda entry: (entry[0] > block.left + COLUMN_TOLERANCE, abs(entry[0] - block.left)))[1]
+
+
+def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) -> bool:
+    """Add a block or a table of names to a side that still lacks some, and return whether that was possible."""
+    votes = side.votes
+    text = _names_in(block.table) if block.table is not None else block.text
+    if not votes.voters and text.strip(" .").lower() in ("none", "nil", "0"):
+        votes.add(block.sources, 0)
+        return True
+    if votes.voters and (total := _TOTAL.fullmatch(block.full_text)) is not None:
+        votes.add(block.sources, parse_int(total["count"]))
+        return True
+    if votes.count is not None:
+        lacks_names = len(votes.voters) < votes.count
+    else:
+        lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
+    if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
+        text = block.full_text  # an initial
+    return lacks_names and not _is_part_of_motion(text) and add_voters(votes, text, block.sources, attending)
+
+
+def _is_within_list(roll: Roll, side: RollSide, lines: Sequence[Block], attending: Sequence[PersonText]) -> bool:
+    """Return whether the second of three lines, which is not a plain name, is an entry of a side's list.
+
+    It is if it may be one, and is followed by a voter, or is between a voter and the next side.
+    """
+    if len(lines) < 3 or (side.votes.count is not None and len(side.votes.voters) >= side.votes.count):
+        return False
+    above, line, below = lines
+    if line.table is not None or not _may_be_entry(line.text, attending):
+        return False
+    lead, headings, _ = _headings_in(below, attending)
+    if headings:
+        return not lead and _are_new(roll, headings) and _is_voter(above.text, attending)
+    return _is_voter(below.text, attending) and (not side.votes.voters or _is_voter(above.text, attending))
+
+
+def _may_be_entry(text: str, attending: Sequence[PersonText]) -> bool:
+    """Return whether a short line may be an entry. Any other may head people who did not vote: "Out of the room"."""
+    if len(text) > MAX_ENTRY_CHARS or text.endswith(":") or _is_part_of_motion(text):
+        return False
+    words = folded_words(text)
+    names_attendee = any(is_known(word, attending) for word in words)
+    is_name = starts_with_person(text) or (is_person_name(text) and not ATTENDING.match(text))  # not "Arrived Late"
+    return names_attendee or is_name or is_vacancy(text) or not words
+
+
+def _is_voter(text: str, attending: Sequence[PersonText]) -> bool:
+    return is_known(text, attending) and is_name_list(text) and parse_side(text) is None
+
+
+def _is_part_of_motion(text: str) -> bool:
+    """Return whether a line is the outcome or another part of a motion. "Motion Carried" is capitalised like a name."""
+    return bool(parts_of(text) - {Part.NAME, Part.SERIAL})
+
+
+def _names_in(table: Table) -> str:
+    return "; ".join(block.full_text for cell in table.cells for block in cell.blocks if block.text)

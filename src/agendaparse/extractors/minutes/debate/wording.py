@@ -1,0 +1,60 @@
+"""The wording of a motion, where it is printed in blocks of its own below the sentence that names the movers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence, Set
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.blocks import opening_cue_of
+from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
+from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
+from agendaparse.grammar.debates.motion_lines import may_be_caption
+from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.narrative import is_operative, is_proceedings
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.sentences import is_finished
+
+
+def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announced: bool) -> list[Block]:
+    """Return the blocks below the movers that hold the wording of their motion.
+
+    Args:
+        body: The blocks of the minute.
+        index: The index of the block with the movers.
+        starts: The ids of the blocks that start a numbered paragraph.
+        announced: Whether the movers' sentence says that the wording follows.
+    """
+    if index + 1 >= len(body):
+        return []
+    intro, first = body[index] if index >= 0 else Block(), body[index + 1]
+    if not starts_quotation(first) and (_interrupts(first) or not _starts_wording(intro, first, announced=announced)):
+        return []
+    if (end := quotation_end(body, index + 1)) > index + 1:
+        return list(body[index + 1 : end + 1])
+    if is_quotation(first):
+        return [first]
+    return Continuation(intro, "", starts, _interrupts, is_proceedings).read(body[index + 1 :])
+
+
+def _starts_wording(intro: Block, first: Block, *, announced: bool) -> bool:
+    if announced or (intro.text.endswith(":") and not find_results(intro.text)):
+        return not is_proceedings(first.text)
+    if first.bullet:
+        return not intro.bullet
+    if first.label is not None and not (starts_list(first) and not is_finished(intro.text)):
+        return first.text.startswith("That ")
+    return is_operative(first.text)
+
+
+def _interrupts(block: Block) -> bool:
+    """Return whether a block is a decision, or reports a motion or a vote."""
+    if block.table is not None:
+        return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
+    if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
+        return True
+    if has_move(block.text):
+        return True
+    if block.bullet or is_operative(block.text):
+        return False
+    return bool(find_results(block.text) or parse_side(block.full_text) or may_be_caption(block.text))

@@ -1,0 +1,58 @@
+"""Join the blocks of minutes that layout split: a number and its text, or the parts of a sentence."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.consecutive import join_consecutive
+from agendaparse.document import Block
+from agendaparse.extractors.common.repair import join_numbers
+from agendaparse.extractors.minutes.blocks import is_standalone_cue
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
+from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
+
+TITLE_WINDOW = 32  # characters at the end of a block in which ", Councillor" is looked for
+_ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
+_BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
+
+
+def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
+    """Attach standalone numbers to their text, and join sentences that were split."""
+    printed = [block for block in blocks if block.text or block.label or block.struck or block.table is not None]
+    numbered = join_numbers(join_consecutive(printed, _completes_reference, _joined), _is_label, by_titles=True)
+    found = join_consecutive(numbered, _was_split, _joined)
+    last = found[-1] if len(found) > 1 else None
+    ends_in_page_number = last is not None and not last.text and last.number and last.number.value.isdecimal()
+    return found[:-1] if ends_in_page_number else found
+
+
+def _is_label(block: Block) -> bool:
+    return block.label is not None and not block.text
+
+
+def _joined(before: Block, block: Block) -> Block:
+    return replace(
+        before, text=f"{before.text} {block.full_text}".lstrip(), lead="", sources=before.sources + block.sources
+    )
+
+
+def _completes_reference(before: Block, block: Block) -> bool:
+    """Whether a number on a line of its own is the end of a sentence: "... attended for agenda item" above "6.1"."""
+    is_number = block.table is None and block.full_text.strip(".").replace(".", "").isdecimal()
+    return is_number and not block.emphasised and before.table is None and before.text.endswith(_BEFORE_NUMBER)
+
+
+def _was_split(before: Block, block: Block) -> bool:
+    """Whether a sentence was split before a year, or after a person's title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
+    if block.table is not None or before.table is not None or before.emphasised or not block.text:
+        return False
+    if block.label is None and starts_with_year(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
+        return before.text[-1:].isalpha()
+    counted = before.number is not None and before.number.count is not None
+    if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
+        return judge_break(before.text, block.text) is not Break.END and not is_standalone_cue(before)
+    initial = block.label is None or (block.number is not None and block.number.kind == "letter")
+    ends_in_title = _ENDS_IN_TITLE.search(before.text, max(0, len(before.text) - TITLE_WINDOW)) is not None
+    return initial and ends_in_title and block.full_text[:1].isupper()

@@ -1,0 +1,186 @@
+"""Choose the item headings of minutes by their probabilities, and give each its number and level."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import NamedTuple
+
+from agendaparse.document import Block, Role, RoleName
+from agendaparse.extractors.common.outlines import HeadingCandidate, continuity, describe_heading
+from agendaparse.extractors.common.outlines.examples import propose_by_example
+from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, SMALL_GAP
+from agendaparse.extractors.minutes.headings.features import (
+    LIKELY,
+    Candidate,
+    add_word_features,
+    best_series,
+    context_features,
+    find_candidates,
+)
+from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
+from agendaparse.extractors.minutes.headings.titles import set_heading_number
+from agendaparse.extractors.minutes.headings.weights import weights
+from agendaparse.grammar.numbers.references import find_reference
+
+MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
+MIN_FOR_SECOND_PASS = 0.006  # the probability in the first pass from which the second is worth running
+
+
+class ScoredBlock(NamedTuple):
+    """A candidate for a heading, the probability that it is one, and whether it was chosen."""
+
+    block: Block
+    probability: float
+    chosen: bool
+
+    @property
+    def error_probability(self) -> float:
+        """The probability that the decision on it is wrong."""
+        return 1 - self.probability if self.chosen else self.probability
+
+
+@dataclass(frozen=True, slots=True)
+class HeadingScores:
+    """The candidates for the headings of one set of minutes, in reading order."""
+
+    candidates: tuple[ScoredBlock, ...] = ()
+
+    @property
+    def confidence(self) -> float:
+        """The F1 that the chosen headings have if the probabilities are right; 1 if there is no candidate."""
+        chosen = [one.probability for one in self.candidates if one.chosen]
+        total = len(chosen) + sum(one.probability for one in self.candidates)
+        return 2 * sum(chosen) / total if total else 1.0
+
+
+def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
+    """Find the item headings and give them their role, number and level.
+
+    What the source states is not scored: the rows of a saved page's table of items, and the subjects of forms and of
+    tables of decisions.
+
+    Args:
+        blocks: The blocks in reading order, with the roles that do not depend on the headings.
+    """
+    stated = {index: block for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)}
+    is_listed = any(block.role is LISTED_ITEM for block in stated.values())
+    candidates = [] if is_listed else find_candidates(blocks)
+    chance = _with_examples(blocks, candidates, score(candidates)) | dict.fromkeys(stated, 1.0)
+    found = _with_numbers(blocks, _choose(candidates, chance))
+    chosen = {one.index: one for one in found} | {
+        index: replace(describe_heading(blocks, index), number=block.number) for index, block in stated.items()
+    }
+    for one in _with_levels([chosen[index] for index in sorted(chosen)]):
+        block = blocks[one.index]
+        block.level = one.level
+        if one.index not in stated:
+            set_heading_number(block, one.number)
+            block.set_role(Role(RoleName.ITEM, "scored as a likely heading", RoleName.PARAGRAPH))
+    return HeadingScores(tuple(ScoredBlock(blocks[at], chance[at], at in chosen) for at in sorted(chance)))
+
+
+def score(candidates: Sequence[Candidate]) -> dict[int, float]:
+    """The probability that each candidate is a heading, by its position among the blocks."""
+    if not candidates:
+        return {}
+    fitted = weights()
+    add_word_features(candidates, fitted.words)
+    first = [fitted.first_pass.probability(one.features) for one in candidates]
+    contexts = context_features(candidates, first, MIN_FOR_SECOND_PASS)
+    return {
+        index: fitted.second_pass.probability(one.features | contexts[index]) if index in contexts else 0.0
+        for index, one in ((one.heading.index, one) for one in candidates)
+    }
+
+
+def _choose(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:
+    """The likely candidates, and those that the sequence search finds in the gaps between their numbers."""
+    series = [one.index for one in best_series(candidates, chance) if chance[one.index] >= MIN_IN_SERIES]
+    likely = [index for index in series if chance[index] >= LIKELY]
+    between = {index for index in series if likely[0] < index < likely[-1]} if likely else set()
+    return [one.heading for one in candidates if chance[one.heading.index] >= LIKELY or one.heading.index in between]
+
+
+def _with_examples(
+    blocks: Sequence[Block], candidates: Sequence[Candidate], chance: dict[int, float]
+) -> dict[int, float]:
+    """Make certain the headings that are like a profile's example, and rule out those of another series among them."""
+    proposals = propose_by_example(blocks, lambda one: one.index not in chance)
+    if not proposals:
+        return chance
+    like = max((one.headings for one in proposals), key=lambda found: sum(chance.get(one.index, 0) for one in found))
+    shapes = {one.shape for one in like} - {""}
+    among = range(like[0].index, len(blocks))
+    others = [one.heading.index for one in candidates if one.heading.index in among and one.heading.shape not in shapes]
+    return chance | dict.fromkeys(others, 0.0) | {one.index: 1.0 for one in like if one.index in chance}
+
+
+def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+    """Remove each number that is only the start of a title, as in "3 Mills Way" among unnumbered headings."""
+    shapes = Counter(one.shape for one in headings)
+    labelled = sum(blocks[one.index].number is not None for one in headings)
+    found = []
+    for at, one in enumerate(headings):
+        block, number = blocks[one.index], one.number
+        if number is not None and not (block.number is not None and (number.style or block.position.hanging)):
+            others = [other.number for other in headings[max(0, at - 3) : at + 4] if other is not one and other.number]
+            counts = any(max(continuity(number, other), continuity(other, number)) > 0 for other in others)
+            if block.number is not None:
+                is_number = counts or 2 * labelled > len(headings)
+            else:
+                is_code = number.value[0].isalpha() and len(number.parts) > 1  # "FIN-2031.8"
+                is_usual = counts or is_code or 2 * shapes[one.shape] > len(headings) or bool(number.style)
+                is_number = is_usual and (counts or bool(one.title)) and find_reference(number.value) is None
+            number = number if is_number else None
+        found.append(one if number is one.number else replace(one, number=None))
+    return found
+
+
+def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+    """Mark as sub-items the headings whose numbers extend that of the item above them, or count afresh under it."""
+    found: list[HeadingCandidate] = []
+    parent: HeadingCandidate | None = None
+    for at, one in enumerate(headings):
+        if parent is None or one.number is None:
+            is_part = False
+        elif found[-1].level and _counts_on(found[-1], one) and not _extends(found[-1], parent):
+            is_part = not _is_next(parent, one) or (one.column, one.emphasis) != (parent.column, parent.emphasis)
+        else:
+            is_part = _extends(one, parent) or _counts_afresh(parent, headings[at:])
+        found.append(replace(one, level=int(is_part)))
+        parent = parent if is_part or one.number is None else one
+    return found
+
+
+def _counts_on(before: HeadingCandidate, after: HeadingCandidate) -> bool:
+    return continuity(before.number, after.number) >= SMALL_GAP
+
+
+def _extends(one: HeadingCandidate, parent: HeadingCandidate) -> bool:
+    """Whether a number is like "6.1" or "6a" under "6"."""
+    is_under = one.number is not None and parent.number is not None and one.number.is_under(parent.number)
+    return is_under and one.value.startswith(parent.value.removesuffix(".0"))
+
+
+def _counts_afresh(parent: HeadingCandidate, following: Sequence[HeadingCandidate]) -> bool:
+    """Whether the next heading starts a series inside an item, rather than the items of another part of the meeting."""
+    one = following[0]
+    if "#" not in one.shape:
+        return one.shape != parent.shape
+    if one.value != "1":
+        return False
+    if one.shape != parent.shape or one.index == parent.index + 1 or one.emphasis < parent.emphasis:
+        return True
+    for before, after in pairwise(following):  # the list ends where the items resume
+        if _is_next(parent, after) and not _is_next(before, after):
+            return True
+        if not _counts_on(before, after):
+            break
+    return False
+
+
+def _is_next(before: HeadingCandidate, after: HeadingCandidate) -> bool:
+    return continuity(before.number, after.number) == NEXT_NUMBER

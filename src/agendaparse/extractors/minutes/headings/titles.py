@@ -1,0 +1,179 @@
+"""How a block of minutes is emphasised, and where its title ends when text runs on in the same paragraph."""
+
+from __future__ import annotations
+
+from agendaparse.document import Block
+from agendaparse.extractors.common.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decisions import find_cues
+from agendaparse.grammar.debates.narrative import is_narrative
+from agendaparse.grammar.meetings.minutes_words import (
+    ITEM_REFERENCE,
+    PAGE_REFERENCE,
+    has_standing_words,
+    item_reference,
+)
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.text import in_capitals
+from agendaparse.layout.breaks import next_word_fitted
+
+SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
+MAX_MINOR_WORD_CHARS = 3  # of a word such as "and", which is in lower case even in a title
+MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
+MAX_PURPOSE_CHARS = 300  # of a plain title such as "To consider ..."
+
+SENTENCE_WORD: regex.Pattern[str] = regex.compile(
+    r"\b(?:was|were|had|has|have|would|is|are|be|been|said|asked|reported|noted|agreed|resolved|received|advised|"
+    r"welcomed|thanked|informed|stated|conveyed|explained|confirmed)\b"
+)
+"""Verbs that no title has."""
+_PUNCTUATED_TITLE = regex.compile(
+    r"""
+      (?= [^.:;…–—-]*+ [.:…–—-] . )                                                     # a quick test for the next line
+      (?P<title>\p{Lu}[^.:;…]{2,110}?) (?: \s*[:.…]+[-–—]?\s+ | \s+[-–—]\s+ ) (?=\S)    # Finance: The bills were paid.
+    | (?P<title>\p{Lu}[^.:;]{2,110}) [:.]?$                                             # Finance.
+    """,
+    regex.VERBOSE,
+)
+_STANDING_SUBJECT = regex.compile(  # the usual titles that often have a second half: "Budget Monitoring – Quarter Two"
+    r"\b(?:budget|update|monitoring|annual\s+report|work\s+programme)\b", regex.IGNORECASE
+)
+_TIME_NOTE = regex.compile(r"\(\d{1,2}[.:]\d\d ?[ap]\.?m\.?\)")  # "Adjournment (9:40 p.m.)" has no text after its title
+_COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
+_UPPER_CASE_TITLE = regex.compile(
+    r"""
+      # APOLOGIES. There were none.
+      (?P<title>\p{Lu}[\p{Lu}\d '’&,/()\-]{3,80}) (?:[.:…]+\s|\s+[-–—]\s) (?=.*\p{Ll})
+    | # CHAIR’S REPORT The chair had been away.
+      (?P<title> A\.?O\.?(?:\p{Lu}\.?){0,2}B\.? | \p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}\d’'&(),\-]+){1,12} )
+      \s(?=\p{Lu}\p{Ll}*\s.*\p{Ll}\.|i\.\s)
+    | # APOLOGIES FOR ABSENCE were received
+      (?P<title>\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}’'&(),\-]+){1,7})
+      \s(?=(?:was|were|is|are|has|have|had|will|of|from|for)\s\p{Ll})
+    """,
+    regex.VERBOSE,
+)
+_FIRST_STOP = regex.compile(r"[.:](?<=\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
+_NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
+    r"""
+    (?=\s[\p{Lu}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
+    \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?P<member>Cllrs?|Councillors?|Mrs?|Ms) )\b
+         | (?P<list> • | i\. | \(?[ai]\) )\s )""",
+    regex.VERBOSE,
+)
+
+
+def emphasis_of(block: Block) -> frozenset[str]:
+    """The kinds of emphasis of a block or of the title that it starts with: "bold", "underlined", "capitals"."""
+    is_bold = block.bold or _lead_end(block) > 0
+    in_upper_case = (block.capitals and len(block.text) >= MIN_CAPITALS_CHARS) or (
+        not is_bold and _upper_case_end(block.text) > 0
+    )
+    kinds = {"bold": is_bold, "underlined": block.underlined, "capitals": in_upper_case}
+    found = frozenset(kind for kind, present in kinds.items() if present)
+    return found or frozenset(("marked",) if block.kind == "heading" else ())
+
+
+def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
+    """The length in characters of the title that a block starts with, or 0. Pass its `emphasis_of` if that is known."""
+    text, is_emphasised = block.text, bool(emphasis_of(block) if emphasis is None else emphasis)
+    if item_reference(text) is not None or (is_emphasised and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
+        end = len(text)
+    elif is_emphasised:
+        end = _lead_end(block) or (0 if block.bold else _upper_case_end(text)) or _emphasised_end(text)
+    else:
+        end = _line_break_end(block) or _plain_end(text) or (len(block.lead) if block.number else 0)
+    colon_dash = _COLON_DASH.search(text, 0, end)
+    return end if colon_dash is None else colon_dash.start()
+
+
+def set_heading_number(block: Block, number: Label | None) -> None:
+    """Make the number that a heading starts with its label, and the rest its text. Without one, all of it is text."""
+    if number is block.number:
+        return
+    printed = block.full_text
+    start = number.end if number else 0
+    lead_end = len(printed) - len(block.text) + len(block.lead)
+    block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
+    block.label, block.number = printed[:start].strip() or None, number
+
+
+def _upper_case_end(text: str) -> int:
+    """Where a title in upper case ends that runs on into a sentence; 0 if there is none."""
+    match = None if text[1:2].islower() else _UPPER_CASE_TITLE.match(text)
+    return match.end("title") if match else 0
+
+
+def ignore_reference_style(block: Block) -> None:
+    """Judge the style of a title without the reference after it, which is often plain: "APOLOGIES (Item 1)"."""
+    start = block.text.rfind("(") if block.text.endswith(")") else -1
+    if start < 1 or not (ITEM_REFERENCE.match(block.text, start) or PAGE_REFERENCE.match(block.text, start)):
+        return
+    title = block.text[:start].rstrip()
+    block.capitals = in_capitals(title)
+    if block.lead.rstrip() == title:
+        block.bold, block.underlined, block.lead = bool(block.bold_spans), not block.bold_spans, ""
+
+
+def _lead_end(block: Block) -> int:
+    """Where the emphasised opening of a paragraph ends; 0 if it is only the start of a sentence."""
+    if len(block.lead) < MIN_LEAD_CHARS:
+        return 0
+    for cue in find_cues(block.text):  # "Finance: RESOLVED", and plain "that ..."
+        if MIN_LEAD_CHARS <= cue.start < len(block.lead):
+            return len(block.text[: cue.start].rstrip(" :"))
+    rest = block.text[len(block.lead) :].lstrip()
+    if _TIME_NOTE.fullmatch(rest):
+        return len(block.text)
+    runs_on = rest[:1].islower() and rest[1:2] not in ".)"  # "MATTERS ARISING", and plain "a) the pond"
+    return 0 if runs_on and block.lead.rstrip()[-1:].isalpha() else len(block.lead)
+
+
+def _line_break_end(block: Block) -> int:
+    """Where the first line of a numbered paragraph ends, if the author broke it early; otherwise 0."""
+    if block.number is None or len(block.lines) < 2 or block.lines[1].text.lstrip()[:1].islower():
+        return 0
+    title = block.lines[0].text.strip().removeprefix(block.label or "").strip()
+    broken = next_word_fitted(block.lines[0], block.lines[1], max(below.box.x1 for below in block.lines[1:]))
+    return len(title) if broken and block.text.startswith(title) and not SENTENCE_WORD.search(title) else 0
+
+
+def _emphasised_end(text: str) -> int:
+    """Where a title ends if the narrative after its dash or colon is emphasised too; otherwise the end of the text."""
+    match = _PUNCTUATED_TITLE.match(text) if text.endswith(".") else None
+    runs_in = match is not None and is_narrative(text[match.end() :]) and not SENTENCE_WORD.search(match["title"])
+    return match.end("title") if match and runs_in else len(text)
+
+
+def _plain_end(text: str) -> int:
+    """Where a title ends that is in the same style as the text after it."""
+    is_purpose = text.startswith("To ")  # "To note what has been paid" is a title, although it has a verb
+
+    def is_title(end: int) -> bool:
+        return is_purpose or not SENTENCE_WORD.search(text, 0, end)
+
+    punctuated = _PUNCTUATED_TITLE.match(text)
+    stop = _FIRST_STOP.search(text, 0, MAX_PLAIN_TITLE_CHARS)
+    for match in _NEW_SENTENCE.finditer(text, 3, stop.start() if stop else MAX_PLAIN_TITLE_CHARS):
+        if match["member"] and (is_purpose or match.start() > SHORT_TITLE_CHARS):  # "To invite Councillors to declare"
+            continue
+        if (match["list"] or SENTENCE_WORD.search(text, match.end())) and is_title(match.start()):
+            return len(text[: match.start()].rstrip(","))
+    if punctuated is not None and not _continues_after_dash(punctuated, text):
+        return punctuated.end("title") if is_title(punctuated.end("title")) else 0
+    longest = MAX_PURPOSE_CHARS if is_purpose and ". " not in text else MAX_PLAIN_TITLE_CHARS
+    return len(text) if len(text) <= longest and is_title(len(text)) else 0
+
+
+def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
+    """Whether the words after a dash are the second half of a title, as in "Trees – Future Options"."""
+    if title.group().rstrip()[-1:] not in "-–—" or not (text[-1].isalnum() or text[-1] in "):"):
+        return False
+    rest = text[title.end() :]
+    words = [word for word in rest.split() if len(word) > MAX_MINOR_WORD_CHARS]
+    if not words or any(word[0].islower() for word in words) or ". " in rest or SENTENCE_WORD.search(rest):
+        return False
+    if _STANDING_SUBJECT.search(title["title"]):
+        return len(words) > 1 and rest[0].isupper() and not starts_with_person(rest)
+    return not has_standing_words(title["title"])

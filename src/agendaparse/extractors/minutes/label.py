@@ -1,0 +1,106 @@
+"""The entry point of the labelling stage for minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from agendaparse.document import Item, PageLayout
+from agendaparse.extractors.applications import (
+    BodyPowers,
+    annexed_schedules,
+    label_applications,
+    powers_of,
+    refers_to_annex,
+)
+from agendaparse.extractors.minutes.attendance import label_attendance
+from agendaparse.extractors.minutes.body.decisions import find_decisions
+from agendaparse.extractors.minutes.body.motion_blocks import find_motion_blocks, join_movers
+from agendaparse.extractors.minutes.body.paragraphs import footnotes_last, group_paragraphs
+from agendaparse.extractors.minutes.debate import label_debate, link_decisions
+from agendaparse.extractors.minutes.debate.presiding import Presiding
+from agendaparse.extractors.minutes.declarations import label_declarations
+from agendaparse.extractors.minutes.outline import Outline, OutlineItem, find_outline
+from agendaparse.extractors.minutes.title_block import find_minutes_heading
+from agendaparse.grammar.debates.movers import parse_movers_heading
+from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
+
+
+def label_minutes(
+    items: Sequence[Item], pages: Sequence[PageLayout] = (), properties: Mapping[str, str] | None = None
+) -> Outline:
+    """Find the structure of one set of minutes.
+
+    Args:
+        items: The blocks and tables of the paper, in reading order.
+        pages: Its pages, for running heads, logos and watermarks.
+        properties: The file's document properties.
+
+    Returns:
+        Everything that `extract_minutes` needs to build the models.
+    """
+    outline = find_outline(items)
+    outline.meeting = find_minutes_heading(outline, pages, properties or {})
+    outline.attendance = label_attendance(outline, items)
+    presiding = Presiding(outline.attendance.people)
+    council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
+    powers = powers_of(council, committee, outline.preamble)
+    for heading in outline.items:
+        try:
+            _label_item(heading, presiding, powers)
+        except Exception as error:  # a defect costs one item, which the extractor reports
+            heading.failure = error
+    _assign_annex(outline, powers)
+    _mark_exempt(outline.items)
+    return outline
+
+
+def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers) -> None:
+    heading.body = join_movers(footnotes_last(heading.body))
+    attending = presiding.through(heading)
+    names = attending[0]
+    heading.declarations = label_declarations(heading.title, heading.body, names)
+    heading.paragraphs = group_paragraphs(heading.body, heading.number)
+    title = heading.sources[0] if heading.sources else None
+    set_out = find_motion_blocks(title, heading.body, names)
+    heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
+    heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, attending, set_out)
+    link_decisions(heading.body, heading.decisions, heading.motions)
+    carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
+    heading.applications = label_applications(
+        title, heading.title or "", heading.body, heading.decisions, powers, carried
+    )
+    if parse_movers_heading(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
+        heading.title = None
+
+
+def _assign_annex(outline: Outline, powers: BodyPowers) -> None:
+    """Give the applications in a schedule after the last item to the item whose decision refers to it."""
+    owner = next(
+        (item for item in outline.items[:-1] if any(refers_to_annex(one.text) for one in item.decisions)), None
+    )
+    if owner is None:
+        return
+    last = outline.items[-1]
+    annexed = label_applications(None, "", annexed_schedules([*last.body, *outline.closing]), (), powers)
+    if not annexed:
+        return
+    replaced = {None, *(one.reference for one in annexed)}
+    last.applications = [one for one in last.applications if one.reference is None or one.reference not in replaced]
+    owner.applications = [*(one for one in owner.applications if one.reference not in replaced), *annexed]
+
+
+def _mark_exempt(items: Sequence[OutlineItem]) -> None:
+    """Mark the items that are headed as exempt, and those between excluding the public and readmitting them."""
+    excluded = False
+    for item in items:
+        item.exempt = excluded or _is_exempt_heading(item.group or "") or _is_exempt_heading(item.title or "")
+        if any("exclu" in one.text.lower() and EXCLUSION.search(one.text) for one in item.decisions):
+            excluded = True
+        elif excluded and any(READMITTED.search(paragraph.text) for paragraph in item.paragraphs):
+            excluded = False
+
+
+def _is_exempt_heading(heading: str) -> bool:
+    """Whether a heading says that the public were excluded; the item that excludes them is still public."""
+    lower = heading.lower()
+    return EXEMPT.search(heading) is not None and "unrestricted" not in lower and "exclusion" not in lower

@@ -1,0 +1,239 @@
+"""Group the labelled blocks of minutes into the preamble, the items and the closing words."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from itertools import pairwise
+
+from agendaparse.document import Block, Item, Role, RoleName
+from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.minutes.attendance import Roster
+from agendaparse.extractors.minutes.attendance.extent import attendance_list_indexes
+from agendaparse.extractors.minutes.block_roles import assign_own_roles, assign_remaining_roles, business_role
+from agendaparse.extractors.minutes.body.action_owners import attach_owners
+from agendaparse.extractors.minutes.body.decisions import Decision
+from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
+from agendaparse.extractors.minutes.debate import Question
+from agendaparse.extractors.minutes.declarations import DeclaredInterest
+from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
+from agendaparse.extractors.minutes.headings.choice import HeadingScores, mark_headings
+from agendaparse.extractors.minutes.headings.minute_numbers import number_items_from_text
+from agendaparse.extractors.minutes.headings.titles import title_end
+from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
+from agendaparse.extractors.minutes.title_block import MinutesHeading
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.debates.narrative import is_narrative
+from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
+from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
+from agendaparse.grammar.reports.labels import label_field
+
+MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
+MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
+MIN_BUSINESS_BLOCKS = 3  # above the first heading; fewer may say who chaired and who arrived
+MAX_CAPTION_CHARS = 160
+MAX_BLOCKS_BEFORE_REFERENCE = 1  # blocks that may come between a heading and its "(Item 3)"
+MAX_CLOSING_BLOCKS = 14
+MAX_NEXT_MEETING_CHARS = 240
+MAX_SIGNATURE_CHARS = 60  # of other lines among the closing words
+
+
+@dataclass(slots=True)
+class OutlineItem:
+    """One item of the minutes.
+
+    Attributes:
+        title: Its title; None if it has none.
+        number: Its minute number.
+        reference: The number of the agenda item that it names.
+        group: The heading above it that covers several items, such as "Part 2".
+        sources: The blocks of its heading.
+        level: 0 for an item, 1 for a sub-item.
+        body: The blocks under the heading.
+        paragraphs, decisions, motions, declarations, applications: What was found in `body`.
+        exempt: Whether the press and public were excluded from it.
+        failure: The exception that stopped the labelling of its body, or None.
+    """
+
+    title: str | None
+    number: str | None = None
+    reference: str | None = None
+    group: str | None = None
+    sources: list[Block] = field(default_factory=list)
+    level: int = 0
+    body: list[Block] = field(default_factory=list)
+    paragraphs: list[ItemParagraph] = field(default_factory=list)
+    decisions: list[Decision] = field(default_factory=list)
+    motions: list[Question] = field(default_factory=list)
+    declarations: list[DeclaredInterest] = field(default_factory=list)
+    applications: list[ApplicationText] = field(default_factory=list)
+    exempt: bool = False
+    failure: Exception | None = None
+
+
+@dataclass(slots=True)
+class Outline:
+    """The structure of one set of minutes.
+
+    Attributes:
+        preamble: The blocks before the first item.
+        items: The items in printed order.
+        closing: The blocks after the last item: closing time, next meeting, signature.
+        groups: The headings that cover several items.
+        meeting: The council, committee, date and venue.
+        scores: The candidates for headings, with their probabilities.
+        attendance: Who was present or absent.
+        blocks: Every block with its role, in reading order.
+    """
+
+    preamble: list[Block]
+    items: list[OutlineItem]
+    closing: list[Block]
+    groups: list[Block] = field(default_factory=list)
+    meeting: MinutesHeading = field(default_factory=MinutesHeading)
+    scores: HeadingScores = field(default_factory=HeadingScores)
+    attendance: Roster = field(default_factory=Roster)
+    blocks: Sequence[Block] = ()
+
+
+def prepare_blocks(items: Sequence[Item]) -> list[Block]:
+    """Flatten minutes, and assign the roles that do not depend on the headings."""
+    blocks = flatten_minutes(items)
+    note_rows(blocks[:MAX_PREAMBLE_BLOCKS])
+    assign_own_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]))
+    return blocks
+
+
+def find_outline(items: Sequence[Item]) -> Outline:
+    """Give each block of minutes a role, and group the blocks into preamble, items and closing words.
+
+    If no heading is found above most of the business, that is one item without number and title.
+    """
+    blocks = prepare_blocks(items)
+    scores = mark_headings(blocks)
+    assign_remaining_roles(blocks)
+    number_items_from_text(blocks)
+    outline = _group_blocks(blocks)
+    outline.scores, outline.blocks = scores, blocks
+    _move_time_slots(outline.items)
+    if not outline.items or _is_business_above(outline):
+        _add_untitled_item(outline)
+    if outline.items:
+        _split_off_closing(outline)
+    outline.preamble = split_lines(outline.preamble, margins_of(blocks))
+    note_rows(outline.preamble)
+    for heading in outline.items:
+        heading.body = attach_owners(heading.body)
+        _attach_captions(heading.body)
+    return outline
+
+
+def _group_blocks(blocks: Sequence[Block]) -> Outline:
+    """Group the blocks by their roles."""
+    outline = Outline([], [], [])
+    group: str | None = None
+    for block in blocks:
+        last = outline.items[-1] if outline.items else None
+        if block.has_role(RoleName.ITEM):
+            outline.items.append(_start_item(block, group))
+        elif block.has_role(RoleName.GROUP_NOTE):
+            outline.groups.append(block)
+        elif block.has_role(RoleName.GROUP_HEADING):
+            group = block.text.strip(" :")
+            outline.groups.append(block)
+        elif (
+            block.has_role(RoleName.ITEM_REFERENCE)
+            and last is not None
+            and last.reference is None
+            and len(last.body) <= MAX_BLOCKS_BEFORE_REFERENCE
+        ):
+            last.reference = item_reference(block.text)
+            last.sources.append(block)
+        else:
+            (last.body if last is not None else outline.preamble).append(block)
+    return outline
+
+
+def _start_item(block: Block, group: str | None) -> OutlineItem:
+    """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
+    end = title_end(block)
+    title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
+    title = title.strip(" :–—-" if block.emphasised else " :.…–—-")
+    rest = PAGE_REFERENCE.sub("", block.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
+    label, _, subject = title.partition(":")
+    if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
+        title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")
+    number = block.number.value if block.number else None
+    heading = OutlineItem(title or None, number, item_reference(block.text), group, [block], block.level)
+    if rest:
+        run_in = Block(text=rest, sources=block.sources, struck=block.struck, indent=block.indent)
+        run_in.attach(RoleName.ACTION, *block.attached(RoleName.ACTION))
+        run_in.role = business_role(run_in)
+        heading.body.append(run_in)
+    return heading
+
+
+def _move_time_slots(items: Sequence[OutlineItem]) -> None:
+    """In a timetable, move each item's time from its number or title to its first paragraph."""
+    as_numbers = are_times([item.number or "" for item in items])
+    for item in items if as_numbers or start_with_times([item.title or "" for item in items]) else ():
+        printed = f"{item.number} {item.title or ''}" if as_numbers else item.title or ""
+        if (slot := TIME_SLOT.match(printed)) is not None:
+            item.number, item.title = None if as_numbers else item.number, printed[slot.end() :] or None
+            time = Block(text=slot.group().strip(" -–—:"), sources=item.sources[0].sources)
+            item.body.insert(0, replace(time, role=Role(RoleName.PARAGRAPH, "is printed beside the title")))
+
+
+def _is_business_above(outline: Outline) -> bool:
+    """Whether most motions and decisions are above the first heading, so that other headings were missed."""
+    above = sum(block.has_role(RoleName.DECISION, RoleName.MOTION) for block in outline.preamble)
+    below = sum(block.has_role(RoleName.DECISION, RoleName.MOTION) for item in outline.items for block in item.body)
+    return above >= MIN_BUSINESS_BLOCKS and above > below
+
+
+def _add_untitled_item(outline: Outline) -> None:
+    """Make the business that has no heading above it one untitled item."""
+    business = (
+        index
+        for index, block in enumerate(outline.preamble)
+        if (block.label and not block.has_role(RoleName.ATTENDANCE))
+        or block.has_role(RoleName.DECISION, RoleName.MOTION, RoleName.DECLARATION)
+        or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
+    )
+    start = next(business, len(outline.preamble))
+    lists = (RoleName.ATTENDANCE_LABEL, RoleName.ATTENDANCE)
+    after = max((at + 1 for at, block in enumerate(outline.preamble[:start]) if block.has_role(*lists)), default=start)
+    narrative = [at for at, block in enumerate(outline.preamble[after:], after) if is_narrative(block.text)]
+    start = min(start, narrative[0]) if len(narrative) >= MIN_BUSINESS_BLOCKS else start
+    if outline.preamble[start:]:
+        outline.items.insert(0, OutlineItem(None, body=outline.preamble[start:]))
+        del outline.preamble[start:]
+
+
+def _split_off_closing(outline: Outline) -> None:
+    """Move the closing time, next meeting and signature from the last item to `outline.closing`."""
+    body = outline.items[-1].body
+    start = len(body)
+    for index in range(len(body) - 1, max(-1, len(body) - MAX_CLOSING_BLOCKS), -1):
+        block = body[index]
+        closes = block.has_role(RoleName.CLOSING)
+        if block.table is not None or (block.bullet and not closes):
+            break
+        if closes or (
+            NEXT_MEETING.search(block.text) and len(block.text) < MAX_NEXT_MEETING_CHARS and find_dates(block.text)
+        ):
+            start = index
+        elif len(block.text) > MAX_SIGNATURE_CHARS or block.label:
+            break
+    outline.closing = body[start:]
+    del body[start:]
+
+
+def _attach_captions(body: Sequence[Block]) -> None:
+    """Use the heading, or the line ending in a colon, above each table as its caption."""
+    for above, block in pairwise(body):
+        short = above.table is None and len(above.text) < MAX_CAPTION_CHARS and not above.bullet
+        if block.table is not None and short and (above.emphasised or above.text.rstrip().endswith(":")):
+            block.attach(RoleName.CAPTION, above)
+            if above.has_role(RoleName.PARAGRAPH):
+                above.set_role(Role(RoleName.CAPTION, "above a table", RoleName.PARAGRAPH))

@@ -1,0 +1,570 @@
+"""The tables of a minute, including lists of payments that were typed as lines of text.
+
+A heading or lead-in says what the amounts below it are. Under one about payments, consecutive lines with amounts are a
+table, whatever separates their columns. Lines that adjoin a table found by layout, such as its total, are added to it.
+Under a heading such as "Finance", which does not say, the rows themselves decide.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import groupby, pairwise, takewhile
+from typing import NamedTuple
+
+from agendaparse.consecutive import group_consecutive
+from agendaparse.document import Block, Box, Role, RoleName, Table
+from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, printed_cells, with_positions
+from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.common.printed_tables import TableText, read_printed
+from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.sentences import ends_clause, has_open_bracket
+from agendaparse.grammar.tables.money_columns import (
+    are_payment_headers,
+    heading_subject,
+    names_payees,
+    read_money,
+    split_header,
+)
+from agendaparse.grammar.tables.payments import (
+    Entry,
+    Subject,
+    are_payments,
+    has_finite_verb,
+    has_money,
+    introduces_list,
+    is_about_finance,
+    is_balance_label,
+    is_sum_of_last,
+    is_total_label,
+    may_introduce_payments,
+    may_mention_payments,
+    read_entries,
+    reference_to_list_above,
+    says_how_paid,
+    sentence_on_money,
+    split_heading,
+    subject_of,
+    subject_under,
+)
+from agendaparse.layout.labels import split_label
+
+MAX_HEADING_WORDS = 12
+MIN_FULL_LINE_WORDS = 10  # of a line of running text that wraps
+MAX_LINES_BEFORE_LIST = 3  # between a heading in the text and its first amount
+MAX_LINES_BETWEEN_ROWS = 2  # without an amount: wrapped details, or the name of a group
+MAX_BLOCKS_IN_ROW = 6  # of a table whose cells are separate blocks
+MAX_BLOCKS_BETWEEN_ROWS = 12  # with the notes in the margins, at a page break
+MAX_CELL_CHARS = 200  # in a table of amounts
+
+
+class MinuteTable(NamedTuple):
+    """A table in a minute.
+
+    Attributes:
+        text: Its title, headers and rows.
+        blocks: The blocks that it was read from, with its caption.
+    """
+
+    text: TableText
+    blocks: Sequence[Block]
+
+
+class _Line(NamedTuple):
+    """A printed line, with the lines that it wraps onto. Tabs separate its cells."""
+
+    text: str
+    blocks: Sequence[Block]
+    starts_section: bool = False
+
+
+def is_table_of_amounts(table: Table) -> bool:
+    """Whether a table without borders holds data, and does not only position text: most rows have a cell of money."""
+    rows = [texts for row in table.rows if (texts := [cell.text for cell in row if cell.text])]
+    priced = sum(len(row) > 1 and any(map(_is_amount, row[1:])) for row in rows)
+    return 2 * priced >= len(rows) > 1 and all(len(cell.text) <= MAX_CELL_CHARS for cell in table.cells)
+
+
+def mark_payment_lines(blocks: Sequence[Block]) -> None:
+    """Give a role to the blocks of lists of payments, so that none is taken for the heading of an item."""
+    priced = [index for index, block in enumerate(blocks) if block.table is None and has_money(block.full_text)]
+    for run in group_consecutive(priced, lambda run, index: index - run[-1] <= MAX_BLOCKS_BETWEEN_ROWS):
+        near = blocks[max(run[0] - MAX_BLOCKS_BETWEEN_ROWS, 0) : run[-1] + MAX_BLOCKS_IN_ROW]
+        if any(may_mention_payments(one.text) and subject_of(one.text) == "payments" for one in near):
+            for block in _blocks_in_lists(_lines([block for block in near if block.table is None])):
+                if block.role is None:
+                    block.set_role(Role(RoleName.PARAGRAPH, "is in a list of payments"))
+
+
+def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
+    """Yield the blocks of the rows and column headers that follow a heading about payments."""
+    heading: _Line | None = None
+    rows: list[_Line] = []
+    gap = 0
+    for line in lines:
+        if heading is not None and read_entries(line.text):
+            block = line.blocks[0]
+            is_row = block.number is None or any(map(_is_amount, line.text.split("\t")))
+            # A numbered line may be the next item, unless the line before is a row that is numbered like it.
+            like = [one for one in rows[-1:] if _list_style(one.blocks[0]) == _list_style(block)]
+            for row in [line] if is_row else [*like, line] if like else []:
+                yield from (one for one in row.blocks if one is not heading.blocks[0])
+            rows, gap = [line], 0
+        elif _is_header(line.text) or _leads_into_payments(line.text):
+            heading, rows, gap = line, [], 0
+            yield from line.blocks if _is_header(line.text) else ()
+        else:
+            rows, gap = [], gap + (" " in line.text)  # a single word may be a note in the margin
+            if gap > MAX_LINES_BETWEEN_ROWS or line.text.count(" ") >= MAX_HEADING_WORDS:
+                heading = None
+
+
+def _leads_into_payments(text: str) -> bool:
+    sentence = sentence_on_money(text)
+    leads_in = _is_short(sentence) or introduces_list(sentence) or may_introduce_payments(sentence)
+    return leads_in and subject_of(sentence) == "payments"
+
+
+def _list_style(block: Block) -> object:
+    return block.number and block.number.shape, block.emphasis
+
+
+def _is_short(text: str) -> bool:
+    return text.count(" ") < MAX_HEADING_WORDS and not has_finite_verb(text)
+
+
+def _is_header(text: str) -> bool:
+    return "\t" in text and not has_money(text) and are_payment_headers(text.split("\t"))
+
+
+def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Block]) -> list[MinuteTable]:
+    """Find the tables of a minute, in printed order.
+
+    Args:
+        title: Its title.
+        heading: The blocks of its heading.
+        body: The blocks under the heading.
+    """
+    texts = [title or "", *(block.full_text for block in body)]
+    has_table = any(block.table is not None for block in body)
+    may_list = has_table or is_about_finance(texts[0])
+    if not (any(map(has_money, texts)) and (may_list or any(map(may_mention_payments, texts)))):
+        return [table for block in body if (table := _printed_table(block))]
+    if body and heading and len(heading[0].lines) > 1 and not body[0].lines and body[0].sources == heading[0].sources:
+        body = [heading[0], *body[1:]]  # text that runs on after the title has the lines of the heading
+    parts: list[_Line | Block] = []
+    for is_table, group in groupby(body, lambda block: block.table is not None):
+        blocks = list(group)
+        parts += blocks if is_table else _lines(blocks)
+    reader = _Reader()
+    reader.read_title(title or "", heading)
+    runs = [list(run) for _, run in groupby(parts, lambda one: isinstance(one, Block) or bool(read_entries(one.text)))]
+    for run, below in pairwise([*runs, []]):
+        if below and isinstance(below[0], _Line) and not read_entries(below[0].text):
+            reader.suggest_heading(below[0])
+        reader.judge_rows([part for part in run if isinstance(part, _Line)])
+        for part in run:
+            if isinstance(part, Block):
+                reader.read_table(part)
+            else:
+                reader.read_line(part)
+    return reader.finish()
+
+
+def _printed_table(block: Block) -> MinuteTable | None:
+    """A table that layout found. Its title is the caption above it, or else its own title row."""
+    text = read_printed(block.table) if block.table is not None else None
+    captions = block.attached(RoleName.CAPTION)[:1]
+    if text is None:
+        return None
+    return MinuteTable(text._replace(title=captions[0].text.rstrip(" :")) if captions else text, [*captions, block])
+
+
+def _lines(blocks: Sequence[Block]) -> Iterator[_Line]:
+    """The lines of some blocks as a reader sees them: blocks that are side by side share their lines."""
+    for placed, group in groupby(blocks, lambda block: bool(block.lines) and not _is_prose(block)):
+        if placed:
+            yield from _lines_of_cells(_cells_of(list(group)))
+        else:
+            for row in group_consecutive(list(group), lambda _, block: block.position.follows_in_row):
+                yield _line("\t".join(block.full_text for block in row), row, is_first=True)
+
+
+def _is_prose(block: Block) -> bool:
+    """Whether a block is a long paragraph without amounts, whose lines do not matter."""
+    return len(block.text) > MAX_CELL_CHARS and not has_money(block.text)
+
+
+def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
+    """The text cells of some blocks. A block beside one amount is a cell of that amount's row, even if it wraps."""
+    printed = [  # an amount without a pound sign may have been taken for the number of the block beside it
+        (one, block) for block in blocks for one in (block.sources if has_money(block.label or "") else [block])
+    ]
+    amounts: dict[int, list[Box]] = defaultdict(list)
+    for one, _ in printed:
+        if one.lines and _is_amount(one.full_text):
+            amounts[one.lines[0].page].append(one.lines[0].box)
+    for one, block in printed:
+        beside: list[Box] = []
+        if len(one.lines) > 1 and len(one.pages) == 1 and len(one.text) <= MAX_CELL_CHARS:
+            top, bottom = one.lines[0].box.top, one.lines[-1].box.bottom
+            beside = [box for box in amounts[one.lines[0].page] if top < box.mid_y < bottom]
+        if beside and max(box.top for box in beside) < min(box.mid_y for box in beside):
+            box = one.lines[0].box
+            yield TextCell(
+                one.full_text, one.lines[0].page, Box(box.x0, beside[0].top, box.x1, beside[0].bottom), block
+            )
+        else:
+            yield from (replace(cell, block=block) for cell in printed_cells(one))
+
+
+def _lines_of_cells(cells: Iterable[TextCell]) -> Iterator[_Line]:
+    seen: set[int] = set()
+    for rows in group_consecutive(group_into_rows(cells), lambda rows, row: _wraps(rows[-1], row)):
+        blocks = list({id(cell.block): cell.block for row in rows for cell in row}.values())
+        text = " ".join("\t".join(cell.text for cell in row) for row in rows)
+        yield _line(text, blocks, is_first=id(blocks[0]) not in seen)
+        seen.update(map(id, blocks))
+
+
+def _line(text: str, blocks: Sequence[Block], *, is_first: bool) -> _Line:
+    """A line without its bullet or list number. A cheque number or an initial only looks like one, and stays."""
+    block = blocks[0]
+    label = block.label if is_first and block.label else ""
+    if label and not (label.isdecimal() or label[0].isupper() or (has_money(label) and not has_money(block.text))):
+        text = text.removeprefix(label).lstrip()
+    return _Line(text, blocks, is_first and (block.emphasised or bool(block.lead) or block.number is not None))
+
+
+def _wraps(above: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
+    """Whether a printed line continues the one above it."""
+    before, after = above[-1].text, below[0].text
+    same_block = above[-1].block is below[0].block
+    if any(_is_amount(one.text) for one in below[1:]):  # the details of a row may start above its amount
+        is_cut = has_open_bracket(before) or before.endswith(",")
+        return is_cut and not any(has_money(one.text) for one in above) and not introduces_list(before)
+    if not same_block or (len(below) > 1 and not has_finite_verb(before)):
+        return False
+    if has_open_bracket(before) or (after[0] == "(" and not split_label(after)[0]):
+        return True
+    entries = read_entries(before) if has_money(after) else []
+    is_full = before.count(" ") >= MIN_FULL_LINE_WORDS and not ends_clause(before)
+    if len(entries) > 1 or (entries and is_full and "), " in "".join(entries[0].after)):  # a list that is run in
+        return True
+    if has_money(after) and (introduces_list(before) or (entries and not entries[0].after)):
+        return False
+    return (is_full and not entries) or after[0].islower() or ends_mid_phrase(before)
+
+
+def _is_amount(text: str) -> bool:
+    return has_money(text) and read_amount(text) is not None
+
+
+@dataclass(slots=True)
+class _List:
+    """A list of payments that is being read.
+
+    Attributes:
+        title: Its heading.
+        header: The cells of the line above its first row.
+        is_announced: Whether the heading certainly introduces it, so that one row is enough.
+        table: The part that layout found as a table, or None.
+        rows: Its lines, and the rows of `table`.
+        blocks: The blocks that it was read from.
+    """
+
+    title: str | None
+    header: Sequence[str] = ()
+    is_announced: bool = False
+    table: TableText | None = None
+    rows: list[Entry | tuple[str, ...]] = field(default_factory=list)
+    blocks: list[Block] = field(default_factory=list)
+
+
+class _Reader:
+    """A state machine over the lines and tables of a minute."""
+
+    def __init__(self) -> None:
+        self._tables: list[MinuteTable] = []
+        self._title = ""
+        self._subject: Subject | None = None  # of the amounts that come next
+        self._heading = ""  # the words that gave the subject
+        self._heading_blocks: Sequence[Block] = ()
+        self._in_title = False  # whether they are the title, which holds for the whole minute
+        self._is_announced = False  # whether they are a heading or a lead-in, and not a remark
+        self._has_rows = False  # whether a list has been read under them
+        self._gap: list[_Line] = []  # the lines since the heading or the last row
+        self._list: _List | None = None
+        self._row_style: object = None  # of the number of the last row
+        self._payee_style: object = None  # of the number of its first line, if its amount was on another
+        self._paid: list[float] = []
+
+    def read_title(self, title: str, blocks: Sequence[Block]) -> None:
+        self._title = title
+        heading, rest = split_heading(title, in_list=False)
+        self._set_subject(heading or title, blocks)
+        self._in_title = self._subject == "payments"
+        if heading:
+            self.read_line(_Line(rest, blocks))
+
+    def suggest_heading(self, below: _Line) -> None:
+        """Use words from below a list as its heading, if it has none."""
+        if self._subject is None and (words := reference_to_list_above(below.text)):
+            self._set_subject(words, below.blocks)
+
+    def judge_rows(self, lines: Sequence[_Line]) -> None:
+        """Start a list if no heading says what some lines are, and they have the form of payments."""
+        if self._subject in (None, "balances") and lines and read_entries(lines[0].text):
+            rows = takewhile(lambda line: not split_heading(line.text, in_list=True)[0], lines)
+            self._judge([entry for line in rows for entry in read_entries(line.text)])
+
+    def _judge(self, entries: Sequence[Entry], *captions: str) -> None:
+        above = [self._heading, *(line.text for line in self._gap[-MAX_LINES_BETWEEN_ROWS:])]
+        if are_payments(entries, [self._title, *above, *captions]):
+            gap = self._gap[-1:]  # it may be the header
+            self._set_subject("Payments")
+            self._gap = gap
+
+    def read_line(self, line: _Line) -> None:
+        heading, text = split_heading(line.text, in_list=self._subject == "payments")
+        if heading:
+            self._set_subject(heading, line.blocks)
+        header, rest = split_header(text)
+        if header and (self._subject == "payments" or names_payees([header]) or subject_of(header) == "payments"):
+            self._read_header(line._replace(text=header))
+            heading, text = header, rest
+        elif self._subject is None and has_money(text) and says_how_paid(text) and read_entries(text):
+            self._subject, self._heading, self._is_announced = "payments", "", False
+        entries = read_entries(text) if self._subject == "payments" else []
+        if entries and self._follows_total(entries[0]):
+            self._set_subject("")
+        elif entries and not (subject_of(text) and text.endswith(":")):
+            rows = list(takewhile(lambda one: not any(map(is_balance_label, one.before)), entries))
+            if rows:
+                self._add(rows, line.blocks)
+                self._row_style = _list_style(line.blocks[0]) if line.blocks else None
+            if len(rows) < len(entries) and self._has_rows:
+                self._set_subject("Balances")
+        elif not heading:
+            self._read_text(line)
+
+    def _follows_total(self, entry: Entry) -> bool:
+        """Whether an entry that is no total comes straight after the total of the list, and so is not part of it."""
+        last = self._list.rows[-1] if self._list and self._list.rows and not self._gap else ()
+        labels = last.before if isinstance(last, Entry) else last
+        return _is_payment(entry) and any(is_total_label(one) and "sub" not in one.casefold() for one in labels)
+
+    def _read_text(self, line: _Line) -> None:
+        """Read a line that is not a row: it may start a list, interrupt it or end it."""
+        text = line.text
+        is_short = _is_short(text)
+        sentence = sentence_on_money(text)
+        if _is_header(text):
+            self._read_header(line)
+        elif sentence and self._is_heading(line, sentence, is_short=is_short):
+            self._set_subject(text, line.blocks)
+        else:
+            if line.starts_section and _list_style(line.blocks[0]) == self._payee_style:
+                line = line._replace(starts_section=False)
+            self._gap.append(line)
+            if not is_short or line.starts_section or len(self._gap) > MAX_LINES_BETWEEN_ROWS:
+                self._close()
+            starts_other_list = introduces_list(text) and not is_short and self._has_rows
+            is_like_row = line.starts_section and has_money(text) and _list_style(line.blocks[0]) == self._row_style
+            is_far = len(self._gap) > MAX_LINES_BEFORE_LIST
+            leaves_heading = line.starts_section and not is_like_row if self._has_rows else is_far
+            if starts_other_list or (leaves_heading and not self._in_title):
+                self._set_subject("")
+
+    def _read_header(self, line: _Line) -> None:
+        if self._subject in (None, "balances"):
+            self._set_subject("Payments")
+            self._heading = ""
+        self._gap = [line]
+        self._close()
+
+    def _is_heading(self, line: _Line, sentence: str, *, is_short: bool) -> bool:
+        """Whether a line that mentions money is about the amounts below it, and not a remark or part of a row."""
+        if introduces_list(sentence) or line.text.endswith(":"):
+            return True
+        if subject_of(sentence) != "payments":
+            return is_short or not (has_money(sentence) or self._in_title)
+        if self._subject == "payments":
+            return is_short and line.starts_section
+        return (is_short and not has_money(sentence)) or (
+            line.text.endswith(sentence) and may_introduce_payments(sentence)
+        )
+
+    def _set_subject(self, heading: str, blocks: Sequence[Block] = ()) -> None:
+        self._close()
+        self._heading_blocks = blocks
+        self._subject = subject_under(heading, self._title, self._heading if self._is_announced else None)
+        self._heading = sentence_on_money(heading).rstrip(" :;-–").replace("\t", " ")
+        self._is_announced = introduces_list(heading) or _is_short(self._heading)
+        self._in_title &= self._subject == "payments"
+        self._has_rows, self._gap = False, []
+
+    def _add(self, entries: Sequence[Entry], blocks: Sequence[Block]) -> None:
+        gap = [line for line in self._gap[-MAX_LINES_BETWEEN_ROWS:] if any(map(str.isalpha, line.text))]
+        first, *others = entries
+        is_bare_total = is_sum_of_last(first.pounds, self._paid) and not (gap and is_total_label(gap[-1].text))
+        self._payee_style = None
+        if not (first.before or first.after or is_bare_total):
+            payee = [line for line in gap if not has_finite_verb(line.text)]  # the amount is on a line of its own
+            first = first._replace(before=(" ".join(" ".join(line.text for line in payee).split()),) if payee else ())
+            blocks, gap = [*(block for line in payee for block in line.blocks), *blocks], []
+            self._payee_style = _list_style(blocks[0]) if payee and blocks[0].number else None
+        if self._list is None:
+            is_announced = self._in_title or self._has_rows or self._is_announced
+            self._list = _List(self._heading or None, gap[-1].text.split("\t") if gap else (), is_announced)
+        else:
+            self._list.rows += [Entry(tuple(line.text.split("\t"))) for line in gap]
+        self._list.rows += [first, *others]
+        self._list.blocks += blocks
+        self._paid += [one.pounds for one in (first, *others) if _is_payment(one)]
+        self._has_rows, self._gap = True, []
+
+    def read_table(self, block: Block) -> None:
+        printed = _printed_table(block)
+        if printed is None or block.table is None:
+            return
+        text = printed.text
+        is_unmarked = self._subject in (None, "balances") and not names_payees(text.columns)
+        if is_unmarked and is_about_finance(f"{self._title} {text.title}") and has_money(block.text):
+            self._judge(_entries_if_paid(text), text.title or "", " ".join(text.columns))
+        if subject_of(text.title):
+            if sentence_on_money(text.title or "").rstrip(" :;-–") != self._heading:
+                self._set_subject(text.title or "", printed.blocks)
+        elif names_payees(text.columns) and self._subject in (None, "balances"):
+            self._subject, self._heading = "payments", ""
+        elif self._heading and has_money(block.text) and not (self._in_title and text.title):
+            text = text._replace(title=" – ".join(filter(None, (self._heading, text.title))))
+        if self._subject == "payments" and _needs_reading_by_line(block.table, text):
+            for line in _lines_of_table(block.table):
+                self.read_line(line._replace(blocks=[block]))
+            if self._list is not None and any(one is block for one in self._list.blocks):
+                return
+        if self._list is None or self._list.table is not None or self._gap or text.columns:
+            self._close()
+            self._list = _List(text.title)
+        self._list.table = text
+        self._list.rows += text.rows
+        self._list.blocks += printed.blocks
+        money = list(read_money(text.columns, text.rows, (text.title, *text.notes), (self._heading,)))
+        self._paid += [cell.amount.number for row in money for cell in row if cell.payment and cell.amount]
+        for row in text.rows:
+            if subject := heading_subject(row):
+                self._subject, self._heading = subject, row[0]
+        self._has_rows, self._gap = True, []
+        if not any(cell.payment for row in money for cell in row):
+            self._close()
+
+    def _close(self) -> None:
+        found, self._list = self._list, None
+        if found is not None and (text := _fitted(found, found.table) if found.table else _laid_out(found)):
+            heading = self._heading_blocks if self._heading and self._heading in (text.title or "") else ()
+            blocks = {id(block): block for block in (*found.blocks, *heading)}  # the rows are cited first
+            self._tables.append(MinuteTable(text, list(blocks.values())))
+
+    def finish(self) -> list[MinuteTable]:
+        self._close()
+        return self._tables
+
+
+def _is_payment(entry: Entry) -> bool:
+    return bool(entry.amounts and (entry.before or entry.after)) and not any(map(is_total_label, entry.before))
+
+
+def _entries_if_paid(table: TableText) -> list[Entry]:
+    """The rows that would be payments if a table were a list of them, which those in a column of receipts would not."""
+    money = read_money(table.columns, table.rows, ("Payments",))
+    rows = [row for row, cells in zip(table.rows, money, strict=True) if any(cell.payment for cell in cells)]
+    return [entry for row in rows for entry in read_entries("\t".join(filter(None, row)))]
+
+
+def _needs_reading_by_line(table: Table, text: TableText) -> bool:
+    """Whether the rows of a table are not its payments: a cell has several amounts, or no cell has only an amount."""
+    for cell in table.cells:
+        lines = [one for block in cell.blocks for one in [line.text for line in block.lines] or [block.text]]
+        if sum(map(_is_amount, lines)) > 1:
+            return True
+    has_amounts = any(read_amount(cell) and (has_money(cell) or text.columns) for row in text.rows for cell in row)
+    return not has_amounts and 2 * sum(any(map(has_money, row)) for row in text.rows) >= len(text.rows)
+
+
+def _lines_of_table(table: Table) -> Iterator[_Line]:
+    cells = [cell for block in blocks_in([table]) for cell in printed_cells(block)]
+    return _lines_of_cells(cells or [cell for cell in grid_cells(with_positions([table])) if cell.text])
+
+
+def _laid_out(found: _List) -> TableText | None:
+    """Set lines in columns: the words before the amounts, the amounts aligned on the one paid, and the words after."""
+    entries = [row for row in found.rows if isinstance(row, Entry)]
+    payments = [entry for entry in entries if _is_payment(entry)]
+    if len(payments) < (1 if found.is_announced and any("£" in "".join(one.amounts) for one in entries) else 2):
+        return None
+    before = min((len(one.before) for one in payments if one.before), default=int(any(one.before for one in entries)))
+    after = min((len(one.after) for one in payments if one.after), default=int(any(one.after for one in entries)))
+    paid = max(one.paid for one in entries)
+    amounts = paid + max(len(one.amounts) - one.paid for one in entries)
+    rows = tuple(
+        _spread(one.before, before)
+        + _spread(("",) * (paid - one.paid) + one.amounts, amounts)
+        + _spread(one.after, after)
+        for one in entries
+    )
+    has_header = len(found.header) == len(rows[0]) and not any(map(has_money, found.header))
+    title = found.title or (None if has_header else "Payments")
+    return TableText(title, (), tuple(found.header) if has_header else (), rows)
+
+
+def _fitted(found: _List, table: TableText) -> TableText:
+    """Fit lines into the columns of a table, and likewise those of its own rows whose amount is out of place."""
+    money = read_money(table.columns, table.rows, (table.title, *table.notes), (found.title,))
+    paid = next((column for row in money for column, cell in enumerate(row) if cell.payment), None)
+    if paid is None:
+        return table
+    columns = [[cell for cell in column if cell] for column in zip(*table.rows, strict=True)]
+    of_words = [
+        column
+        for column, cells in enumerate(columns)
+        if column != paid and cells and 2 * sum(read_amount(cell) is None for cell in cells) >= len(cells)
+    ]
+    # Without headers, one amount in each row is one column, however far the words before it have pushed it.
+    is_ragged = not table.columns and all(sum(map(_is_amount, row)) < 2 for row in table.rows)
+    rows: list[tuple[str, ...]] = []
+    for row in found.rows:
+        if isinstance(row, Entry):
+            rows.append(_fitted_row(row, len(columns), paid, of_words))
+            continue
+        strayed = any(map(_is_amount, row if is_ragged else (row[column] for column in of_words)))
+        is_misread = not read_amount(row[paid]) and (strayed or has_money(row[paid]))
+        entries = read_entries("\t".join(filter(None, row))) if is_misread else []
+        rows += [_fitted_row(entry, len(columns), paid, of_words) for entry in entries] or [row]
+    return table._replace(rows=tuple(rows))
+
+
+def _fitted_row(entry: Entry, width: int, paid: int, of_words: Sequence[int]) -> tuple[str, ...]:
+    """The cells of an entry in a table, given its column of amounts paid and its columns of words."""
+    cells = [""] * width
+    texts = [*entry.before, *entry.after]
+    others = [one for at, one in enumerate(entry.amounts) if at != entry.paid]
+    free = [column for column in range(width) if column != paid and column not in of_words]
+    columns = of_words or free
+    if others and len(others) <= len(free) and of_words:
+        for column, amount in zip(free[-len(others) :], others, strict=True):
+            cells[column] = amount
+    else:
+        texts += others
+    for column, text in zip(columns, _spread(texts, len(columns)), strict=True):
+        cells[column] = text
+    cells[paid] = entry.amounts[entry.paid] if entry.amounts else ""
+    return tuple(cells)
+
+
+def _spread(cells: Sequence[str], count: int) -> tuple[str, ...]:
+    """Exactly `count` cells: those too many are joined to the last, and those missing are empty."""
+    joined = (*cells[: count - 1], " ".join(cells[count - 1 :])) if count else ()
+    return (*joined, *[""] * (count - len(joined)))

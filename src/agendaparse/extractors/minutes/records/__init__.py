@@ -1,0 +1,110 @@
+"""Build the model of a set of minutes from its structure."""
+
+from __future__ import annotations
+
+from agendaparse.document import Box
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.applications.records import extract_applications
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting.records import note_sources, note_year
+from agendaparse.extractors.minutes.outline import Outline, OutlineItem
+from agendaparse.extractors.minutes.records.attendance import extract_attendance, extract_declarations
+from agendaparse.extractors.minutes.records.citations import cite
+from agendaparse.extractors.minutes.records.closing import Closing, read_closing
+from agendaparse.extractors.minutes.records.decisions import resolution_records
+from agendaparse.extractors.minutes.records.motions import extract_motions
+from agendaparse.extractors.minutes.records.tables import read_actions, read_tables
+from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
+from agendaparse.split.paper import Paper
+
+__all__ = ["extract_minutes"]
+
+
+def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
+    """Build the minutes of one meeting from their structure.
+
+    Args:
+        outline: The result of `label_minutes`.
+        paper: The minutes as split from a pack, or a whole document.
+        ctx: Cites sources and collects diagnostics.
+
+    Returns:
+        The minutes; what was not found is empty or None.
+    """
+    meeting = outline.meeting
+    closing = ctx.guarded(read_closing, outline, meeting.date) or Closing()
+    note_sources(meeting.council, meeting.committee, ctx)
+    if meeting.moment is not None:
+        note_year(meeting.moment, ctx)
+    _note_struck(outline, ctx)
+    return Minutes(
+        council=meeting.council.name if meeting.council else None,
+        committee=meeting.committee.name if meeting.committee else None,
+        date=meeting.date,
+        venue=meeting.venue,
+        commenced=meeting.commenced or closing.commenced,
+        concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
+        attendance=ctx.guarded(extract_attendance, outline.attendance, ctx) or (),
+        items=_items(outline, ctx),
+        agenda_item=paper.agenda_item,
+        draft=meeting.draft,
+        next_meeting=closing.next_meeting,
+        where=_pages(paper, ctx),
+    )
+
+
+def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
+    """The pages of the minutes; a paper without pages gives one entry."""
+    pages = (
+        ctx.cite_box(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None)
+        for page in paper.pages
+    )
+    return tuple(dict.fromkeys(pages))
+
+
+def _note_struck(outline: Outline, ctx: Context) -> None:
+    """Report the struck-through words that were left out of each item."""
+    items = [(heading.title, [*heading.sources, *heading.body]) for heading in outline.items]
+    for title, blocks in [(None, outline.preamble), *items, (None, outline.closing)]:
+        struck = [block for block in blocks if block.struck]
+        if struck:
+            words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for block in struck for t in block.struck))
+            location = f"In the minute “{title}”" if title else "In the minutes"
+            ctx.add_diagnostic(
+                "struck-text-removed", f"{location} struck-through words were left out: {words}", sources_of(struck)
+            )
+
+
+def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
+    items = (
+        ctx.guarded(_minute_item, heading, outline, ctx, about=sources_of([*heading.sources, *heading.body]))
+        for heading in outline.items
+    )
+    return tuple(item for item in items if item is not None)
+
+
+def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> MinuteItem:
+    """Build one item."""
+    if heading.failure is not None:
+        raise heading.failure
+    body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
+    return MinuteItem(
+        number=heading.number,
+        title=heading.title,
+        agenda_item=heading.reference,
+        group=heading.group,
+        exempt=heading.exempt,
+        level=heading.level,
+        paragraphs=tuple(
+            MinuteParagraph(label=one.label, text=one.text, where=cite(one.blocks, ctx))
+            for one in paragraphs
+            if one.text or one.label
+        ),
+        declarations=extract_declarations(heading.declarations, ctx),
+        motions=extract_motions(heading.motions, ctx),
+        resolutions=resolution_records(decisions, ctx),
+        applications=extract_applications(heading.applications, ctx),
+        actions=read_actions(body, ctx),
+        tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
+        where=cite([*heading.sources, *body], ctx),
+    )

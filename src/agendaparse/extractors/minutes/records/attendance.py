@@ -1,0 +1,44 @@
+"""Attendance and declarations of interest as models."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.minutes.attendance import Attendee, Roster
+from agendaparse.extractors.minutes.declarations import DeclaredInterest
+from agendaparse.extractors.minutes.records.people import make_person
+from agendaparse.models import Attendance, Declaration
+
+
+def extract_attendance(roster: Roster, ctx: Context) -> tuple[Attendance, ...]:
+    """Build one record for each attendee, in printed order. An exception from labelling is raised here."""
+    if roster.failure is not None:
+        raise roster.failure
+    return tuple(_attendance(attendee, ctx) for attendee in roster.entries)
+
+
+def extract_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> tuple[Declaration, ...]:
+    """Build one record for each person who declared an interest under an item."""
+    return tuple(
+        Declaration(
+            person=make_person(one.person, one.sources, ctx) if one.person else None,
+            who=" ".join(one.who.split()) or None,
+            interest="; ".join(one.interests) or None,
+            where=ctx.where(one.sources),
+        )
+        for one in declared
+    )
+
+
+def _attendance(attendee: Attendee, ctx: Context) -> Attendance:
+    person, absent = attendee.person, attendee.substituting_for
+    where = ctx.where(attendee.sources, text=" ".join(person.raw.split()) or person.name)
+    return Attendance(
+        person=make_person(person, attendee.sources, ctx, where=where),
+        status=attendee.status,
+        role="chair" if attendee.role == "chair" else "vice_chair" if attendee.role == "vice_chair" else None,
+        position=attendee.position,
+        substituting_for=make_person(absent, attendee.absent_sources or attendee.sources, ctx) if absent else None,
+        where=where,
+    )

@@ -1,0 +1,97 @@
+"""The closing words of minutes: when the meeting ended, and when the next one is."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import zip_longest
+
+from agendaparse.document import Block, RoleName
+from agendaparse.extractors.minutes.outline import Outline
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.closing_words import (
+    NEXT_LABEL,
+    end_time,
+    next_meeting_date,
+    start_time,
+    time_above_signature,
+)
+from agendaparse.grammar.meetings.minutes_words import CONCLUDED, NEXT_MEETING
+
+LAST_BLOCKS = 8  # at the end of the last items, in which closing words are looked for
+FIRST_BLOCKS = 2  # of the first item, which may give the start time
+MAX_CLOSING_CHARS = 300  # of a block that gives the end time
+BLOCKS_WITH_DATE = 3  # from the label "Date of next meeting", which may hold the date
+
+_CLOSING_TITLE = regex.compile(r"clos|duration", regex.IGNORECASE)
+
+
+@dataclass(slots=True)
+class Closing:
+    """The times of a meeting and the date of the next, as given outside the title block of its minutes."""
+
+    commenced: dt.time | None = None
+    concluded: dt.time | None = None
+    next_meeting: dt.date | None = None
+
+
+def read_closing(outline: Outline, date: dt.date | None) -> Closing:
+    """Read the closing words of minutes.
+
+    Args:
+        outline: The minutes.
+        date: The date of the meeting; the next meeting is after it.
+    """
+    body = [block for item in outline.items[-2:] for block in item.body]
+    last = [
+        block
+        for index, block in enumerate(body)
+        if index >= len(body) - LAST_BLOCKS or block.has_role(RoleName.CLOSING)
+    ]
+    found = _times([*outline.closing, *last, *_titled(outline, NEXT_MEETING), *_titled(outline, _CLOSING_TITLE)])
+    ending = [block.text for block in (*last, *outline.closing)]
+    found.concluded = found.concluded or time_above_signature(ending)
+    opening = (start_time(block.text) for item in outline.items[:1] for block in item.body[:FIRST_BLOCKS])
+    found.commenced = found.commenced or next((time for time in opening if time is not None), None)
+    dates = (next_meeting_date(text, date) for text in _about_next_meeting(outline, body[:-LAST_BLOCKS], ending))
+    found.next_meeting = next(filter(None, dates), None)
+    return found
+
+
+def _titled(outline: Outline, title: regex.Pattern[str]) -> list[Block]:
+    """The blocks of the items whose title matches a pattern."""
+    return [block for item in outline.items if title.search(item.title or "") for block in (*item.sources, *item.body)]
+
+
+def _times(blocks: Sequence[Block]) -> Closing:
+    """The first start time and the first end time that some blocks give."""
+    found = Closing()
+    texts = [block.text for block in blocks if len(block.text) < MAX_CLOSING_CHARS]
+    for text, below in zip_longest(texts, texts[1:], fillvalue=""):
+        found.commenced = found.commenced or start_time(text)
+        is_label = CONCLUDED.fullmatch(text) is not None  # "Meeting closed" above "21:15hrs"
+        if found.concluded is None and (ended := end_time(f"{text}: {below}" if is_label else text)) is not None:
+            found.concluded = ended.until or ended.time
+            if ended.until is not None:  # "Duration of meeting: 6.30 pm to 7.45 pm"
+                found.commenced = found.commenced or ended.time
+    return found
+
+
+def _about_next_meeting(outline: Outline, earlier: Sequence[Block], ending: Sequence[str]) -> Iterator[str]:
+    """Yield the texts that may hold the date of the next meeting, the most likely first.
+
+    Args:
+        outline: The minutes.
+        earlier: The blocks of the last items before `ending`, in which only a label counts.
+        ending: The last texts of the minutes, in which any mention counts.
+    """
+    titled = [item for item in outline.items if NEXT_MEETING.search(item.title or "")]
+    for item in sorted(titled, key=lambda item: "next" not in (item.title or "").lower()):  # before a diary of events
+        yield from (block.text for block in (*item.sources, *item.body))
+    if outline.items and NEXT_MEETING.search(outline.items[-1].title or ""):
+        yield from (block.text for block in outline.closing)
+    texts = [*(block.text for block in earlier), *ending]
+    for index, text in enumerate(texts):
+        if NEXT_LABEL.match(text) or (index >= len(earlier) and NEXT_MEETING.search(text)):
+            yield from texts[index : index + BLOCKS_WITH_DATE]

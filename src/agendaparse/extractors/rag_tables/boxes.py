@@ -1,0 +1,164 @@
+"""Indicators, actions or risks printed one to a box. Each box is unfolded into a row of one table.
+
+A scorecard box has a title row and labelled numbers. A form has a label beside each value, including its title and its
+status.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from agendaparse.document import Cell, Table
+from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, is_heading_row
+from agendaparse.extractors.rag_tables.cells import GRADES, fill_status
+from agendaparse.extractors.rag_tables.status import directions, read_cell, read_named
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import ColumnRole, column_role, is_known_header
+
+MAX_ROWS = 8  # of a scorecard box
+MAX_FORM_ROWS = 20  # of a form
+MAX_LABEL = 40  # characters
+UNNAMED: tuple[ColumnRole, ...] = ("title", "status", "direction")
+"""The roles of the first columns, which a box prints without labels. The labelled values follow."""
+
+_BOUND = regex.compile(r"(?:floor|lower|upper|minimum|tolerance|threshold|benchmark|national)\b.*", regex.IGNORECASE)
+_VALUE_TEXT = regex.compile(r"[^\p{L}]*\d.{0,40}|n/?a|tbc|-|–", regex.IGNORECASE)
+_LABELLED = regex.compile(
+    r"""(?: (?P<name>\p{L}[^:]{1,38}?)\s*:\s*                                   # Target: 90%
+          | (?P<name>Latest|Target|Actual|Previous)\ (?=£?\d)(?!20\d\d|\d\d/)   # Target 90%, but not Target 2031/32
+        )(?P<value>\S.*)""",
+    regex.DOTALL | regex.VERBOSE,
+)
+_VALUE_ROLES = ("target", "actual", "previous", "period")
+_TEXT_ROLES = ("lead", "due", "partners", "commentary")
+
+BoxRows = Sequence[Sequence[Cell]]
+Unfolded = tuple[TableHeader, list[BodyRow]]
+
+
+def unfold(table: Table) -> Unfolded | None:
+    """The boxes of a table as rows, with their labels as the column headers; None if it is not made of boxes."""
+    return _unfold_scorecard(table) or _unfold_forms(table)
+
+
+def join_boxes(parts: Sequence[Unfolded]) -> Unfolded:
+    """One table of several, with a column for every label that any of them has."""
+    first = len(UNNAMED)
+    names = list(dict.fromkeys(name for header, _ in parts for name in header.columns[first:]))
+    rows: list[BodyRow] = []
+    for header, unfolded in parts:
+        columns = [*range(first), *(first + names.index(name) for name in header.columns[first:])]
+        for row in unfolded:
+            cells = {columns[n]: replace(cell, row=len(rows)) for n, cell in row.cells.items()}
+            rows.append(BodyRow(cells, row.own, None, row.history))
+    return TableHeader((), ("",) * first + tuple(names), 0), rows
+
+
+def _as_row(box: BoxRows, unnamed: dict[ColumnRole, Cell], labelled: dict[str, Cell]) -> Unfolded:
+    cells = {UNNAMED.index(role): cell for role, cell in unnamed.items()} | dict(
+        enumerate(labelled.values(), len(UNNAMED))
+    )
+    return TableHeader((), ("",) * len(UNNAMED) + tuple(labelled), 0), [
+        BodyRow(cells, [c for row in box for c in row], None)
+    ]
+
+
+def _unfold_scorecard(table: Table) -> Unfolded | None:
+    starts = [number for number in range(2) if _starts_box(table, number)][:1]  # the first row may be a heading
+    if not starts or (starts[0] and not is_heading_row(table.rows[0])):
+        return None
+    starts = [number for number in range(len(table.rows)) if _starts_box(table, number)]
+    boxes = [table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])]
+    labelled = [dict(_labelled_values(box)) for box in boxes]
+    if len(table.rows) > MAX_ROWS * len(starts) or min(sum(map(_is_value_label, one)) for one in labelled) < 2:
+        return None
+    if not any(column_role(name) in ("actual", "period") for one in labelled for name in one):
+        return None
+    return join_boxes([_as_row(box, dict(_unlabelled(box)), one) for box, one in zip(boxes, labelled, strict=True)])
+
+
+def _starts_box(table: Table, number: int) -> bool:
+    """Whether a row starts a box: a title beside its rating, or a title across the labels of numbers."""
+    row, below = table.rows[number], table.rows[number + 1 : number + 2]
+    if _rating(row) is not None:
+        return True
+    return is_heading_row(row) and any(
+        sum(_is_value_label(cell.text) for cell in names) > 1 and not any(column_role(c.text) == "title" for c in names)
+        for names in below
+    )
+
+
+def _rating(row: Sequence[Cell]) -> Cell | None:
+    """The only cell of a row that names a status, beside a title."""
+    if not row or " " not in row[0].text:
+        return None
+    statuses = [
+        cell for cell in row if read_named(cell, standalone=True) is not None and not _LABELLED.match(cell.text)
+    ]
+    return statuses[0] if len(statuses) == 1 and row[0] is not statuses[0] else None
+
+
+def _unlabelled(box: BoxRows) -> Iterator[tuple[ColumnRole, Cell]]:
+    """The title, status and direction of a scorecard box."""
+    row, *below = box
+    yield "title", row[0]
+    coloured = [cell for row in below for cell in row if fill_status(cell) in GRADES]
+    status = _rating(row) or (coloured[0] if len(coloured) == 1 else None)
+    if status is not None:
+        yield "status", status
+    yield from (("direction", cell) for cell in row[1:] if directions(cell))
+
+
+def _labelled_values(box: BoxRows) -> Iterator[tuple[str, Cell]]:
+    """The labels of a box with their values. A label is above its value, left of it, or before it in its cell."""
+    cells = {(cell.row, cell.column): cell for row in box for cell in row}
+    for cell in cells.values():
+        for block in cell.blocks:
+            match = _LABELLED.fullmatch(block.text)
+            if match is not None and _is_value(match["value"], match["name"]):
+                yield match["name"], replace(cell, blocks=[block.excerpt(match["value"])])
+        adjacent = ((cell.row + cell.rowspan, cell.column), (cell.row, cell.column + cell.colspan))
+        values = (cells[position] for position in adjacent if position in cells)
+        if (value := next((one for one in values if _is_value(one.text, cell.text)), None)) is not None:
+            yield cell.text, value
+
+
+def _is_value(text: str, label: str) -> bool:
+    """Whether a text can be the value of a label: a number, or words that are not a label themselves."""
+    if _LABELLED.fullmatch(label):
+        return False
+    if _is_value_label(label):
+        return _VALUE_TEXT.fullmatch(text) is not None
+    return column_role(label) in _TEXT_ROLES and bool(text) and column_role(text) is None and not _is_value_label(text)
+
+
+def _is_value_label(text: str) -> bool:
+    return any(map(str.isalpha, text)) and (column_role(text) in _VALUE_ROLES or _BOUND.fullmatch(text) is not None)
+
+
+def _unfold_forms(table: Table) -> Unfolded | None:
+    """Forms whose rows alternate labels and values. A new form starts where the first label comes again."""
+    if table.width > 6 or not any(_is_labelled_status(row) for row in table.rows[:MAX_FORM_ROWS]):
+        return None
+    first = table.rows[0][0].text if table.rows[0] else ""
+    starts = [number for number, row in enumerate(table.rows) if number == 0 or (row and row[0].text == first)]
+    forms: list[Unfolded] = []
+    for box in (table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])):
+        pairs = [pair for row in box for pair in zip(row[::2], row[1::2], strict=False)]
+        labelled = {label.text.rstrip(": "): value for label, value in pairs if 0 < len(label.text) <= MAX_LABEL}
+        if len(box) > MAX_FORM_ROWS or 2 * sum(map(is_known_header, labelled)) <= max(len(pairs), 3):
+            return None
+        forms.append(_as_row(box, {"title": box[0][0]} if len(box[0]) == 1 else {}, labelled))
+    return join_boxes(forms)
+
+
+def _is_labelled_status(row: Sequence[Cell]) -> bool:
+    return len(row) % 2 == 0 and any(
+        len(label.text) <= MAX_LABEL
+        and column_role(label.text) == "status"
+        and (one := read_cell(value))
+        and one.status
+        for label, value in zip(row[::2], row[1::2], strict=True)
+    )

@@ -1,0 +1,148 @@
+"""A column of a table that may be a RAG table, and the order in time of columns that report the same thing."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from agendaparse.document import Cell
+from agendaparse.extractors.rag_tables.cells import GRADES
+from agendaparse.extractors.rag_tables.legend import Key
+from agendaparse.extractors.rag_tables.status import CellStatus, read_cell
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import ColumnRole
+from agendaparse.grammar.tables.indicator_values import split_status
+from agendaparse.grammar.tables.periods import Period, counts_down
+from agendaparse.grammar.tables.status import has_words
+
+_EARLIER = regex.compile(r"\b(?:prev(?:ious)?|prior|last(?! value| update)|earlier|past|baseline)\b", regex.I)
+_YEAR_AGO = regex.compile(r"\b(?:(?:last|previous|prior) year|baseline)\b", regex.I)
+_CUMULATIVE = regex.compile(r"\b(?:ytd|year to date|cumulative|forecast|projected|annual)\b", regex.I)
+_NUMBERED_TEXT = regex.compile(r"\(?[\d.]+(?:[.):] \p{L}|\p{Ll}? (?:[-–] )?\p{Lu}\p{Ll}+ \p{L})")  # "1.2 Let shops"
+
+PROSE_WORDS = 6  # average words in a cell of running text
+MAX_VALUE_WORDS = 4  # "12 working days (provisional)"
+
+
+@dataclass(eq=False)
+class RagColumn:
+    """A column with its non-empty body cells.
+
+    Attributes:
+        index: Its position, from 0.
+        header: Its header, levels joined.
+        role: The role that its header suggests, corrected by its content.
+        period: The period that it reports on, or None.
+        cells: The cells that have text, a drawing or a fill.
+        key: The report's key.
+    """
+
+    index: int
+    header: str
+    role: ColumnRole | None
+    period: Period | None
+    cells: list[Cell]
+    key: Key
+
+    @cached_property
+    def texts(self) -> list[str]:
+        """The text of each cell that has any."""
+        return [cell.text for cell in self.cells if cell.text]
+
+    @cached_property
+    def readings(self) -> list[CellStatus]:
+        """The status of each cell that shows one."""
+        return [one for cell in self.cells if (one := read_cell(cell, self.key, header=self.header)) is not None]
+
+    @cached_property
+    def grades(self) -> list[CellStatus]:
+        """The readings that are red, amber or green."""
+        return [reading for reading in self.readings if reading.status in GRADES]
+
+    @property
+    def variety(self) -> int:
+        """How many of red, amber and green occur."""
+        return len({reading.status for reading in self.grades})
+
+    @cached_property
+    def is_prose(self) -> bool:
+        """Whether it holds sentences."""
+        return sum(len(text.split()) for text in self.texts) >= PROSE_WORDS * max(len(self.texts), 1)
+
+    @cached_property
+    def number_count(self) -> int:
+        """How many cells hold a number, perhaps with a unit or a status."""
+        return sum(map(_is_value, self.texts))
+
+    @property
+    def is_numeric(self) -> bool:
+        """Whether most of its cells hold numbers."""
+        return 2 * self.number_count > len(self.cells)
+
+    @cached_property
+    def is_text(self) -> bool:
+        """Whether most of its cells hold words rather than numbers or symbols."""
+        return 2 * sum(has_words(text) and not _is_value(text) for text in self.texts) > len(self.texts)
+
+    @property
+    def is_earlier(self) -> bool:
+        """Whether its header calls it previous, last year's or a baseline."""
+        return _EARLIER.search(self.header) is not None
+
+    @property
+    def is_year_ago(self) -> bool:
+        """Whether its header calls it last year's or a baseline, which is older than the previous period."""
+        return _YEAR_AGO.search(self.header) is not None
+
+
+def _is_value(text: str) -> bool:
+    if _NUMBERED_TEXT.match(text):
+        return False
+    value = split_status(text)[0]
+    return value.lstrip("£$€<>≤≥±+-−(~c. ")[:1].isdecimal() and len(value.split()) <= MAX_VALUE_WORDS
+
+
+def latest(columns: Sequence[RagColumn]) -> tuple[RagColumn, RagColumn | None]:
+    """Of columns that report the same thing, the current one and the one before it."""
+    earlier = sorted((c for c in columns if c.is_earlier), key=lambda c: c.is_year_ago)
+    current = [c for c in columns if not c.is_earlier]
+    if not current:
+        return earlier[0], None
+    if any(c.period for c in current):  # a year-to-date number is not a later period
+        current = [c for c in current if c.period or not _CUMULATIVE.search(c.header)]
+    *before, last = _in_time_order(current)
+    recent = [c for c in earlier if not c.is_year_ago]
+    return last, next(iter([*recent, *reversed(before), *earlier]), None)
+
+
+def _in_time_order(columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """One column for each period, oldest first. Periods without a year are recent; no period means the present."""
+    printed = _one_for_each_period(columns)
+    timed = [(c.period, c) for c in printed if c.period is not None]
+    dated = _by_date([(period, c) for period, c in timed if period.year])
+    undated = _by_month([(period, c) for period, c in timed if not period.year])
+    return [*dated, *undated, *(c for c in printed if c.period is None)]
+
+
+def _one_for_each_period(columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """The first column of each period that is not cumulative, in printed order."""
+    by_period: dict[object, RagColumn] = {}
+    for column in sorted(columns, key=lambda c: _CUMULATIVE.search(c.header) is not None):
+        first = by_period.setdefault(column.period and column.period.key, column)
+        if column.period is None and column.header == first.header:  # the periods above them were lost
+            by_period[None] = column
+    return sorted(by_period.values(), key=lambda c: c.index)
+
+
+def _by_date(columns: Sequence[tuple[Period, RagColumn]]) -> list[RagColumn]:
+    """Sort periods that have a year. The year in progress ends after its latest quarter, but is not a later result."""
+    last_part = max((period.key for period, _ in columns if not period.whole_year), default=None)
+    ended = [(period, c) for period, c in columns if last_part is None or period.key <= last_part]
+    return [c for _, c in sorted(ended, key=lambda pair: pair[0].key)]
+
+
+def _by_month(columns: Sequence[tuple[Period, RagColumn]]) -> list[RagColumn]:
+    """Periods without a year are in printed order, unless they count down: "Q3, Q2, Q1"."""
+    is_reversed = counts_down([period for period, _ in columns])
+    return [c for _, c in (columns[::-1] if is_reversed else columns)]

@@ -1,0 +1,130 @@
+"""Later parts of a RAG table that layout left separate, with the header repeated or without one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from agendaparse.document import Block, Cell, Table
+from agendaparse.extractors.common.printed_tables import TableHeader
+from agendaparse.extractors.rag_tables.legend import Key
+from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
+from agendaparse.extractors.rag_tables.status import read_cell
+from agendaparse.grammar.text import fold
+from agendaparse.layout.tables.stitch import column_edges
+
+MAX_WIDTH_CHANGE = 0.1  # share by which the parts of one table may differ in overall width
+
+
+class TableParts:
+    """The parts of one table, with the cells of each later part moved to the first part's columns."""
+
+    def __init__(self, first: Table, header: TableHeader, status: int, key: Key) -> None:
+        """Start with the part that has the header; `status` is the index of its status column."""
+        self._status = status
+        self._key = key
+        self.parts = [first]
+        self._header = header
+        self._cells = list(first.cells)
+        self._height = len(first.rows)
+
+    def joined(self) -> Table:
+        """All parts as one table."""
+        first = self.parts[0]
+        pages = tuple(dict.fromkeys(page for part in self.parts for page in part.pages))
+        return replace(first, cells=self._cells, pages=pages) if len(self.parts) > 1 else first
+
+    def add(self, table: Table, group: Block | None = None) -> bool:
+        """Append a table if it continues this one, and return whether it did.
+
+        Args:
+            table: The next table.
+            group: A heading printed between the two. Only a part without a header continues after one.
+        """
+        header = find_header(table)
+        if _names(header) and _names(header) == _names(self._header):
+            if group is None:
+                titles = [text for text in header.captions if CONTINUED.sub("", text) not in self._header.captions[:1]]
+                self._add_part(table, self._columns_by_header(header), titles, skipped=header.rows)
+            return group is None
+        if any(map(names_columns, table.rows[: header.rows])):
+            return False
+        columns = self._columns_by_position(table)
+        if not columns or not self._continues_rows(table, header, columns):
+            return False
+        self._add_part(table, columns, [group.text] if group else [], skipped=0)
+        return True
+
+    def _add_part(self, table: Table, columns: Sequence[int], groups: Sequence[str], *, skipped: int) -> None:
+        """Append a heading row for each of `groups`, then the table without its first `skipped` rows."""
+        for group in groups:
+            block = Block(text=group, bold=True)
+            self._cells.append(Cell(self._height, 0, [block], colspan=self.parts[0].width, page=table.pages[0]))
+            self._height += 1
+        self._append([cell for cell in table.cells if cell.row >= skipped], self._height - skipped, columns)
+        self._height += len(table.rows) - skipped
+        self.parts.append(table)
+
+    def _continues_rows(self, table: Table, header: TableHeader, columns: Sequence[int]) -> bool:
+        """Whether a part has statuses in the status column from its first row on, or is only overflowing text."""
+        cells = (cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1)
+        readings = ((cell.row, reading) for cell in cells if (reading := read_cell(cell, self._key)))
+        row, reading = next(((row, one) for row, one in readings if one.status != "grey" or one.raw), (0, None))
+        if reading is None:
+            return not any(header.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
+        if not any(header.columns):
+            return True
+        # An emphasised first row is another table's header, unless it has a status or, in Markdown, a blank cell.
+        if table.method == "source" and not all(header.columns):
+            return True
+        return row < header.rows and (reading.raw is not None or len({cell.fill for cell in table.rows[row]}) > 1)
+
+    def _append(self, cells: Sequence[Cell], down: int, columns: Sequence[int]) -> None:
+        placed: dict[tuple[int, int], Cell] = {}
+        for cell in cells:
+            first, last = columns[cell.column], columns[cell.column + cell.colspan - 1]
+            moved = replace(cell, row=cell.row + down, column=first, colspan=max(last - first + 1, 1))
+            if (other := placed.get((moved.row, first))) is not None:  # the column is split in this part
+                fill = other.fill if other.fill is not None else cell.fill
+                blocks, drawings = [*other.blocks, *cell.blocks], [*other.drawings, *cell.drawings]
+                moved = replace(other, blocks=blocks, fill=fill, drawings=drawings)
+            placed[moved.row, first] = moved
+        self._cells += placed.values()
+
+    def _columns_by_header(self, header: TableHeader) -> list[int]:
+        """The first part's column for each column of a part with the same headers, ignoring unnamed columns."""
+        headers = self._header.columns
+        if len(headers) == len(header.columns):
+            return list(range(len(headers)))
+        named = iter(n for n, name in enumerate(headers) if name and headers[n - 1 : n] != (name,))
+        columns: list[int] = []
+        for n, name in enumerate(header.columns):
+            is_new = name and header.columns[n - 1 : n] != (name,)
+            columns.append(next(named) if is_new else columns[-1] if columns else 0)
+        return columns
+
+    def _columns_by_position(self, table: Table) -> list[int]:
+        """The first part's column for each column of a part without a header; empty if the two do not line up."""
+        first = self.parts[0]
+        if first.box is None or table.box is None:
+            return list(range(first.width)) if table.width == first.width > 2 else []
+        if abs(table.box.width - first.box.width) > MAX_WIDTH_CHANGE * first.box.width or table.width < 3:
+            return []
+        if table.width == first.width:
+            return list(range(first.width))
+        edges = [edge - table.box.x0 + first.box.x0 for edge in column_edges(table)]
+        if not edges or not self._edges or abs(table.width - first.width) > 2:
+            return []
+        # A column may have merged with an empty neighbour, or split; its left edge identifies it.
+        return [min(range(first.width), key=lambda n: abs(self._edges[n] - edge)) for edge in edges]
+
+    @cached_property
+    def _edges(self) -> list[float]:
+        return column_edges(self.parts[0])
+
+
+def _names(header: TableHeader) -> list[str]:
+    """The headers for comparison: folded, without spaces, and once each if they span several columns."""
+    columns = header.columns
+    return ["".join(fold(name).split()) for n, name in enumerate(columns) if name and columns[n - 1 : n] != (name,)]

@@ -1,0 +1,124 @@
+"""The entry points of the labelling stage for RAG tables."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from agendaparse.document import Item, Role, RoleName, Table
+from agendaparse.split import Paper
+
+if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
+    from agendaparse.extractors.rag_tables.structure import RagStructure
+    from agendaparse.extractors.rag_tables.tables import FoundRagTable
+    from agendaparse.extractors.rag_tables.totals import Totals
+
+NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
+"""Papers that report no performance. An action list in minutes belongs to the minutes."""
+
+
+@dataclass(frozen=True, slots=True)
+class LabelledRagTable:
+    """A RAG table with what its paper says about it.
+
+    Attributes:
+        structure: Its columns and rows.
+        report: The title of the report that holds it, or None.
+        period: The period that it reports on, or None.
+        summary: The printed totals by status, or None.
+        sources: Its heading, and the tables that it was joined from.
+    """
+
+    structure: RagStructure
+    title: str | None
+    agenda_item: str | None
+    report: str | None
+    period: str | None
+    summary: dict[str, int] | None
+    sources: Sequence[Item]
+
+
+def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
+    """Return a test of whether a table is in one of these or counts statuses, and so is not an ordinary table."""
+    from agendaparse.extractors.rag_tables.totals import read_totals
+
+    def blocks_of(table: Table) -> Iterator[int]:  # a part that was cut from a table has the same blocks
+        return (id(block) for cell in table.cells for block in cell.blocks)
+
+    used = {block for one in found for part in one.sources if isinstance(part, Table) for block in blocks_of(part)}
+    return lambda table: not used.isdisjoint(blocks_of(table)) or bool(read_totals(table))
+
+
+def has_rag_table(paper: Paper) -> bool:
+    """Whether a paper has a RAG table."""
+    return paper.kind not in NOT_READ and bool(_found_tables(paper.items))
+
+
+def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
+    """The field that each block of a RAG table supplies, and why, for `agendaparse inspect`; keyed by `id(block)`."""
+    roles: dict[int, Role] = {}
+    for structure in (found.structure for found in _found_tables(items)):
+        for name, column in structure.fields.items():
+            header = structure.header.columns[column]
+            reason = f"its column is headed “{header}”" if header else "the position and content of its column"
+            blocks = (block for row in structure.rows if column in row.cells for block in row.cells[column].blocks)
+            roles |= dict.fromkeys(map(id, blocks), Role(RoleName.RAG_CELL, reason, detail=name.replace("_", " ")))
+    return roles
+
+
+def _found_tables(items: Sequence[Item]) -> list[FoundRagTable]:
+    if not any(isinstance(item, Table) for item in items):
+        return []
+    from agendaparse.extractors.rag_tables.legend import read_key
+    from agendaparse.extractors.rag_tables.tables import FoundRagTable, find_tables
+
+    return [found for found in find_tables(items, read_key(items)) if isinstance(found, FoundRagTable)]
+
+
+def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
+    """Find every table that reports red, amber and green status, in document order."""
+    readable = (paper for paper in papers if paper.kind not in NOT_READ)
+    by_item = groupby(readable, key=lambda paper: paper.agenda_item)
+    return [table for _, group in by_item for table in _tables_of_item(list(group))]
+
+
+def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
+    """The RAG tables in the papers of one agenda item, which share a key and a reporting period."""
+    if not any(isinstance(item, Table) for paper in papers for item in paper.items):
+        return
+    from agendaparse.extractors.rag_tables.legend import read_key
+    from agendaparse.extractors.rag_tables.period import PeriodFinder
+    from agendaparse.extractors.rag_tables.tables import find_tables
+    from agendaparse.extractors.rag_tables.totals import Totals
+
+    key = read_key(item for paper in papers for item in paper.items)
+    periods = PeriodFinder(papers)
+    totals: list[Totals] = []
+    for paper in papers:
+        if paper.parent is None:
+            totals = []
+        report = paper if paper.kind == "report" else paper.parent
+        for found in find_tables(paper.items, key):
+            if isinstance(found, Totals):
+                totals.append(found)
+                continue
+            title, title_block = found.title(paper)
+            yield LabelledRagTable(
+                structure=found.structure,
+                title=title,
+                agenda_item=paper.agenda_item,
+                report=report.title if report else None,
+                period=periods.period(found, title, paper),
+                summary=_summary(totals, title),
+                sources=[title_block, *found.parts] if title_block else found.parts,
+            )
+            totals = [one for one in totals if one.label is not None]
+
+
+def _summary(totals: Sequence[Totals], title: str | None) -> dict[str, int] | None:
+    """The totals labelled with a table's title, else the only unlabelled ones printed since the previous table."""
+    unlabelled = [one for one in totals if one.label is None]
+    matching = [one for one in totals if one.match_title(title or "")] or (unlabelled if len(unlabelled) == 1 else [])
+    return matching[0].counts if matching else None

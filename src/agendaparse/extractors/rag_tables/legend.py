@@ -1,0 +1,170 @@
+"""The key that a report prints for its tables: what its symbols, colours, words and arrows mean."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
+from typing import NamedTuple, TypeVar
+
+from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.extractors.common.printed_tables import visible_text
+from agendaparse.extractors.rag_tables.cells import (
+    GRADES,
+    arrow_in,
+    fill_name,
+    icon_colour,
+    symbol_in,
+    text_colour_status,
+)
+from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
+from agendaparse.grammar.tables.status_keys import (
+    colour_entries,
+    defined_direction,
+    defined_status,
+    letter_entries,
+    symbol_entries,
+)
+from agendaparse.grammar.text import fold
+
+K = TypeVar("K")
+V = TypeVar("V")
+
+MAX_ROWS = 12  # of a table that is a key
+MAX_LABEL_WORDS = 4  # of a status that a key defines: "Under control"
+MAX_LINE = 400  # characters of a paragraph that is a key
+
+
+@dataclass(frozen=True)
+class Key:
+    """What a report's key defines. Anything that it defines in two ways is left out.
+
+    Attributes:
+        symbols: The status of each symbol, such as "★".
+        colours: The status of each colour other than red, amber and green, such as blue for complete.
+        labels: The status of each folded word or letter, such as "under control".
+        arrows: The direction of travel of each arrow.
+    """
+
+    symbols: Mapping[str, Status] = field(default_factory=dict)
+    colours: Mapping[str, Status] = field(default_factory=dict)
+    labels: Mapping[str, Status] = field(default_factory=dict)
+    arrows: Mapping[Arrow, Direction] = field(default_factory=dict)
+
+
+NO_KEY = Key()
+
+
+class _Entry(NamedTuple):
+    """One entry of a key: a definition, and the symbol, colour, label or arrow that it defines."""
+
+    definition: str
+    symbol: str | None = None
+    colour: str | None = None
+    label: str | None = None
+    arrow: Arrow | None = None
+
+
+def read_key(items: Iterable[Item]) -> Key:
+    """Collect the key entries printed in some paragraphs and small tables."""
+    symbols: list[tuple[str, Status]] = []
+    colours: list[tuple[str, Status]] = []
+    labels: list[tuple[str, Status]] = []
+    arrows: list[tuple[Arrow, Direction]] = []
+    for entry in (entry for item in items for entry in _entries(item)):
+        if entry.arrow and (direction := defined_direction(entry.definition)):
+            arrows.append((entry.arrow, direction))
+            continue
+        defined = defined_status(entry.definition)
+        grade = COLOUR_WORDS.get(entry.colour or "")
+        status = grade if grade in GRADES else defined
+        if status is None:
+            continue
+        if entry.symbol and defined:
+            symbols.append((entry.symbol, status))
+        if entry.colour and grade not in GRADES:
+            colours.append((entry.colour, status))
+        label = entry.label or (entry.definition if grade in GRADES else None)
+        if label and _can_be_redefined(label) and (status in GRADES or len(label) == 1):
+            labels.append((fold(label), status))
+    return Key(_unambiguous(symbols), _unambiguous(colours), _unambiguous(labels), _unambiguous(arrows))
+
+
+def _can_be_redefined(label: str) -> bool:
+    """Whether a key may give a label its status. The name of a colour always means that colour."""
+    usual = read_status(label)
+    return len(label.split()) <= MAX_LABEL_WORDS and (usual is None or usual.strength != "colour")
+
+
+def _unambiguous(pairs: Iterable[tuple[K, V]]) -> dict[K, V]:
+    meanings: dict[K, set[V]] = defaultdict(set)
+    for name, meaning in pairs:
+        meanings[name].add(meaning)
+    return {name: found.pop() for name, found in meanings.items() if len(found) == 1}
+
+
+def _entries(item: Item) -> Iterator[_Entry]:
+    if isinstance(item, Block):
+        yield from _line_entries(f"{item.label or ''} {item.text}".strip())
+    elif len(item.rows) <= MAX_ROWS:
+        yield from _table_entries(item)
+
+
+def _line_entries(text: str) -> Iterator[_Entry]:
+    if len(text) > MAX_LINE:
+        return
+    for symbol, definition in symbol_entries(text):
+        yield _Entry(definition, symbol=symbol, arrow=ARROWS.get(symbol))
+    for colour, definition in colour_entries(text):
+        yield _Entry(definition, colour=colour)
+    for letter, definition in letter_entries(text):
+        yield _Entry(definition, label=letter)
+
+
+def _table_entries(table: Table) -> Iterator[_Entry]:
+    """Entries of a key table: each sample is left of its definition, above it, or in the same cell."""
+    if any(cell.text[:1].isdecimal() and not has_words(cell.text) for cell in table.cells):
+        return  # a table of numbers
+    pairs = [pair for row in table.rows for pair in pairwise(row)]
+    last_rows = table.rows[-2:]
+    samples, definitions = last_rows[0], last_rows[-1]  # the same row if there is only one
+    if len(table.rows) <= 3 and len(samples) == len(definitions) > 2:
+        pairs += zip(samples, definitions, strict=True)
+    entries = [entry for sample, words in pairs if (entry := _pair_entry(sample, words)) is not None]
+    if _is_key(table, entries):
+        yield from entries
+    if table.width <= 2 or len(table.rows) <= 2:
+        for block in (block for cell in table.cells for block in cell.blocks):
+            yield from _entries(block)
+
+
+def _pair_entry(sample: Cell, words: Cell) -> _Entry | None:
+    """The entry that two adjacent cells make, if the first is a sample and the second has words."""
+    if not has_words(words.text) or len(sample.text.split()) > MAX_LABEL_WORDS:
+        return None
+    colour = icon_colour(sample) or fill_name(sample) or text_colour_status(sample)
+    if fold(sample.text) in COLOUR_WORDS:
+        return _Entry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
+    symbol, arrow = symbol_in(sample), arrow_in(sample)
+    if symbol or not sample.text:
+        return _Entry(words.text, symbol, colour, arrow=arrow) if symbol or colour or arrow else None
+    if colour and sample.fill != words.fill:
+        known = read_status(sample.text, leading=False)
+        keeps_meaning = known is not None and known.status in ("complete", "not_started", "missing")
+        if keeps_meaning:
+            return _Entry(sample.text, colour=colour)
+        return _Entry(words.text, colour=colour, label=sample.text)
+    return _Entry(words.text, label=sample.text) if len(sample.text) == 1 and sample.text.isupper() else None
+
+
+def _is_key(table: Table, entries: Sequence[_Entry]) -> bool:
+    """Whether the entries make up most of a table and define statuses; a RAG table has other columns besides."""
+    if len({entry[1:] for entry in entries}) < len(entries):
+        return False  # a key defines each sample once
+    defined = sum(
+        bool((entry.label and entry.colour) or defined_status(entry.definition) or defined_direction(entry.definition))
+        for entry in entries
+    )
+    filled = sum(bool(visible_text(cell)) for row in table.rows[1:] for cell in row)
+    return defined >= 2 and 3 * len(entries) >= filled

@@ -1,0 +1,73 @@
+"""The period that a RAG table reports on."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from functools import cached_property
+from itertools import islice
+
+from agendaparse.extractors.rag_tables.tables import FoundRagTable
+from agendaparse.grammar.tables.columns import ColumnRole
+from agendaparse.grammar.tables.periods import dated_period_in, find_period, periods_in
+from agendaparse.grammar.text import contains_any, fold
+from agendaparse.split import Paper
+
+_REPORTING: tuple[ColumnRole, ...] = ("commentary", "status", "actual")
+"""Columns whose header may name the period reported on."""
+_PERIOD_WORDS = ("quarter", "qtr", "q1", "q2", "q3", "q4", "year", "month", "period", "chwarter", "h1", "h2")
+MAX_TITLE = 120  # characters
+OPENING_BLOCKS = 12  # of a paper, which hold its title
+
+
+class PeriodFinder:
+    """Finds the period of each table of one report."""
+
+    def __init__(self, papers: Sequence[Paper]) -> None:
+        """Take the report and its appendices."""
+        self._papers = papers
+
+    def period(self, found: FoundRagTable, title: str | None, paper: Paper) -> str | None:
+        """The period named nearest to a table, in the fullest form that the report prints; None if there is none."""
+        columns = [column for role in _REPORTING if (column := found.structure.column(role)) is not None]
+        titles = [title, *(block.text for block in found.headings), paper.title, paper.parent and paper.parent.title]
+        texts = [text for text in titles if text]
+        named = [period for text in (*(c.header for c in columns), *texts) for period in periods_in(text)]
+        if named:
+            return self._fullest(named)
+        dated = (c.period.label for c in columns if c.period and c.period.year and not c.period.whole_year)
+        return next(filter(None, (*map(dated_period_in, texts), *dated)), None) or self._stated_period
+
+    def _fullest(self, named: Sequence[str]) -> str:
+        """The first period, or a later mention that extends it: "Quarter 3" becomes "Quarter 3, 2032/33"."""
+        best = named[0]
+        for other in named[1:]:
+            best = other if fold(other).startswith(fold(best)) else best
+        period = find_period(best)
+        if period is None or period.year:
+            return best
+        for other in (*named, *self._mentions):
+            dated = find_period(other)
+            if dated is not None and dated.year and dated.month == period.month:
+                return other
+        return best
+
+    @cached_property
+    def _mentions(self) -> list[str]:
+        """Every period with a year that the report names, in printed order."""
+        texts = (block.text for paper in self._papers for block in paper.blocks)
+        periods = (one for text in texts if contains_any(text.casefold(), _PERIOD_WORDS) for one in periods_in(text))
+        return [one for one in periods if (period := find_period(one)) and period.year]
+
+    @cached_property
+    def _stated_period(self) -> str | None:
+        """The period in the report's opening lines, else the one it mentions more often than all others together."""
+        for paper in self._papers:
+            opening = [block.text for block in islice(paper.blocks, OPENING_BLOCKS)]
+            if named := [one for text in opening if len(text) < MAX_TITLE for one in periods_in(text)]:
+                return self._fullest(named)
+        keys = [period.key for one in self._mentions if (period := find_period(one))]
+        for key, count in Counter(keys).most_common(1):
+            if 2 * count > len(keys):
+                return self._mentions[keys.index(key)]
+        return None

@@ -1,0 +1,297 @@
+"""The header and the logical rows of a table that may be a RAG table.
+
+A logical row is one measure, action or risk. It may be printed as several rows of the grid, with cells that span them
+or with its commentary in a row underneath.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import takewhile
+
+from agendaparse.document import Cell, Table
+from agendaparse.extractors.common.printed_tables import (
+    BodyRow,
+    TableHeader,
+    cells_by_column,
+    has_content,
+    is_heading_row,
+    read_header,
+)
+from agendaparse.extractors.rag_tables.cells import GRADES, fill_status
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import is_pale
+from agendaparse.grammar.tables.columns import FIGURE, ColumnRole, column_role, is_known_header
+from agendaparse.grammar.tables.status import has_words, read_status
+from agendaparse.grammar.text import fold
+from agendaparse.layout.tables.cut_rows import join_cells
+from agendaparse.layout.tables.stitch import moved
+
+COMMENTARY = "Commentary"
+"""The name given to the column that holds commentary printed under each row."""
+
+CONTINUED = regex.compile(r"(?<![\s(–-])\s*[-–(]*\s*\b(?:continued|cont'?d?|parhad)\b\.?\s*\)?$", regex.IGNORECASE)
+_COMMENT_LABEL = regex.compile(
+    r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
+    regex.IGNORECASE,
+)
+MIN_YEAR_CHARS = 4
+MAX_HEADER = 60  # characters
+MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
+MIN_GROUPED_COLUMNS = 4  # in a narrower table, a title alone may be a row that has no rating yet
+MIN_COMMENT_WORDS = 12  # of an unlabelled sentence under a row; a shorter one may be a group heading
+
+
+def names_columns(row: Sequence[Cell]) -> bool:
+    """Whether a row consists mostly of the usual column headers. "Project Officer | In progress" is a body row."""
+    texts = [cell.text for cell in row if cell.text]
+    known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) is not None]
+    if len(known) < 2 or 2 * len(known) < len(texts) or not any(map(is_known_header, texts)):
+        return False
+    return not any(_is_status_value(cell, row) for cell in row)
+
+
+def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
+    """Whether a cell holds a status that is not also a header, as "On track?" and "Completed" can be."""
+    word = read_status(cell.text, leading=False)
+    if word is None or word.strength == "letter":
+        return False
+    if fill_status(cell) in GRADES and sum(other.fill == cell.fill for other in row) == 1:
+        return True
+    return not cell.bold and cell.fill is None and fold(cell.text) in ("in progress", "not started", "no update")
+
+
+def find_header(table: Table) -> TableHeader:
+    """The table's header, which may start below title rows and may have a second level that is not emphasised."""
+    header = read_header(table)
+    if not any(map(names_columns, table.rows[: header.rows])):
+        top = next(
+            (n for n, row in enumerate(table.rows[:MAX_TITLE_ROWS]) if len(row) > 2 and names_columns(row)), None
+        )
+        if top is not None:
+            titles = (cell.text for row in table.rows[:top] if is_heading_row(row) for cell in row if cell.text)
+            header = TableHeader(tuple(titles), _joined_headers([()] * table.width, table.rows[top]), top + 1)
+    spanned = max((cell.row + cell.rowspan for row in table.rows[: header.rows] for cell in row), default=0)
+    while 0 < header.rows < len(table.rows) - 1 and _continues_header(table, header, spanned):
+        columns = _joined_headers([(name,) for name in header.columns], table.rows[header.rows])
+        header = TableHeader(header.captions, columns, header.rows + 1)
+    return header
+
+
+def _continues_header(table: Table, header: TableHeader, spanned: int) -> bool:
+    """Whether the row after the header is its lower level: "Actual | Target | RAG" under each period."""
+    texts = [cell.text for cell in table.rows[header.rows] if cell.text]
+    if len(texts) < 2 or any(map(_is_value, texts)):
+        return False
+    return header.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
+
+
+def _is_value(text: str) -> bool:
+    """Whether a text is a number, as opposed to a year such as "2031" or "31/32"."""
+    return FIGURE.fullmatch(text) is not None and (len(text) < MIN_YEAR_CHARS or column_role(text) is None)
+
+
+def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tuple[str, ...]:
+    levels = list(above)
+    for cell in row:
+        for column in range(cell.column, cell.column + cell.colspan):
+            levels[column] = (*levels[column], cell.text)
+    return tuple(" ".join(filter(None, texts)) for texts in levels)
+
+
+def read_body(table: Table, header: TableHeader) -> tuple[TableHeader, list[BodyRow]]:
+    """The rows under a header, and the header with a column added if commentary is printed under the rows."""
+    reader = _BodyReader(header, table.width)
+    body = table.rows[header.rows :]
+    for own, cells, below in zip(body, cells_by_column(table)[header.rows :], [*body[1:], []], strict=False):
+        reader.read(own, cells, below)
+    rows = reader.rows
+    if any(table.width in row.cells for row in rows):
+        header = header._replace(columns=(*header.columns, COMMENTARY))
+    _remove_banding(rows)
+    return _take_first_group(header, rows), rows
+
+
+@dataclass
+class _BodyReader:
+    """Sorts the printed rows into logical rows, group headings, commentary and the details under a single row."""
+
+    header: TableHeader
+    width: int
+    rows: list[BodyRow] = field(default_factory=list)
+    _group: str | None = None
+    _rows_since_header: int = 0
+    _row_length: int = 0  # the number of cells that start in the last logical row
+    _after_comment_label: bool = False
+    _in_details: bool = False
+
+    def read(self, own: list[Cell], cells: dict[int, Cell], below: Sequence[Cell]) -> None:
+        """Read one row, given the cells that start in it, the cell in each column, and the next row."""
+        if not any(map(has_content, own)):
+            return
+        is_header = repeats_header(cells, self.header)
+        if is_header or (self._in_details and len(own) == self._row_length):
+            self._rows_since_header, self._in_details = 0, False
+        if is_header:
+            return
+        is_labelled, self._after_comment_label = self._after_comment_label, _labels_comment(own, below, self.width)
+        self._in_details = self._in_details or self._starts_details(own)
+        if self.rows and (comment := own[0] if is_labelled else _comment(own, self.width)) is not None:
+            self._add_comment(comment, own)
+        elif self.rows and (self._in_details or self._after_comment_label):
+            self.rows[-1].own = [*self.rows[-1].own, *own]
+        elif len(own) == len(cells) and _is_group_heading(own):
+            self._group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
+        else:
+            self.rows.append(BodyRow(dict(cells), own, self._group))
+            self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
+
+    def _starts_details(self, row: Sequence[Cell]) -> bool:
+        """Whether a row heads a small table under the only row since the header, such as the actions on one risk."""
+        if self._rows_since_header != 1 or len(row) >= self._row_length:
+            return False
+        return all(cell.bold or cell.header for cell in row if cell.text) and names_columns(row)
+
+    def _add_comment(self, comment: Cell, own: Sequence[Cell]) -> None:
+        row = self.rows[-1]
+        above = row.cells.get(self.width)
+        row.cells[self.width] = join_cells(above, comment) if above else comment
+        row.own = [*row.own, *own]
+
+
+def _labels_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) -> bool:
+    """Whether a row across the table only announces the commentary in the next: "Existing controls"."""
+    if len(row) != 1 or len(below) != 1 or min(row[0].colspan, below[0].colspan) < width:
+        return False
+    return column_role(row[0].text) == "commentary" and is_known_header(row[0].text)
+
+
+def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHeader:
+    """If only the first rows have no group, theirs is printed above the header. Return the header without it."""
+    if not header.captions or not any(row.group for row in rows) or rows[0].group is not None:
+        return header
+    for row in takewhile(lambda row: row.group is None, rows):
+        row.group = header.captions[-1]
+    return header._replace(captions=header.captions[:-1])
+
+
+def repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
+    """Whether a row is the header, or one level of it, printed again."""
+    texts = {column: cell.text for column, cell in cells.items() if cell.text}
+    repeated = sum(f" {text} " in f" {header.columns[column]} " for column, text in texts.items())
+    return 2 * repeated > max(2, len(texts))
+
+
+def _comment(row: Sequence[Cell], width: int) -> Cell | None:
+    """The cell of a row that is commentary on the row above: a wide cell with a label or with sentences."""
+    filled = [cell for cell in row if cell.text]
+    if not filled or len(filled) > 2 or 2 * filled[-1].colspan <= width or width < 3:
+        return None
+    if _COMMENT_LABEL.match(filled[0].text):
+        return filled[-1]
+    text = filled[0].text
+    is_prose = (
+        len(text.split()) >= MIN_COMMENT_WORDS and not filled[0].bold and (text[-1] == "." or not is_heading_row(row))
+    )
+    return filled[0] if len(filled) == 1 and is_prose and (filled[0].fill is None or not is_heading_row(row)) else None
+
+
+def _is_group_heading(row: Sequence[Cell]) -> bool:
+    """Whether a row heads the rows below: one text that spans the table, is bold, or is in a shaded band."""
+    filled = [cell for cell in row if cell.text]
+    if len(filled) != 1:
+        return False
+    others = [cell for cell in row if cell is not filled[0]]
+    if any(cell.drawings or (fill_status(cell) and cell.fill != filled[0].fill) for cell in others):
+        return False  # a bold title beside a blank coloured cell is a row with a status
+    banded = len(row) > 2 and filled[0].fill is not None and all(cell.fill == filled[0].fill for cell in row)
+    return is_heading_row(row) or banded
+
+
+def _remove_banding(rows: Sequence[BodyRow]) -> None:
+    """Clear a tint that shades whole rows, so that it is not read as a status."""
+    banded: dict[int, list[BodyRow]] = {}
+    for row in rows:
+        fills = [cell.fill for cell in row.cells.values()]
+        first = fills[0] if len(fills) > 2 else None
+        if first is not None and is_pale(first) and 2 * fills.count(first) > len(fills):
+            banded.setdefault(first, []).append(row)
+    if len(banded) == 1:  # rows in several tints are coloured by their status
+        ((tint, shaded),) = banded.items()
+        for row in shaded:
+            row.cells = {n: _without_fill(cell) if cell.fill == tint else cell for n, cell in row.cells.items()}
+
+
+def _without_fill(cell: Cell) -> Cell:
+    plain = moved(cell, cell.row, cell.column)
+    plain.fill = None
+    return plain
+
+
+def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list[BodyRow]:
+    """Join consecutive grid rows that share their title cell, unless each has a status of its own."""
+    merged: list[BodyRow] = []
+    for row in rows:
+        above = merged[-1] if merged else None
+        cell = row.cells.get(title)
+        if (
+            above is None
+            or cell is None
+            or not _same_cell(cell, above.cells.get(title))
+            or _both_have_status(above, row, status)
+        ):
+            merged.append(row)
+        else:
+            _extend(above, row)
+    return merged
+
+
+def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[ColumnRole, int]) -> list[BodyRow]:
+    """Interpret rows without a status in a converted table, which has no rules or fills to explain them.
+
+    One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group.
+    """
+    values = [fields[role] for role in ("status", "actual", "target") if role in fields]
+    resolved: list[BodyRow] = []
+    group: str | None = None
+    for row in rows:
+        filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
+        is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
+        if is_partial and resolved and fields.get("ref") not in filled and _is_remainder(row.text(title)):
+            _extend(resolved[-1], replace(row, cells=filled))
+        elif is_partial and len(row.cells) >= MIN_GROUPED_COLUMNS and row is not rows[-1] and _is_name(filled, title):
+            group = next(iter(filled.values())).text
+        else:
+            resolved.append(replace(row, group=row.group or group))
+    return resolved
+
+
+def _is_remainder(title: str) -> bool:
+    return not title or title[0].islower() or title[0] == "("
+
+
+def _is_name(filled: Mapping[int, Cell], title: int) -> bool:
+    """Whether a row's only content is a few words, in the title column or left of it."""
+    words = next(iter(filled.values())).text if len(filled) == 1 and min(filled) <= title else ""
+    return has_words(words) and len(words.split()) < MIN_COMMENT_WORDS and not words[-1].isdecimal()
+
+
+def _extend(above: BodyRow, row: BodyRow) -> None:
+    for column, lower in row.cells.items():
+        upper = above.cells.get(column)
+        if not _same_cell(lower, upper):
+            above.cells[column] = lower if upper is None else join_cells(upper, lower)
+    above.own = [*above.own, *row.own]
+
+
+def _same_cell(one: Cell, other: Cell | None) -> bool:
+    return other is not None and (one.row, one.column) == (other.row, other.column)
+
+
+def _both_have_status(above: BodyRow, row: BodyRow, status: int) -> bool:
+    """Whether two rows each have their own status cell. A number above a colour's name is one status."""
+    upper, lower = above.cells.get(status), row.cells.get(status)
+    if upper is None or lower is None or _same_cell(lower, upper) or not (has_content(upper) and has_content(lower)):
+        return False
+    return any(not _same_cell(cell, above.cells.get(n)) and cell.text for n, cell in row.cells.items() if n != status)

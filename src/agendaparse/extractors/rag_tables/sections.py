@@ -1,0 +1,53 @@
+"""Split a printed table whose later rows have headers of their own, such as actions followed by indicators."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.document import Cell, Table
+from agendaparse.extractors.common.printed_tables import TableHeader
+from agendaparse.extractors.rag_tables.rows import find_header, names_columns, repeats_header
+from agendaparse.grammar.tables.columns import column_role
+
+MIN_ROWS = 2  # of a section, with its header
+MIN_COLUMNS = 3
+
+
+def split_at_new_headers(table: Table) -> list[Table]:
+    """The sections of a table. A bold header with a title and a status starts one, unless it repeats the last."""
+    sections: list[Table] = []
+    start = 0
+    header: TableHeader | None = None
+    for number, row in enumerate(table.rows):
+        if number < start + MIN_ROWS or not _is_rag_header(row):
+            continue
+        header = header or find_header(_slice(table, start, len(table.rows)))
+        if number > start + header.rows and not _is_repeat(row, header):
+            sections.append(_slice(table, start, number))
+            start, header = number, None
+    return [*sections, _slice(table, start, len(table.rows))] if sections else [table]
+
+
+def _is_rag_header(row: Sequence[Cell]) -> bool:
+    if len(row) < MIN_COLUMNS or not all(cell.bold for cell in row):
+        return False
+    return names_columns(row) and {"title", "status"} <= {column_role(cell.text) for cell in row}
+
+
+def _is_repeat(row: Sequence[Cell], header: TableHeader) -> bool:
+    """Whether a row repeats the header, with its status in the same column. A table without one has no sections."""
+    if not any(header.columns):
+        return True
+    cells = {cell.column: cell for cell in row if cell.column < len(header.columns)}
+    statuses = [column for column, cell in cells.items() if column_role(cell.text) == "status"]
+    return repeats_header(cells, header) and any(column_role(header.columns[n]) == "status" for n in statuses)
+
+
+def _slice(table: Table, start: int, end: int) -> Table:
+    cells = [
+        replace(cell, row=cell.row - start, rowspan=min(cell.rowspan, end - cell.row))
+        for row in table.rows[start:end]
+        for cell in row
+    ]
+    return replace(table, cells=cells)

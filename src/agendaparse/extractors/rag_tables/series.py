@@ -1,0 +1,126 @@
+"""RAG tables with a row for each period. The rows of one measure become one row, that of its latest reported period.
+
+The measure is named either to the left of its periods, or once for the whole table: in a caption, in the corner cell
+or in the heading above.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.consecutive import group_consecutive
+from agendaparse.document import Block, Cell
+from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, TableHeader
+from agendaparse.extractors.rag_tables.boxes import UNNAMED, Unfolded
+from agendaparse.extractors.rag_tables.cells import GRADES
+from agendaparse.extractors.rag_tables.status import read_cell
+from agendaparse.grammar.tables.columns import column_role, names_subject
+from agendaparse.grammar.tables.periods import counts_down, find_period, is_only_period
+from agendaparse.grammar.tables.status import has_words
+
+MAX_PERIOD_CHARS = 40
+PERIOD_SHARE = 0.7  # of the rows name a period; the others may be "Year to date" or "Total"
+
+
+def with_latest_periods(header: TableHeader, rows: Sequence[BodyRow]) -> list[BodyRow] | None:
+    """One row for each measure of a table that has several periods beside each; None for any other table."""
+    column = _period_column(header, rows)
+    if not column:
+        return None
+    measures = _group_by_measure(rows, column)
+    if 2 * sum(len(measure) > 1 for measure in measures) <= len(measures):
+        return None
+    latest = [_latest_row(header, measure, column) for measure in measures]
+    return None if None in latest else [row for row in latest if row is not None]
+
+
+def unfold_series(header: TableHeader, rows: Sequence[BodyRow], above: Block | None) -> Unfolded | None:
+    """A table of one measure over time as a box of one row; None for any other table, or if nothing names it.
+
+    Args:
+        header: The table's header.
+        rows: Its rows.
+        above: The heading directly above the table.
+    """
+    if len(rows) < 2 or _period_column(header, rows) != 0:
+        return None
+    if any(column_role(name) == "title" for name in header.columns[1:]):
+        return None  # a timetable, with a milestone for each date
+    title, row = _series_title(header, above), _latest_row(header, rows, 0)
+    if title is None or row is None:
+        return None
+    first = len(UNNAMED) - 1  # the period column is dropped
+    cells = {UNNAMED.index("title"): Cell(0, 0, [title])} | {first + n: cell for n, cell in row.cells.items() if n}
+    roles = [column_role(name) for name in header.columns]
+    if "status" not in roles and {"actual", "target"} <= {*roles} and _is_graded(row.cells.get(roles.index("actual"))):
+        cells[UNNAMED.index("status")] = row.cells[roles.index("actual")]
+    return TableHeader((), ("",) * len(UNNAMED) + header.columns[1:], 0), [replace(row, cells=cells)]
+
+
+def _series_title(header: TableHeader, above: Block | None) -> Block | None:
+    corner = header.columns[0]
+    if header.captions:
+        return Block(text=header.captions[-1])
+    return Block(text=corner) if " " in corner and names_subject(corner) and not is_only_period(corner) else above
+
+
+def _period_column(header: TableHeader, rows: Sequence[BodyRow]) -> int | None:
+    """The first column that holds periods and has the results or the status to its right. Due dates do not count."""
+    roles = list(map(column_role, header.columns))
+    last_result = max((column for column, role in enumerate(roles) if role in ("status", "actual")), default=0)
+    for column in range(last_result):
+        if sum(_is_period(row.text(column)) for row in rows) >= PERIOD_SHARE * max(len(rows), 1):
+            return column if roles[column] != "due" else None
+    return None
+
+
+def _is_period(text: str) -> bool:
+    return 0 < len(text) <= MAX_PERIOD_CHARS and is_only_period(text) and find_period(text) is not None
+
+
+def _group_by_measure(rows: Sequence[BodyRow], period: int) -> list[list[BodyRow]]:
+    """Group consecutive rows whose cells left of the period are merged, repeated or blank."""
+    return group_consecutive(rows, lambda group, row: all(row.text(n) in ("", group[0].text(n)) for n in range(period)))
+
+
+def _latest_row(header: TableHeader, rows: Sequence[BodyRow], period: int) -> BodyRow | None:
+    """The row of a measure's latest reported period, with its history; None if the rows are not distinct periods."""
+    timed = _in_time_order([row for row in rows if _is_period(row.text(period))], period)
+    if len({row.text(period) for row in timed}) < len(timed):
+        return None
+    reported = [row for row in timed if _is_reported(header, row)]
+    latest = reported[-1] if reported else rows[0]
+    named = {n: cell for n, cell in rows[0].cells.items() if n < period or _is_printed_once(rows, n, header)}
+    history = [
+        PeriodCells(row.text(period), {header.columns[n]: cell for n, cell in row.cells.items()}) for row in reported
+    ]
+    return BodyRow(latest.cells | named, [cell for row in rows for cell in row.own], rows[0].group, history)
+
+
+def _is_printed_once(rows: Sequence[BodyRow], column: int, header: TableHeader) -> bool:
+    """Whether a column describes the measure, such as its owner, and is filled only on the first of its rows."""
+    is_constant = column_role(header.columns[column]) in ("lead", "partners", "due", "title", "group")
+    return is_constant and not any(has_words(row.text(column)) for row in rows[1:])
+
+
+def _in_time_order(rows: list[BodyRow], column: int) -> list[BodyRow]:
+    """Sort by date if every period has a year. Otherwise the printed order holds, unless it counts down."""
+    periods = [period for row in rows if (period := find_period(row.text(column))) is not None]
+    if all(period.year for period in periods):
+        return [row for _, row in sorted(zip(periods, rows, strict=True), key=lambda pair: pair[0].key)]
+    return rows[::-1] if counts_down(periods) else rows
+
+
+def _is_reported(header: TableHeader, row: BodyRow) -> bool:
+    """Whether a period has a result or a grade. One that has not ended has only its target."""
+    for column, cell in row.cells.items():
+        role = column_role(header.columns[column])
+        if (role == "actual" and any(map(str.isdecimal, cell.text))) or (role == "status" and _is_graded(cell)):
+            return True
+    return False
+
+
+def _is_graded(cell: Cell | None) -> bool:
+    reading = read_cell(cell)
+    return reading is not None and reading.status in (*GRADES, "complete")

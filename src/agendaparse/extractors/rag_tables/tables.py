@@ -1,0 +1,193 @@
+"""Find the RAG tables and the tables of totals in a paper, with their titles."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block, Item, Table
+from agendaparse.extractors.rag_tables.boxes import join_boxes
+from agendaparse.extractors.rag_tables.continuation import TableParts
+from agendaparse.extractors.rag_tables.legend import Key
+from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
+from agendaparse.extractors.rag_tables.sections import split_at_new_headers
+from agendaparse.extractors.rag_tables.structure import RagStructure, box_structure, read_structure
+from agendaparse.extractors.rag_tables.totals import Totals, read_totals
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.tables.columns import column_role, names_subject
+from agendaparse.split import Paper
+
+_CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
+_STAMP = regex.compile(r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|", regex.IGNORECASE)
+_CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
+_FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
+_AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
+_KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
+
+MAX_HEADING = 25  # words
+MAX_DATE_HEADING = 60  # characters of a heading that only gives a date
+MAX_FURNITURE_BLOCKS, MAX_FURNITURE_WORDS = 4, 10  # between two parts of a converted table
+MAX_INTERRUPTIONS = 3  # tables to look back over for the RAG table that a part continues
+NEAREST_HEADINGS = 30  # headings above a table that are searched for its title and period
+
+
+@dataclass
+class FoundRagTable:
+    """A RAG table in its paper.
+
+    Attributes:
+        structure: Its columns and rows.
+        headings: The headings above it, nearest first.
+        parts: The tables that it was joined from.
+    """
+
+    structure: RagStructure
+    headings: list[Block]
+    parts: list[Table]
+
+    def title(self, paper: Paper) -> tuple[str | None, Block | None]:
+        """Its title, and the heading that it comes from if that is outside the table.
+
+        A caption across the columns comes first, then a first header that names the set, then the nearest heading.
+        """
+        header = self.structure.header
+        if header.captions:
+            return CONTINUED.sub("", header.captions[-1]), None
+        nearest = next((block for block in self.headings if block.label or not _is_front_matter(block.text)), None)
+        first = next(filter(None, header.columns), "")
+        heads_titles = first == header.columns[self.structure.fields["title"]]
+        if heads_titles and names_subject(first) and (" " in first or nearest is None):
+            return first, None
+        return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)
+
+
+@dataclass
+class _TableGroup:
+    """A table with the later parts that continue it, before it is known to be a RAG table."""
+
+    table: Table
+    structure: RagStructure | None
+    headings: list[Block]
+    parts: TableParts | None = None  # made when another table follows directly
+    boxes: list[tuple[Table, RagStructure]] = field(default_factory=list)
+
+
+def find_tables(items: Sequence[Item], key: Key) -> list[FoundRagTable | Totals]:
+    """The RAG tables and the printed totals among a paper's blocks and tables, in order."""
+    found: list[FoundRagTable | Totals] = []
+    for candidate in _candidates(items, key):
+        structure, parts = candidate.structure, [candidate.table]
+        if len(candidate.boxes) > 1:
+            parts = [table for table, _ in candidate.boxes]
+            structure = box_structure(*join_boxes([(one.header, one.rows) for _, one in candidate.boxes]), key)
+        elif candidate.parts is not None and len(candidate.parts.parts) > 1:
+            parts = candidate.parts.parts
+            structure = read_structure(candidate.parts.joined(), key)
+        if structure is None and candidate.structure is not None:  # the later parts were another table after all
+            structure, parts = candidate.structure, [candidate.table]
+        if structure is not None:
+            found.append(FoundRagTable(structure, candidate.headings, parts))
+        else:
+            found.extend(totals for part in parts for totals in read_totals(part))
+    return found
+
+
+def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
+    """Group the tables of a paper: consecutive boxes under one heading, and the parts of a continued table."""
+    candidates: list[_TableGroup] = []
+    headings: list[Block] = []  # nearest first
+    outer = headings  # the same without the nearest
+    between: list[Block] = []  # the text since the last table
+    last_boxes: _TableGroup | None = None
+    for item in _with_tables_split(items):
+        if isinstance(item, Block):
+            if not _is_stray(item, headings):
+                between.append(item)
+                if _is_heading(item):
+                    outer, headings = headings, [item, *headings[:NEAREST_HEADINGS]]
+            continue
+        above = next(filter(_is_heading, reversed(between)), None)
+        structure = read_structure(item, key, above)
+        if structure is not None and structure.boxed:
+            headings = outer if above is not None and structure.is_named_by(above) else headings
+            if last_boxes is None or last_boxes.headings is not headings:
+                candidates.append(last_boxes := _TableGroup(item, structure, headings))
+            last_boxes.boxes.append((item, structure))
+        else:
+            continued = bool(candidates) and _continue(candidates[-1], item, between, key)
+            if not continued and (structure is not None or not _resume(candidates, item, headings, key)):
+                candidates.append(_TableGroup(item, structure, headings))
+        between = []
+    return candidates
+
+
+def _with_tables_split(items: Sequence[Item]) -> Iterator[Item]:
+    for item in items:
+        yield from split_at_new_headers(item) if isinstance(item, Table) else (item,)
+
+
+def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
+    """Collect later parts for a RAG table, and for a header with a status column whose rows may all follow."""
+    if structure is not None:
+        return TableParts(table, find_header(table), structure.fields["status"], key)
+    headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
+    status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
+    return TableParts(table, find_header(table), status, key) if status is not None else None
+
+
+def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], key: Key) -> bool:
+    """Append a table to the one before it if at most a group heading separates them and their columns agree."""
+    if table.method == "source" and len(between) <= MAX_FURNITURE_BLOCKS:
+        between = [block for block in between if not _could_be_furniture(block)]
+    if candidate.boxes or len(between) > 1 or not all(map(_is_group_heading, between)):
+        return False
+    candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
+    if candidate.parts is None or read_totals(table):
+        return False
+    return candidate.parts.add(table, between[0] if between else None)
+
+
+def _resume(candidates: Sequence[_TableGroup], table: Table, headings: list[Block], key: Key) -> bool:
+    """Append a headerless table to a RAG table shortly before it, across a note, a chart or a page that was misread."""
+    last = next((one for one in reversed(candidates[-MAX_INTERRUPTIONS:]) if one.structure is not None), None)
+    if last is None or last.headings is not headings or len(table.rows) < 2 or table.box is None:
+        return False
+    return table.width == last.table.width and _continue(last, table, [], key)
+
+
+def _could_be_furniture(block: Block) -> bool:
+    """Whether a block may be a header or footer that a converter left in the text: a short, plain phrase."""
+    return block.word_count <= MAX_FURNITURE_WORDS and not block.text.endswith((".", ":")) and not _is_heading(block)
+
+
+def _is_group_heading(block: Block) -> bool:
+    return _is_heading(block) and not _KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
+
+
+def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
+    """Whether a block may interrupt a table: a page stamp, a footnote, or a heading repeated on a later page."""
+    if block.text[-16:].removesuffix(")").lower().endswith(_CONTINUED_ENDINGS):
+        return True
+    if (block.word_count <= 3 and _STAMP.fullmatch(block.text)) or _FOOTNOTE.match(block.label or block.text):
+        return True
+    return bool(headings) and block.text == headings[0].text and block.first_page != headings[0].first_page
+
+
+def _is_heading(block: Block) -> bool:
+    """Whether a block is a heading, by its tag, its style or the word "Table"."""
+    if not block.text or len(block.text.split()) > MAX_HEADING:
+        return False
+    strong = (block.bold or block.underlined) and block.kind == "paragraph" and not block.text.endswith((".", ";", ","))
+    return block.kind == "heading" or strong or _CAPTION.match(block.text) is not None
+
+
+def _is_front_matter(text: str) -> bool:
+    """Whether a heading only gives a date, names a committee or introduces the key."""
+    dates = find_dates(text) if len(text) < MAX_DATE_HEADING else []
+    if len(dates) == 1:
+        around = _AS_AT.sub("", text[: dates[0].start]) + text[dates[0].end :]
+        if not any(map(str.isalpha, around)):
+            return True
+    return is_committee(text) or _KEY_HEADING.match(text) is not None

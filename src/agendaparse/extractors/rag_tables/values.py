@@ -1,0 +1,313 @@
+"""Read the values in each row of a RAG table, and note each repair or conflict."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from agendaparse.document import Cell
+from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
+from agendaparse.extractors.rag_tables.cells import GRADES, arrow_in, fill_status, icon_colour, text_colour_status
+from agendaparse.extractors.rag_tables.fields import PeriodColumns
+from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
+from agendaparse.extractors.rag_tables.status import CellStatus, directions, read_cell
+from agendaparse.extractors.rag_tables.structure import RagStructure
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import name_colour
+from agendaparse.grammar.tables.columns import ColumnRole
+from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
+from agendaparse.grammar.tables.status import Direction, Status, has_words, read_status
+from agendaparse.grammar.text import fold
+from agendaparse.models.rag import StatusSource
+
+_TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cyfanswm", regex.IGNORECASE)
+_ENDS_IN_TOTAL = regex.compile(r".*\b(?:sub-?)?total", regex.IGNORECASE)
+_NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
+_COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
+MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
+
+Values = dict[ColumnRole, str | None]
+"""The text of each field of a row."""
+
+
+class PeriodValues(NamedTuple):
+    """The values of a row in one of several periods."""
+
+    label: str
+    actual: str | None
+    target: str | None
+    status: Status | None
+    sources: Sequence[Cell]
+
+
+class RowValues(NamedTuple):
+    """The values of a row, named as in `models.RagRow`, where `owner` is `lead`."""
+
+    ref: str | None
+    ref_raw: str | None
+    group: str | None
+    title: str | None
+    status: Status | None
+    status_raw: str | None
+    status_source: StatusSource | None
+    previous_status: Status | None
+    direction: Direction | None
+    due: str | None
+    owner: str | None
+    partners: str | None
+    target: str | None
+    tolerance: str | None
+    actual: str | None
+    previous: str | None
+    commentary: str | None
+    cells: dict[str, str]
+    history: Sequence[PeriodValues]
+    sources: Sequence[Cell]
+
+
+class Finding(NamedTuple):
+    """A repair or conflict: the code and message of its diagnostic, and the cells that it concerns."""
+
+    code: str
+    message: str
+    cells: Cell | Sequence[Cell]
+
+
+def read_rows(structure: RagStructure) -> tuple[list[RowValues], list[Finding]]:
+    """The values of each row except totals and empty rows, and what was repaired or found to conflict."""
+    values = _row_values(structure)
+    refs = repair_refs([(one.get("ref") or "", one["group"]) for one in values])
+    reader = _RowReader(structure)
+    rows = (reader.read(row, one, ref) for row, one, ref in zip(structure.rows, values, refs, strict=True))
+    return [row for row in rows if row is not None], reader.findings
+
+
+def _row_values(structure: RagStructure) -> list[Values]:
+    """The text of each field of each row, with groups filled down and references split from titles."""
+    rows: list[Values] = []
+    group: str | None = None
+    for row in structure.rows:
+        values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
+        values["title"] = _full_title(row, structure)
+        group = values.get("group") or group
+        rows.append(values | {"group": row.group or group})
+    if "ref" not in structure.fields:
+        numbered = split_refs([(one["title"] or "", one["group"]) for one in rows])
+        for values, (ref, title) in zip(rows, numbered, strict=False):
+            values |= {"ref": ref, "title": title or None}
+    return rows
+
+
+def _full_title(row: BodyRow, structure: RagStructure) -> str | None:
+    """A row's title, with its subdivision if the header spans another column: "Appeals decided", then "Major"."""
+    column, names = structure.fields["title"], structure.header.columns
+    is_divided = bool(names[column]) and names[column + 1 : column + 2] == (names[column],)
+    subdivision = row.text(column + 1) if is_divided and column + 1 not in structure.fields.values() else ""
+    return " ".join(dict.fromkeys(filter(None, (row.text(column), subdivision)))) or None
+
+
+class _RowReader:
+    """Reads the rows of one table."""
+
+    def __init__(self, structure: RagStructure) -> None:
+        self._structure = structure
+        self._fields = structure.fields
+        self.findings: list[Finding] = []
+        self._key = structure.columns[0].key
+        self._names = _column_names(structure)
+        headers = (structure.header.columns[self._fields[role]] for role in ("title", "status"))
+        self._of_risk = any(regex.search(r"\b(?:risks?|residual)\b", fold(header)) for header in headers)
+        self._coloured_arrows = self._arrow_colours_show_direction()
+
+    def _note(self, code: str, message: str, cells: Cell | Sequence[Cell]) -> None:
+        self.findings.append(Finding(code, message, cells))
+
+    def read(self, row: BodyRow, values: Values, ref: str | None) -> RowValues | None:
+        """The values of a row; None for a total or an empty row."""
+        name = ref or (values["title"] or "a row")[:60]
+        reading = self._status(row, values, name)
+        raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
+        status = reading.status if reading else None
+        if ref is None and _is_total_or_blank(row, values["title"], has_status=status is not None):
+            return None
+        printed_ref = values.get("ref")
+        if ref != (printed_ref and printed_ref.rstrip(".")):
+            message = f"The reference {printed_ref or ''!r} was changed to {ref!r} to fit the sequence."
+            self._note("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
+        target, tolerance = self._target(row, self._fields.get("target"))
+        previous = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
+        by_row = [self._period_of_row(period) for period in row.history]
+        before = by_row[-2] if len(by_row) > 1 else None
+        return RowValues(
+            ref=ref,
+            ref_raw=printed_ref,
+            group=values["group"],
+            title=values["title"],
+            status=status,
+            status_raw=raw,
+            status_source=reading.source if reading else "text" if raw else None,
+            previous_status=previous or (reading.previous if reading else None) or (before.status if before else None),
+            direction=self._direction(row, name),
+            due=values.get("due"),
+            owner=values.get("lead"),
+            partners=values.get("partners"),
+            target=target,
+            tolerance=values.get("tolerance") or tolerance,
+            actual=_result_text(values.get("actual")),
+            previous=_result_text(values.get("previous")) or (before.actual if before else None),
+            history=tuple(by_row)
+            or tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
+            commentary=values.get("commentary", reading.rest if reading else None) or None,
+            cells={name: row.text(index) for index, name in self._names.items()},
+            sources=row.own,
+        )
+
+    def _read_status(self, row: BodyRow, column: int | None) -> CellStatus | None:
+        if column is None:
+            return None
+        return read_cell(row.cells.get(column), self._key, header=self._structure.header.columns[column])
+
+    def _status(self, row: BodyRow, values: Values, name: str) -> CellStatus | None:
+        """Read the row's status. One found in another column is removed from that column's value."""
+        reading = self._read_status(row, self._fields["status"])
+        if reading is None and values["status"] is None and (found := self._misplaced_status(row)) is not None:
+            column, reading = found
+            message = f"{name}: the status {reading.raw!r} is printed in the column {self._names[column]!r}"
+            self._note("status-from-wrong-column", f"{message}, and the status column is empty.", row.cells[column])
+            if not split_status(row.text(column))[1]:
+                values |= {role: reading.rest or None for role, index in self._fields.items() if index == column}
+        elif reading is not None and reading.status is None:
+            reading = self._with_tint(reading, row)
+        elif reading is not None and reading.conflicts:
+            message = f"{name}: the status is {reading.raw or reading.status!r}, but {' and '.join(reading.conflicts)}."
+            self._note("status-conflict", message, row.cells[self._fields["status"]])
+        return reading
+
+    def _with_tint(self, reading: CellStatus, row: BodyRow) -> CellStatus:
+        """Among coloured ratings, pale grey or blue on the status cell alone is a rating too: a grey "Ongoing"."""
+        column = self._structure.columns[self._fields["status"]]
+        fill = row.cells[column.index].fill
+        colour = name_colour(fill)
+        if colour is None or sum(cell.fill == fill for cell in row.cells.values()) > 1:
+            return reading
+        if not any(fill_status(cell) in GRADES for cell in column.cells):
+            return reading
+        return replace(reading, status=self._key.colours.get(colour, colour), source="colour")
+
+    def _misplaced_status(self, row: BodyRow) -> tuple[int, CellStatus] | None:
+        """The status that exactly one other column states, alone or on a line above its text."""
+        skipped = {self._fields.get(role) for role in ("status", "previous_status", "previous", "title", "ref")}
+        skipped |= {c.index for c in self._structure.columns if c.role in ("status", "target")}
+        skipped |= {index for period in self._structure.periods for index in period.fields.values()}
+        found = [
+            (column, reading)
+            for column, cell in row.cells.items()
+            if column not in skipped
+            and (reading := read_cell(cell, standalone=True)) is not None
+            and reading.named
+            and reading.status in GRADES
+        ]
+        return found[0] if len(found) == 1 else None
+
+    def _past_status(self, row: BodyRow, status: int | None, result: int | None) -> Status | None:
+        """The status of another period: from its status column, else from its result ("89% (Amber)", or a fill)."""
+        reading = self._read_status(row, status if status is not None else result)
+        if reading is None or status is not None or result is None:
+            return reading.status if reading else None
+        is_rating = reading.raw is not None or self._structure.columns[result].variety > 1
+        return reading.status if is_rating and reading.status in GRADES else None
+
+    def _target(self, row: BodyRow, column: int | None) -> tuple[str | None, str | None]:
+        if column is None or not row.text(column):
+            return None, None
+        headed = _NAMES_TOLERANCE.search(self._structure.header.columns[column]) is not None
+        return split_tolerance(row.text(column), headed=headed)
+
+    def _period(self, row: BodyRow, period: PeriodColumns) -> PeriodValues | None:
+        fields = period.fields
+        actual = _result_text(row.text(fields.get("actual")))
+        status = self._past_status(row, fields.get("status"), fields.get("actual"))
+        if actual is None and status is None:
+            return None
+        sources = [row.cells[column] for column in fields.values() if column in row.cells]
+        target = self._target(row, fields.get("target"))[0]
+        return PeriodValues(period.label, actual, target, status, sources)
+
+    def _period_of_row(self, period: PeriodCells) -> PeriodValues:
+        """The values of a period that is printed as a row. Without a status column, its result may be coloured."""
+        names = self._structure.header.columns
+        cells = {role: period.cells.get(names[n]) for role, n in self._fields.items() if names[n]}
+        actual, target = cells.get("actual"), cells.get("target")
+        reading = read_cell(cells.get("status", actual), self._key, header=names[self._fields["status"]])
+        return PeriodValues(
+            label=period.label,
+            actual=_result_text(actual.text) if actual else None,
+            target=split_tolerance(target.text)[0] or None if target else None,
+            status=reading.status if reading else None,
+            sources=[cell for cell in (actual, target, cells.get("status")) if cell is not None],
+        )
+
+    def _direction(self, row: BodyRow, name: str) -> Direction | None:
+        cell = row.cells.get(self._fields.get("direction", -1))
+        if cell is None or ((word := read_status(cell.text)) is not None and word.previous):  # "Amber → Green"
+            return None
+        found = directions(cell, self._key, of_risk=self._of_risk)
+        if self._coloured_arrows and "the words" not in found and (coloured := _direction_by_colour(cell)):
+            return coloured
+        if len({*found.values()}) > 1:
+            sources = ", ".join(f"{direction} by {source}" for source, direction in found.items())
+            self._note("direction-conflict", f"{name}: the directions of travel conflict: {sources}.", cell)
+        return next(iter(found.values()), None)
+
+    def _arrow_colours_show_direction(self) -> bool:
+        """Whether green arrows mean better and red ones worse, whichever way they point.
+
+        They do not if all arrows have one colour, or if each has the colour of its row's status.
+        """
+        column = self._fields.get("direction")
+        if column is None or column in (self._fields["status"], self._fields.get("actual")):
+            return False
+        rows = [row for row in self._structure.rows if column in row.cells and _direction_by_colour(row.cells[column])]
+        colours = [_arrow_colour(row.cells[column]) for row in rows]
+        statuses = [
+            reading and reading.status for reading in (self._read_status(row, self._fields["status"]) for row in rows)
+        ]
+        return len({*colours}) > 1 and colours != statuses
+
+
+def _is_total_or_blank(row: BodyRow, title: str | None, *, has_status: bool) -> bool:
+    """Whether a row is not a measure. A blank row may keep the fill of the one above, and a total may have a status."""
+    if title is None:
+        return not has_status or not any(cell.text or cell.drawings for cell in row.cells.values())
+    return _TOTAL.fullmatch(title) is not None or (not has_status and _ENDS_IN_TOTAL.fullmatch(title) is not None)
+
+
+def _arrow_colour(cell: Cell) -> str | None:
+    return icon_colour(cell) or text_colour_status(cell) or fill_status(cell)
+
+
+def _direction_by_colour(cell: Cell) -> Direction | None:
+    return _COLOUR_DIRECTIONS.get(_arrow_colour(cell)) if arrow_in(cell) in ("up", "down") else None
+
+
+def _column_names(structure: RagStructure) -> dict[int, str]:
+    """A unique name for each column that has a header or any text."""
+    names: dict[int, str] = {}
+    for index, header in enumerate(structure.header.columns):
+        if header or any(row.text(index) for row in structure.rows):
+            name = header or f"column {index + 1}"
+            names[index] = f"{name} (column {index + 1})" if name in names.values() else name
+    return names
+
+
+def _result_text(text: str | None) -> str | None:
+    """A result without the status or arrow printed beside it."""
+    return split_status(text)[0] if text else None
+
+
+def _unknown_status(text: str | None, fields: dict[ColumnRole, int]) -> str | None:
+    """The text of a status cell whose meaning is unknown; None for a symbol, a result or commentary."""
+    if not text or fields["status"] == fields.get("actual"):
+        return None
+    return text if has_words(text) and len(text.split()) <= MAX_STATUS_WORDS else None

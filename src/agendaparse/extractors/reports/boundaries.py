@@ -1,0 +1,283 @@
+"""Decide where a section ends: which heading-like blocks stay inside it, and which plain blocks close it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import takewhile
+
+from agendaparse.document import Block
+from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_stem
+from agendaparse.extractors.reports.sections import ReportSection
+from agendaparse.extractors.reports.signatures import starts_signature
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.parse import is_job_title
+from agendaparse.grammar.names.posts import CONTACT_SENTENCE, CONTACTS_LABEL, is_name
+from agendaparse.grammar.numbers.labels import is_next_label
+from agendaparse.grammar.reports.answers import is_key_decision_mark
+from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.reports.headings import is_opening_heading, split_number
+from agendaparse.grammar.reports.label_words import END_FIELDS
+from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.recommendations import (
+    body_in_subheading,
+    read_lead_in,
+    reads_as_recommendation,
+    starts_with_lead_in,
+)
+
+_AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
+_BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
+_MAX_NAME_LINE_WORDS = 25
+_MIN_COMMENTARY_WORDS = 15
+_MAX_PLAIN_HEADING_WORDS = 5
+_FRAME_PADDING_PT = 3.0
+_LISTS = ("appendices", "background_papers", "contacts")
+
+
+def stays_in(section: ReportSection, block: Block, sections: Sequence[ReportSection], following: Flow) -> bool:
+    """Whether a block that looks like a heading is text of the open section.
+
+    Args:
+        section: The open section.
+        block: The block.
+        sections: All sections so far.
+        following: The next few items of the report.
+    """
+    kind = section.kind
+    if kind == "recommendations":
+        closes = closes_recommendations(section, block, following)
+        return not closes and _is_in_recommendations(section, block, sections, following)
+    if kind in _LISTS and _is_in_list(section, block):
+        return True
+    if known_heading(block) is not None or section.heading is None or block.label is not None:
+        return False
+    if section.number is not None and (block.kind != "heading" or (kind, block.text[-1]) == ("implication", ":")):
+        return True  # a bold line in a numbered section, such as the name of the officer who gives the advice
+    return (
+        not section.run_in and kind in ("background_papers", "contacts") and block.emphasis < section.heading.emphasis
+    )
+
+
+def closes_recommendations(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a block after the clauses is not one of them: a plain heading, a signature, a contact or commentary."""
+    if section.kind != "recommendations" or not section.blocks:
+        return False
+    if block.label is not None:
+        return _is_next_numbered_heading(section, block)
+    if _heads_new_list(section, block, following) or _is_outside_frame(section, block, following):
+        return True
+    if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
+        return True
+    if is_next_label(f"{section.number}.", f"{split_number(block.text)[0]}."):  # "B - Other options" after "A - ..."
+        return True
+    if _is_next_field(section, block):
+        return not _clauses_resume(section, following)
+    if block.word_count > _MAX_NAME_LINE_WORDS:
+        return False
+    if CONTACT_SENTENCE.match(block.text) or is_key_decision_mark(block.text):
+        return True
+    if section.blocks[-1].text.endswith(".") and starts_signature(block, next(iter(following), None)):
+        return not _clauses_resume(section, following)
+    is_after_clause = section.blocks[-1].numeral is not None and section.blocks[-1].text.endswith(".")
+    ends_clauses = is_after_clause and (_BEFORE_REASONS.match(block.text) or _is_form_field(block.text))
+    if ends_clauses or _AFTER_RECOMMENDATIONS.match(block.text):
+        return not _clauses_resume(section, following)
+    return block.text[-1:] not in ":;,." and (label_field(block.text) is not None or is_job_title(block.text))
+
+
+def _is_form_field(text: str) -> bool:
+    """Whether a line is a field of the title block's form: "Wards affected:", or a question with a yes or no."""
+    label = read_label(text)
+    return label is not None and label.marked and (label.field == "wards" or label.label.endswith("?"))
+
+
+def _is_plain_title(block: Block) -> bool:
+    """Whether a block is a few words that neither ask for anything nor introduce what does."""
+    if (
+        block.word_count > _MAX_PLAIN_HEADING_WORDS
+        or block.text.endswith((".", ";", ","))
+        or not block.text[:1].isupper()
+    ):
+        return False
+    return not reads_as_recommendation(block.text) and read_lead_in(block.text) is None
+
+
+def _is_next_numbered_heading(section: ReportSection, block: Block) -> bool:
+    """Whether a short line has the number after that of the section's heading, and not after its last clause."""
+    clause = last_clause(section)
+    if section.heading is None or (clause is not None and is_next_label(clause.label, block.label)):
+        return False
+    return _is_plain_title(block) and is_next_label(section.heading.label, block.label)
+
+
+def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a short line with a colon follows the last clause, and statements numbered from the start follow it."""
+    below, last = next(iter(following), None), section.blocks[-1]
+    if not (block.text.endswith(":") and last.numeral and last.text.endswith(".") and isinstance(below, Block)):
+        return False
+    first_clause = next(one for one in section.blocks if one.numeral is not None)
+    restarts = last is not first_clause and below.label == first_clause.label
+    return restarts and _is_plain_title(block) and not reads_as_recommendation(below.text)
+
+
+def _is_next_field(section: ReportSection, block: Block) -> bool:
+    """Whether a paragraph such as "Corporate Plan link: ..." is the next field of a form, after the last clause."""
+    heading, label = section.heading, read_unknown_label(block.text)
+    if heading is None or label is None or not label.value or not section.blocks[-1].text.endswith("."):
+        return False
+    if len(label.label.split()) > _MAX_PLAIN_HEADING_WORDS or reads_as_recommendation(block.text):
+        return False
+    return section.number is None and last_clause(section) is section.blocks[-1] and not block.lines
+
+
+def last_clause(section: ReportSection) -> Block | None:
+    """The last block of a section that has a number or letter."""
+    return next((block for block in reversed(section.blocks) if block.numeral is not None), None)
+
+
+def _is_in_list(section: ReportSection, block: Block) -> bool:
+    if block.position.follows_in_row or _is_sub_number(block, section):
+        return True
+    if section.kind == "appendices":
+        return known_heading(block) is None and heads_appendix(block.text) and block.word_count > 1
+    if section.kind != "contacts":
+        return False
+    text = block.text
+    in_grid = block.position.grid in ("contacts", "labels")
+    label = read_label(text)
+    is_detail = label is not None and label.field in END_FIELDS and (label.marked or not label.value)
+    return in_grid or is_detail or CONTACTS_LABEL.fullmatch(text) is not None or is_name(text)
+
+
+def _is_sub_number(block: Block, section: ReportSection) -> bool:
+    """Whether a block is numbered under a section, as 2.1 is under 2."""
+    return section.number is not None and (block.numeral or "").startswith(f"{number_stem(section.number)}.")
+
+
+def _is_in_recommendations(
+    section: ReportSection, block: Block, sections: Sequence[ReportSection], following: Flow
+) -> bool:
+    """Whether a heading-like block is a bold clause, a lead-in, or a subheading between clauses."""
+    own, known = section.heading, known_heading(block)
+    if known is not None and known.kind == "recommendations" and not section.run_in:
+        if not section.items and block.label is None and read_lead_in(block.text) is not None:
+            return True  # "It is recommended that Cabinet:" directly under "2. Recommendations"
+        return known.to is None and (own is None or block.emphasis < own.emphasis)
+    if known is not None or own is None or is_opening_heading(block.text):
+        return False
+    if read_lead_in(block.text):  # "The Council is asked to:"
+        return True
+    if block.label is not None:
+        return _is_bold_clause(section, block, sections)
+    if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
+        return True  # "GRANT subject to conditions"
+    if _subheads_clause(section, following) or _subheads_recommendation(section, block, following):
+        return True
+    if section.run_in or block.emphasis >= own.emphasis or block.level <= own.level:
+        return False
+    others = (other.heading for other in sections if other.kind != "recommendations")
+    return not any(heading is not None and heading.emphasis == block.emphasis for heading in others)
+
+
+def _is_bold_clause(section: ReportSection, block: Block, sections: Sequence[ReportSection]) -> bool:
+    if _is_sub_number(block, section):
+        return True
+    numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), None)
+    if numbered is not None and is_next_label(numbered.label, block.label) and block.emphasis == numbered.emphasis:
+        return False
+    clause = last_clause(section)
+    if (block.label or "").startswith("(") or (clause is not None and is_next_label(clause.label, block.label)):
+        return True
+    return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(block.text))
+
+
+def _awaits_clauses(section: ReportSection) -> bool:
+    """Whether a section holds nothing yet, or only a lead-in."""
+    return all(isinstance(item, Block) and read_lead_in(item.text) is not None for item in section.items)
+
+
+def _is_led_into(section: ReportSection) -> bool:
+    """Whether the last line of a section introduces clauses."""
+    last = section.blocks[-1] if section.blocks else section.heading
+    return last is not None and last.text.rstrip(" -–").casefold().endswith((":", "that"))
+
+
+def _subheads_recommendation(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a heading above a recommendation names the body it is for, or is the first thing in the section."""
+    below = following[0] if following else None
+    if not isinstance(below, Block) or not (
+        reads_as_recommendation(below.text) or read_lead_in(below.text) is not None
+    ):
+        return False
+    return not section.items or body_in_subheading(block.text) is not None
+
+
+def _subheads_clause(section: ReportSection, following: Flow) -> bool:
+    """Whether the next block is a clause of this section, so that the heading before it is a subheading.
+
+    A plain number proves nothing, because many reports number their paragraphs straight through.
+    """
+    below = following[0] if following else None
+    if not isinstance(below, Block) or below.numeral is None:
+        return False
+    if is_numbered(below) and not (below.label or "").endswith(")"):
+        return _is_sub_number(below, section) and reads_as_recommendation(below.text)
+    if _awaits_clauses(section):
+        return bool(section.items)
+    clause = last_clause(section)
+    return clause is not None and is_next_label(clause.label, below.label)
+
+
+def _is_commentary(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a paragraph at the margin follows the last clause and asks for nothing itself."""
+    last = section.blocks[-1]
+    if block.word_count < _MIN_COMMENTARY_WORDS or last.numeral is None or last.text.endswith((":", ";", ",", " and")):
+        return False
+    if (
+        block.number_left is None
+        or last.number_left is None
+        or block.number_left > last.number_left + 1
+        or block.position.follows_in_row
+    ):
+        return False
+    return not (block.text.endswith(":") or reads_as_recommendation(block.text) or _clauses_resume(section, following))
+
+
+def _is_outside_frame(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a statement starts to the left of all the recommendations and their heading, as below their box."""
+    lefts = [one.number_left for one in (section.heading, *section.blocks) if one is not None]
+    left = block.number_left
+    if left is None or not all(other is not None and left < other - _FRAME_PADDING_PT for other in lefts):
+        return False
+    if _awaits_clauses(section) or _is_led_into(section) or block.first_page != section.blocks[-1].first_page:
+        return False
+    return not (
+        reads_as_recommendation(block.text) or starts_with_lead_in(block.text) or _clauses_resume(section, following)
+    )
+
+
+def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a short line that nothing emphasises starts the next section, as in plain text."""
+    if (
+        is_heading(block)
+        or block.bullet
+        or block.word_count > _MAX_PLAIN_HEADING_WORDS
+        or not block.text[-1:].isalpha()
+    ):
+        return False
+    if is_opening_heading(block.text):
+        return True
+    below = following[0] if following else None
+    if not isinstance(below, Block) or below.label is not None or not section.blocks[-1].text.endswith("."):
+        return False
+    if reads_as_recommendation(block.text) or reads_as_recommendation(below.text):
+        return False
+    after_clauses = not block.lines and section.blocks[-1].label is not None and not _clauses_resume(section, following)
+    return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
+
+
+def _clauses_resume(section: ReportSection, following: Flow) -> bool:
+    """Whether the next clause of a section comes before the next heading."""
+    clause = last_clause(section)
+    blocks = takewhile(lambda one: not is_heading(one), (item for item in following if isinstance(item, Block)))
+    return clause is not None and any(is_next_label(clause.label, block.label) for block in blocks)

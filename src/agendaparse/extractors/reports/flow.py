@@ -1,0 +1,257 @@
+"""Turn the items of a report into its flow: blocks in visual rows, layout tables flattened, data tables kept."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from agendaparse.document import Block, Cell, Item, Line, Position, Table
+from agendaparse.document.position import GridKind
+from agendaparse.document.rows import entry_beside, filled_cells, start_level
+from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.common.repair import join_numbers, with_number
+from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, known_heading, working_copy
+from agendaparse.extractors.reports.grids import grid_kind, grid_kind_at_top, split_table
+from agendaparse.extractors.reports.headings import mark_plain_headings
+from agendaparse.extractors.reports.label_grid import mark_labels
+from agendaparse.extractors.reports.label_lines import mark_label_rows
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.headings import split_merged_sections
+from agendaparse.grammar.reports.labels import is_protective_marking, label_field
+from agendaparse.grammar.reports.title_lines import split_merged_lines
+from agendaparse.grammar.text import join_lines
+
+_LONE_NUMBER = regex.compile(
+    r"""
+    \(? (?: \d{1,3} (?:\.\d{1,3}){0,4} [a-z]?     # 4, 4.1, 4a
+          | [a-z] | [ivx]{1,5}                    # (b), iv.
+          | [A-Z] (?:\.\d{1,2})?                  # A, A.1
+        ) [.)]?
+    | [•●▪]
+    """,
+    regex.VERBOSE,
+)
+_DECIMAL_NUMBER = regex.compile(r"\d{1,2}(?:\.\d{1,2}){1,2}\.?")
+_FRAMED_HEADING = regex.compile(r"[^:]*[\w)]")
+_MAX_TITLE_BLOCK_ITEMS = 40
+_MAX_VALUE_WORDS = 40  # a longer paragraph without a label starts the body
+_MAX_FRAMED_HEADING_WORDS = 12
+_MAX_MERGED_ITEMS = 3  # at the top of a report, in which a converter may have merged the lines of the title block
+
+
+def flow_of(items: Sequence[Item]) -> Flow:
+    """Build the flow of a report, with its plain headings and the labels of its title block marked."""
+    builder = _FlowBuilder()
+    for _, group in groupby(items, key=type):
+        run = list(group)
+        printed = (one for one in run if isinstance(one, Block) and (one.text or one.label))
+        parts = (part for one in printed if not is_protective_marking(one.text) for part in _merged_sections(one))
+        for block in join_numbers([working_copy(part) for part in parts], _is_lone_number):
+            builder.add_block(block)
+        for table in (part for one in run if isinstance(one, Table) for part in split_table(one)):
+            builder.add_table(table)
+    flow = _with_merged_lines_split(builder.flow)
+    mark_plain_headings(flow)
+    mark_label_rows(flow)
+    return flow
+
+
+class _FlowBuilder:
+    """Appends items to a flow and numbers its rows."""
+
+    def __init__(self) -> None:
+        self.flow: Flow = []
+        self.row = 0
+
+    @property
+    def _last_block(self) -> Block | None:
+        return self.flow[-1] if self.flow and isinstance(self.flow[-1], Block) else None
+
+    def add_block(self, block: Block) -> None:
+        """Add a working copy in a new row, or beside the previous block."""
+        last = self._last_block
+        if last is not None and last.position.grid is None:
+            if block.text.startswith("RECOMMENDED") and last.text.endswith((" is", " are")):  # a lead-in on two lines
+                self.flow[-1] = replace(last, text=f"{last.text} {block.text}", sources=last.sources + block.sources)
+                return
+            if last.is_left_of(block):
+                block.position = block.position._replace(row=last.position.row, row_index=last.position.row_index + 1)
+                self.flow.append(block)
+                return
+        self.row += 1
+        block.position = block.position._replace(row=self.row)
+        self.flow.append(block)
+
+    def add_table(self, table: Table) -> None:
+        """Add a data table as it is, and any other table as blocks."""
+        kind = grid_kind(table)
+        if kind in (None, "form", "contacts") and _is_before_body(self.flow):
+            kind = grid_kind_at_top(table) or kind
+        if kind is None:
+            self.flow.append(table)
+        elif kind == "labels":
+            self._add_label_grid(table)
+        elif (heading := _framed_heading(table)) is not None:
+            self.row += 1
+            self.flow.append(replace(working_copy(heading, Position(row=self.row, grid=kind)), kind="heading"))
+        else:
+            for cells in table.rows:
+                self._add_row(cells, kind)
+            self.row += 1
+
+    def _add_row(self, cells: Sequence[Cell], kind: GridKind) -> None:
+        self.row += 1
+        if (numbered := _numbered_paragraphs(cells)) is not None:
+            for number, source in numbered:
+                position = Position(row=self.row, grid=kind, number_left=filled_cells(cells)[0].blocks[0].number_left)
+                self.flow.append(replace(working_copy(source, position), label=number))
+                self.row += 1
+            return
+        index = 0
+        for cell in cells:
+            self._add_cell(cell, cells, kind, index)
+            index += bool(cell.blocks)
+
+    def _add_cell(self, cell: Cell, cells: Sequence[Cell], kind: GridKind, index: int) -> None:
+        """Add the blocks of a cell. If at most a number is beside the cell, each of its paragraphs is a row."""
+        own_rows = len(cells) == 1
+        for count, source in enumerate(_cell_blocks(cell)):
+            if own_rows and count > 0:
+                self.row += 1
+            block = working_copy(source, Position(row=self.row, column=cell.column, row_index=index, grid=kind))
+            last = self._last_block
+            if last and last.position.row == self.row and kind in ("text", "layout") and _is_number_of(last, block):
+                self.flow[-1] = with_number(last, replace(block, position=last.position))
+                own_rows, index = cell is cells[-1], last.position.row_index
+            else:
+                self.flow.append(block)
+
+    def _add_label_grid(self, table: Table) -> None:
+        """Add the blocks of a title block's grid, with its labels and their values marked."""
+        rows: list[list[list[Block]]] = []
+        for cells in (part for row in table.rows for part in _one_row_per_label(row)):
+            self.row += 1
+            rows.append(_label_grid_row(cells, self.row))
+        mark_labels([cells for cells in rows if cells])
+        self.flow.extend(block for cells in rows for cell in cells for block in cell)
+        self.row += 1
+
+
+def _cell_blocks(cell: Cell) -> list[Block]:
+    return [part for block in cell.blocks if block.text or block.label for part in _merged_sections(block, boxed=True)]
+
+
+def _merged_sections(block: Block, *, boxed: bool = False) -> list[Block]:
+    """Split a paragraph in which a converter ran the sections of a box together; any other block stays as it is."""
+    texts = [] if block.lines else split_merged_sections(block.text, boxed=boxed)
+    if len(texts) < 2:
+        return [block]
+    first, *rest = texts
+    leads = (next((span for span in block.bold_spans if text.startswith(span)), "") for text in rest)
+    later = (replace(block, text=text, lead=lead, label=None) for text, lead in zip(rest, leads, strict=True))
+    return [replace(block, text=first), *later]
+
+
+def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:
+    """Working copies of the blocks of a row, cell by cell."""
+    filled = [(cell.column, blocks) for cell in cells if (blocks := _cell_blocks(cell))]
+    if len(filled) == 2:
+        (_, (number, *more)), (_, (first, *rest)) = filled
+        if not more and _is_number_of(
+            working_copy(number, Position(grid="text")), first
+        ):  # a clause of the section in the row above
+            position = Position(row=row, column=1, row_index=1, grid="labels")
+            clause = with_number(working_copy(number, position), working_copy(first, position))
+            return [[clause, *(working_copy(block, position) for block in rest)]]
+    return [
+        [working_copy(block, Position(row=row, column=column, row_index=index, grid="labels")) for block in blocks]
+        for index, (column, blocks) in enumerate(filled)
+    ]
+
+
+def _framed_heading(table: Table) -> Block | None:
+    """The heading that is all a table holds, or None."""
+    blocks = [block for block in blocks_in([table]) if block.text]
+    short = len(blocks) == 1 and blocks[0].bold and blocks[0].word_count <= _MAX_FRAMED_HEADING_WORDS
+    return blocks[0] if short and _FRAMED_HEADING.fullmatch(blocks[0].text) else None
+
+
+def _is_before_body(flow: Flow) -> bool:
+    """Whether everything so far can be part of a title block."""
+    return len(flow) <= _MAX_TITLE_BLOCK_ITEMS and all(map(_fits_title_block, flow))
+
+
+def _fits_title_block(item: Item) -> bool:
+    if not isinstance(item, Block):
+        return False
+    if item.field_label or item.value_of or label_field(item.text) in ("report_author", "contact"):
+        return True
+    return not (is_numbered(item) or item.word_count > _MAX_VALUE_WORDS or (known_heading(item) and is_heading(item)))
+
+
+def _with_merged_lines_split(flow: Flow) -> Flow:
+    """Split the first blocks where a converter ran the council, the committee and the author into one paragraph."""
+    top: Flow = []
+    for item in flow[:_MAX_MERGED_ITEMS]:
+        plain = isinstance(item, Block) and not (item.lines or item.label or item.field_label or item.value_of)
+        texts = split_merged_lines(item.text) if plain else []
+        if not isinstance(item, Block) or len(texts) < 2:
+            top.append(item)
+            continue
+        rows = range(-len(top) - len(texts), -len(top))  # the other rows count from 1
+        top.extend(replace(item, text=text, position=Position(row=row)) for text, row in zip(texts, rows, strict=True))
+    return [*top, *flow[_MAX_MERGED_ITEMS:]]
+
+
+def _one_row_per_label(row: list[Cell]) -> list[list[Cell]]:
+    """Split a row whose first cell has several labels below each other, with their values level in the second."""
+    filled = filled_cells(row)
+    labels, *values = [[line for block in cell.blocks for line in block.lines] for cell in filled] or [[]]
+    if len(values) != 1 or len(labels) < 2 or any(label_field(line.text) is None for line in labels):
+        return [row]
+    beside: list[list[Line]] = [[] for _ in labels]
+    for line in values[0]:
+        beside[entry_beside([label.box.top for label in labels], line.box.mid_y)].append(line)
+    if not all(beside):
+        return [row]
+    pairs = zip(labels, beside, strict=True)
+    return [[_cell_with(filled[0], [label]), _cell_with(filled[1], lines)] for label, lines in pairs]
+
+
+def _cell_with(cell: Cell, lines: list[Line]) -> Cell:
+    """A copy of a cell with only some of its lines."""
+    source = next(block for block in cell.blocks if any(line is lines[0] for line in block.lines))
+    return replace(cell, blocks=[replace(source, text=join_lines([line.text for line in lines]), lines=lines)])
+
+
+def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]] | None:
+    """Pair the paragraphs of a cell with the numbers at their height in the cell before; None for any other row."""
+    filled = filled_cells(cells)
+    if len(filled) != 2 or len(filled[0].blocks) < 2:
+        return None
+    numbers = [(block.label or block.text, block) for block in _cell_blocks(filled[0])]
+    paragraphs = _cell_blocks(filled[1])
+    if not all(_LONE_NUMBER.fullmatch(number) for number, _ in numbers):
+        return None
+    if len(numbers) == len(paragraphs):
+        return [(number, block) for (number, _), block in zip(numbers, paragraphs, strict=True)]
+    return [
+        (next((number for number, source in numbers if start_level(source, block)), block.label), block)
+        for block in paragraphs
+    ]
+
+
+def _is_lone_number(block: Block) -> bool:
+    """Whether a block is only the number or bullet of a paragraph."""
+    if not block.text:
+        return block.label is not None
+    if not (block.lines or block.position.grid):  # a converter's "4" or "A" may be a page number or a grade
+        return block.label is None and _DECIMAL_NUMBER.fullmatch(block.text) is not None
+    in_text = block.position.grid in (None, "text", "layout")
+    return block.label is None and in_text and _LONE_NUMBER.fullmatch(block.text) is not None
+
+
+def _is_number_of(number: Block, block: Block) -> bool:
+    """Whether the first of two blocks in a row of a table is only the number or bullet of the second."""
+    return block.label is None and bool(block.text) and _is_lone_number(number)

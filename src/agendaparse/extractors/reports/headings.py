@@ -1,0 +1,124 @@
+"""Detect headings that have no emphasis, from their numbers and the text around them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from agendaparse.document import Block, Table
+from agendaparse.extractors.reports.flow_blocks import (
+    Flow,
+    is_heading,
+    is_numbered,
+    known_heading,
+    number_stem,
+    rows_of,
+    section_kind_of,
+)
+from agendaparse.grammar.names.posts import split_name_and_post
+from agendaparse.grammar.numbers.labels import integers_in, is_next_label
+
+_MAX_HEADING_WORDS = 14
+_MIN_PARAGRAPH_WORDS = 15
+_SAME_EDGE_PT = 3
+
+
+class _ShortLine(NamedTuple):
+    """A short line that is alone in its row, with the blocks before and after it."""
+
+    above: Block
+    block: Block
+    below: Block
+
+
+def mark_plain_headings(flow: Flow) -> None:
+    """Make headings of short lines that are numbered like headings, are in italics, or separate paragraphs.
+
+    The last applies only in a report whose usual headings ("Recommendations") are mostly plain too.
+    """
+    rows = list(rows_of([item for item in flow if isinstance(item, Block)]))
+    triples = zip(rows, rows[1:], rows[2:], strict=False)
+    lines = [_ShortLine(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
+    headings = [row[0] for row in rows if is_heading(row[0])]
+    usual = [block for block in headings if known_heading(block) is not None and not is_numbered(block)]
+    mostly_plain = 2 * sum(map(_is_plain, usual)) > len(usual)
+    edges = {block.number_left or 0.0 for block in headings}
+
+    found = _numbered_headings([line for line in lines if is_numbered(line.block)], flow)
+    for line in lines:
+        is_topic = section_kind_of(line.above) == "implications" and section_kind_of(line.block) == "topic"
+        is_italic = _is_italic_heading(line) and any(_starts_at(line.block, edge) for edge in edges)
+        if is_topic or is_italic or (mostly_plain and _separates_paragraphs(line)):
+            found.append(line.block)
+    for block in found:
+        block.kind = "heading"
+
+
+def _numbered_headings(lines: Sequence[_ShortLine], flow: Flow) -> list[Block]:
+    """The lines that are numbered in one series with a certain heading, such as a "4" that has "4.1" below it."""
+    above_table = {id(item) for item, below in pairwise(flow) if isinstance(below, Table)}
+    with_paragraphs = {id(block) for _, block, below in lines if _is_first_under(below, block)}
+    all_plain = all(_is_plain(block) for _, block, _ in lines if is_heading(block))
+    certain = [block for _, block, _ in lines if id(block) in with_paragraphs or (all_plain and is_heading(block))]
+    found: list[Block] = []
+    for _, block, below in lines:
+        if id(block) not in with_paragraphs:
+            in_list = is_next_label(block.label, below.label) and below.word_count < _MIN_PARAGRAPH_WORDS
+            restarts = bool(found) and _ordinal(block) <= _ordinal(found[-1])
+            if restarts or (in_list and id(block) not in above_table):
+                continue
+        if any(_in_one_series(block, heading) for heading in certain):
+            found.append(block)
+    return found
+
+
+def _ordinal(block: Block) -> tuple[int, ...]:
+    return tuple(integers_in(number_stem(block.numeral)))
+
+
+def _is_short(block: Block) -> bool:
+    """Whether a block is worded like a heading: a few words that are not a sentence."""
+    if block.word_count > _MAX_HEADING_WORDS or len(block.lines) > 2 or block.bullet:
+        return False
+    text = block.text
+    return (
+        block.position.grid in (None, "layout", "text")
+        and text[:1].isupper()
+        and (text[-1].isalnum() or text[-1] in ")?")
+    )
+
+
+def _starts_at(block: Block, left: float) -> bool:
+    return abs((block.number_left or 0.0) - left) <= _SAME_EDGE_PT
+
+
+def _is_plain(block: Block) -> bool:
+    return block.kind != "heading" and not (block.capitals or block.bold or block.underlined or block.italic)
+
+
+def _is_italic_heading(line: _ShortLine) -> bool:
+    _, block, below = line
+    return block.italic and not block.label and len(block.lines) == 1 and not (below.italic or is_heading(below))
+
+
+def _is_first_under(block: Block, heading: Block) -> bool:
+    """Whether a paragraph is the first under the number of a heading, as 4.1 is under 4."""
+    stem = number_stem(heading.numeral)
+    return block.numeral in (f"{stem}.1", f"{stem}.01")
+
+
+def _in_one_series(block: Block, heading: Block) -> bool:
+    """Whether a numbered line has the depth, left edge and style of a heading."""
+    same_depth = number_stem(block.numeral).count(".") == number_stem(heading.numeral).count(".")
+    return same_depth and _starts_at(block, heading.number_left or 0.0) and block.emphasis == heading.emphasis
+
+
+def _separates_paragraphs(line: _ShortLine) -> bool:
+    """Whether an unnumbered line that is not a name is between a finished paragraph and another one."""
+    above, block, below = line
+    if block.label or ":" in block.text or not above.text.endswith((".", "!", "?")):
+        return False
+    if known_heading(block) is None and split_name_and_post(block.text)[0]:
+        return False
+    return is_numbered(below) or below.word_count >= _MIN_PARAGRAPH_WORDS or below.text.endswith(".")

@@ -1,0 +1,103 @@
+"""The entry points of the package: from the items of a paper to its structure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Block, Item, Table
+from agendaparse.extractors.applications import label_report_applications
+from agendaparse.extractors.reports.body import body_parts
+from agendaparse.extractors.reports.captions import find_captions
+from agendaparse.extractors.reports.decision import find_decision
+from agendaparse.extractors.reports.flow import flow_of
+from agendaparse.extractors.reports.flow_blocks import Flow
+from agendaparse.extractors.reports.grids import is_data_table, lists_implications
+from agendaparse.extractors.reports.implications import equality_rows, find_implications, is_equality_form
+from agendaparse.extractors.reports.outline import choose_main_headings
+from agendaparse.extractors.reports.paper_lists import find_appendices, find_background_papers
+from agendaparse.extractors.reports.paragraphs import running_text_of
+from agendaparse.extractors.reports.people import closing_lines, contact_lines
+from agendaparse.extractors.reports.recommendations import find_recommendations
+from agendaparse.extractors.reports.sections import ReportSection
+from agendaparse.extractors.reports.segmenter import segment
+from agendaparse.extractors.reports.signatures import take_signatures
+from agendaparse.extractors.reports.structure import Caption, DataTable, ReportStructure
+from agendaparse.extractors.reports.title_block.fields import read_fields, unused_lines
+from agendaparse.extractors.reports.title_block.readings import choose_reading
+
+_LISTING_SECTIONS = ("appendices", "background_papers", "contacts")  # their tables fill fields of their own
+
+
+def label_report(
+    items: Sequence[Item], running_heads: Sequence[str] = (), listed_title: str | None = None
+) -> ReportStructure:
+    """Find the title block, sections, recommendations and lists of one report.
+
+    Args:
+        items: Its blocks and tables in reading order.
+        running_heads: The headers and footers of its first page, which may name the committee and the date.
+        listed_title: Its title in the bookmarks or on the agenda. It helps to choose between printed lines.
+    """
+    flow, title_choice = choose_reading(flow_of(items), listed_title)
+    blocks = [item for item in flow if isinstance(item, Block)]
+    captions = find_captions(flow)
+    signatures = take_signatures(flow)
+    explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
+    text = [item for item in flow if id(item) not in explicit]
+    main_headings = choose_main_headings(text)
+    segments = segment(text, main_headings)
+    sections = segments.sections
+    title_block = read_fields(segments, running_heads, listed_title)
+    appendices, not_appendices = find_appendices(segments.labels, sections)
+    background_papers, not_papers = find_background_papers(segments.labels, sections)
+    tables = _data_tables(flow, sections, captions)
+    table_notes = [note for _, caption in tables if caption for note in caption.notes]
+    recommendations = find_recommendations(sections, title_block.committee)
+    advice = [one.text for one in recommendations]
+    return ReportStructure(
+        title_block=title_block,
+        blocks=blocks,
+        title_choice=title_choice,
+        summary=_first_text(sections, "summary"),
+        supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
+        purpose=_first_text(sections, "purpose") or title_block.purpose,
+        reason=_first_text(sections, "reason"),
+        decision=find_decision(flow),
+        recommendations=recommendations,
+        parts=body_parts(segments, unused_lines(segments, title_block), [*not_appendices, *not_papers], table_notes),
+        implications=find_implications(sections),
+        equality=equality_rows(flow),
+        appendices=appendices,
+        background_papers=background_papers,
+        contacts=contact_lines(segments),
+        closing_lines=closing_lines(sections),
+        signatures=signatures,
+        tables=tables,
+        applications=label_report_applications(items, title_block.title or listed_title, title_block.header, advice),
+    )
+
+
+def label_tables(items: Sequence[Item]) -> list[DataTable]:
+    """Find the data tables, with their captions, of a paper that is not a report itself, such as an appendix."""
+    if not any(isinstance(item, Table) for item in items):
+        return []
+    flow = flow_of(items)
+    return _data_tables(flow, [], find_captions(flow))
+
+
+def _data_tables(flow: Flow, sections: Sequence[ReportSection], captions: dict[int, Caption]) -> list[DataTable]:
+    listed = {id(item) for section in sections if section.kind in _LISTING_SECTIONS for item in section.items}
+    return [
+        DataTable(item, captions.get(id(item)))
+        for item in flow
+        if isinstance(item, Table)
+        and id(item) not in listed
+        and is_data_table(item)
+        and not (is_equality_form(item) or lists_implications(item))
+    ]
+
+
+def _first_text(sections: Sequence[ReportSection], kind: str) -> str | None:
+    """The text of the first section of a kind that has any."""
+    texts = (running_text_of(section.blocks) for section in sections if section.kind == kind)
+    return next(filter(None, texts), None)

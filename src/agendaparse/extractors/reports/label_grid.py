@@ -1,0 +1,293 @@
+"""Find the labels of a title block in a grid of cells, and the blocks that are their values."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.document import Block
+from agendaparse.extractors.reports.flow_blocks import run_in_heading
+from agendaparse.extractors.reports.grids import MAX_LABEL_WORDS, MIN_PROSE_WORDS
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.numbers.pages import item_stamp
+from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
+from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
+from agendaparse.grammar.reports.labels import (
+    LabelText,
+    is_instruction,
+    is_release_status,
+    is_status,
+    label_field,
+    read_label,
+    read_unknown_label,
+    split_labels,
+)
+from agendaparse.grammar.reports.meeting_lines import title_case
+from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.text import fold
+
+_FIELD_OF_SECTION: dict[str, Field] = {
+    "contacts": "contact", "appendices": "appendices", "background_papers": "background_papers",
+}  # fmt: skip
+"""Sections that a title block may hold as labelled values."""
+_MAX_QUESTION_WORDS = 25
+_MAX_VALUE_BELOW_CHARS = 200  # longer text under a lone label is a section
+_MIN_BOLD_LABELS, _MAX_BOLD_VALUES = 0.7, 0.5  # shares from which bold type marks the labels of a grid
+
+Cells = list[list[Block]]
+
+
+def mark_labels(rows: Sequence[Cells]) -> None:
+    """Set `field_label` on the labels of a grid and `value_of` on their values.
+
+    A value is after its label, below it in its cell, in the next cell, or in the same column of the next row. Other
+    blocks stay unmarked, such as a title across the grid or a section with its heading.
+    """
+    grid = _LabelGrid(rows)
+    above: dict[int, Block] = {}  # by column, the labels of a row that holds nothing else
+    for index, cells in enumerate(rows):
+        if above:
+            for cell in cells:
+                columns = [column for column in above if column <= cell[0].position.column]
+                _mark_value(cell, above[max(columns, default=min(above))])
+            above = {}
+        elif not (above := grid.column_labels(index)):
+            grid.read_row(cells)
+
+
+class _LabelGrid:
+    """Reads the rows of one grid, knowing how its labels are styled."""
+
+    def __init__(self, rows: Sequence[Cells]) -> None:
+        self.rows = rows
+        self.in_body = False  # whether the sections of the report have started inside the grid
+        blocks = [block for cells in rows for cell in cells for block in cell]
+        labels = [block for block in blocks if label_field(block.text) is not None]
+        others = [block for block in blocks if label_field(block.text) is None and block.word_count > 1]
+        self.bold_labels = _bold_share(labels) > _MIN_BOLD_LABELS and _bold_share(others) < _MAX_BOLD_VALUES
+        fields = {label.field for block in blocks if (label := read_label(block.text)) is not None}
+        self.has_known_label, self.has_title_label = bool(fields), "title" in fields
+        firsts = [cells[0][0] for cells in rows if len(cells) > 1]
+        count = sum(self._label(block) is not None for block in firsts)
+        short = all(block.word_count <= MAX_LABEL_WORDS and block.text[-1:] != "." for block in firsts)
+        self.has_label_column = 2 * count >= len(firsts) or (short and count >= 2)
+
+    def column_labels(self, index: int) -> dict[int, Block]:
+        """Mark a row that holds only labels whose values are in the next row, and return them by column."""
+        cells = self.rows[index]
+        below = self.rows[index + 1] if index + 1 < len(self.rows) else []
+        if not below or len(below) > len(cells):
+            return {}
+        is_section = self.in_body or len(below[0][0].text) > _MAX_VALUE_BELOW_CHARS
+        if len(cells) == 1 and (is_section or read_key_decision_line(cells[0][0].text)):
+            return {}
+        labels = [label for cell in cells if (label := self._cell_label(cell)) is not None]
+        if len(labels) < len(cells) or not self._are_column_labels(cells, labels, below):
+            return {}
+        for cell, label in zip(cells, labels, strict=True):
+            _mark_label(cell, label)
+        return {cell[0].position.column: cell[0] for cell in cells}
+
+    def _are_column_labels(self, cells: Cells, labels: Sequence[LabelText], below: Cells) -> bool:
+        if len(cells) > 1 and all(cell[0].bold for cell in cells) and not any(_starts_bold(cell[0]) for cell in below):
+            return any(label.known for label in labels) and len(below) == len(cells)
+        if not all(label.known for label in labels) or (len(cells) == 2 and labels[0].marked > labels[1].marked):
+            return False
+        if len(cells) == 1 and is_release_status(labels[0].label) and not labels[0].marked:
+            return is_option(below[0][0].text)  # "Public report" is complete unless a yes or no follows
+        if len(cells) == 1 and labels[0].field == "key_decision" and is_option(below[0][0].text):
+            return True  # the answer "Non-key" reads like a label itself
+        return not any(label.known for cell in below if (label := self._cell_label(cell) or self._label(cell[0])))
+
+    def read_row(self, cells: Cells) -> None:
+        """Read labels and values from left to right."""
+        if len(cells) == 1:
+            self._read_full_width(cells[0])
+            return
+        open_label: Block | None = None
+        has_value = False
+        for index, cell in enumerate(cells):
+            if open_label is not None and not self._starts_field(cell, open_label, has_value, last=cell is cells[-1]):
+                _mark_value(cell, open_label)
+                has_value = True
+                continue
+            label = self._cell_label(cell) or (self._row_label(cells) if index == 0 else None)
+            if label is not None:
+                _mark_label(cell, label)
+            open_label, has_value = cell[0] if label is not None else self._read_cell(cell), False
+
+    def _read_full_width(self, cell: Sequence[Block]) -> None:
+        """Read a row of one cell: labels with their values, a title, or a section inside the title block's frame."""
+        if len(cell) == 1 and (answered := read_key_decision_line(cell[0].text)) is not None:
+            cell[0].field_label = answered
+            return
+        is_prose = any(block.word_count > MIN_PROSE_WORDS and self._label(block) is None for block in cell)
+        self.in_body = self.in_body or is_prose
+        if self.in_body:
+            for block in cell:
+                block.position = block.position._replace(grid="text")
+        elif (label := self._cell_label(cell)) is not None and label.field != "other":
+            _mark_label(cell, label)
+        else:
+            self._read_cell(cell)
+            for block in cell if _is_false_label(cell, has_title_label=self.has_title_label) else ():
+                block.field_label = block.value_of = None
+
+    def _row_label(self, cells: Cells) -> LabelText | None:
+        """The label that the first cell is because of its position, although its words are not only a label."""
+        text = " ".join(block.text for block in cells[0])
+        label = read_label(text)
+        is_answered = label is not None and is_option(label.value, boxed=True)
+        if not is_answered and all(is_option(block.text, boxed=True) for cell in cells[1:] for block in cell):
+            return LabelText(text, label.field if label is not None else "other", "", known=False)
+        if label is not None and is_instruction(label.value) and self._label(cells[1][0]) is None:
+            return replace(label, value="")  # "Contact Officer: (name and telephone)"
+        return _label_by_position(text) if self.has_label_column and self._label(cells[0][0]) is None else None
+
+    def _starts_field(self, cell: Sequence[Block], open_label: Block, has_value: bool, *, last: bool) -> bool:
+        """Whether a cell to the right of a label has a label itself, and so is not its value."""
+        label = self._cell_label(cell) or self._label(cell[0])
+        if label is None or (last and not label.marked and not label.value and len(cell) == 1):
+            return False  # "Decision type: | Key"
+        assert open_label.field_label is not None
+        if not has_value and label.value and (open_label.field_label.field == "title" or label.field == "other"):
+            return False  # a title may have a colon of its own: "Corporate Plan: Year 2"
+        return has_value or (label.known and (label.marked or (self.bold_labels and _starts_bold(cell[0]))))
+
+    def _read_cell(self, cell: Sequence[Block]) -> Block | None:
+        """Mark the labels and values inside one cell, and return a question whose answer is in the next cell."""
+        open_label: Block | None = None
+        for index, block in enumerate(cell):
+            label = self._label(block)
+            if label is not None and self._is_label_in_cell(label, cell, index):
+                block.field_label, open_label = label, block
+            elif open_label is not None:
+                block.value_of = open_label
+        labelled = ((block, block.field_label) for block in cell if block.field_label is not None)
+        return next((block for block, label in labelled if f"{label.label}{label.value}".endswith("?")), None)
+
+    def _is_label_in_cell(self, label: LabelText, cell: Sequence[Block], index: int) -> bool:
+        """Whether a paragraph that reads like a label is one, and not part of the value above it."""
+        block, is_unknown_without_value = cell[index], not (label.known or label.value)
+        if index == 0:
+            return not (is_unknown_without_value and len(cell) == 1) or (self.bold_labels and block.bold)
+        above = cell[index - 1].field_label
+        if is_unknown_without_value or (
+            above is not None and above.field == "title" and not above.value and label.value
+        ):
+            return False  # a title may start with words that are a label elsewhere
+        is_plain_line = block.after_line_break and _starts_bold(cell[0]) and not _starts_bold(block)
+        return not (is_plain_line or cell[index - 1].text.endswith(","))  # "Ada Brook," / "Director - Place"
+
+    def _cell_label(self, cell: Sequence[Block]) -> LabelText | None:
+        """The label that is the whole text of a cell."""
+        label = read_label(" ".join(block.full_text for block in cell))
+        if len(cell) == 1 and (label is None or label.value):
+            label = self._label(cell[0])
+        return label if label is not None and not label.value else None
+
+    def _label(self, block: Block) -> LabelText | None:
+        """The label that a block is or starts with, recognised by its words, its colon or its style."""
+        text = block.text
+        if not text[:1].isalpha() or is_release_status(text):
+            return None
+        known = read_label(text)
+        if known is not None and not known.value:
+            return known
+        is_lead = known is not None and known.label == block.lead.rstrip(" :")
+        is_author = known is not None and known.field == "author" and known.marked  # "Responsible Director: ..."
+        if not (is_lead or is_author):
+            heading, rest = run_in_heading(block) or (text, "")
+            if (section := read_heading(heading)) is not None:
+                return _section_as_label(section.kind, heading, rest)
+        if known is None and " " in text and reads_as_recommendation(text) and read_lead_in(text) is not None:
+            return None
+        unknown = read_unknown_label(text)
+        if unknown is not None and not unknown.value:  # it may start with a known one
+            return replace(unknown, field=known.field) if known is not None and " " in known.label else unknown
+        if known is not None and (is_lead or known.marked or fold(known.label) in RUN_ON_LABELS):
+            return None if known.field == "purpose" and not is_status(known.value) else known
+        return _unmarked_label(block, known, unknown) or self._label_by_style(block, unknown)
+
+    def _label_by_style(self, block: Block, unknown: LabelText | None) -> LabelText | None:
+        """A label that the vocabulary lacks, emphasised as the known ones are."""
+        text, lead = block.text, block.lead.rstrip(" :")
+        if not self.has_known_label:
+            return None
+        is_short_lead = lead and text.startswith(lead) and len(lead.split()) <= MAX_LABEL_WORDS
+        if is_short_lead and (self.bold_labels or block.lead[-1] in ":?"):
+            return LabelText(lead, "other", text[len(lead) :].lstrip(" :.-–"), known=False)
+        if not (self.bold_labels and block.bold):
+            return None
+        short = block.word_count <= MAX_LABEL_WORDS and not _is_always_value(text)
+        return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
+
+
+def _section_as_label(kind: str, heading: str, rest: str) -> LabelText | None:
+    """The label that a section heading is in a title block. "Purpose" is one only before a word such as "Decision"."""
+    field = "purpose" if kind == "purpose" and rest and is_status(rest) else _FIELD_OF_SECTION.get(kind)
+    return LabelText(heading.rstrip(" :"), field, rest) if field else None
+
+
+def _unmarked_label(block: Block, known: LabelText | None, unknown: LabelText | None) -> LabelText | None:
+    """A label that follows the council's name, has lost its bold type in a conversion, or is a question."""
+    text = block.text
+    inner = next((label for label, _ in split_labels(text)[1:] if label), "") if unknown is not None else ""
+    if inner and is_council_name(text.partition(inner)[0]):
+        return LabelText(inner, label_field(inner) or "other", text.partition(":")[2].strip())
+    is_short_plain_text = not block.lines and block.kind != "heading" and block.word_count <= MAX_LABEL_WORDS
+    if known is not None and is_short_plain_text and known.value[:1].isupper():
+        return known
+    is_question = text.endswith("?") and block.word_count <= _MAX_QUESTION_WORDS
+    return LabelText(text, "other", "", known=False) if is_question else None
+
+
+def _label_by_position(text: str) -> LabelText | None:
+    """The label that a few words are because they are in a column of labels."""
+    if not text[:1].isupper() or not text[:2].isalpha() or len(text.split()) > MAX_LABEL_WORDS or text.endswith("."):
+        return None
+    if _is_always_value(text) or read_heading(text) is not None:
+        return None
+    return LabelText(text.rstrip(" :"), "other", "", known=False)
+
+
+def _is_always_value(text: str) -> bool:
+    """Whether a text is a value wherever it is printed: a body, a date or an agenda item."""
+    return (
+        bool(find_dates(text) or is_committee(title_case(text)) or is_council_name(text))
+        or item_stamp(text) is not None
+    )
+
+
+def _mark_value(cell: Sequence[Block], label: Block) -> None:
+    for block in cell:
+        block.value_of = label
+
+
+def _mark_label(cell: Sequence[Block], label: LabelText) -> None:
+    """Mark a cell that is one label. Its first block takes over the sources of the others."""
+    first, *rest = cell
+    first.field_label = label
+    first.sources = (*first.sources, *(source for block in rest for source in block.sources))
+    for block in rest:
+        block.text, block.label, block.value_of = "", None, first
+
+
+def _is_false_label(cell: Sequence[Block], *, has_title_label: bool) -> bool:
+    """Whether what was taken for a label has no value, or is a title across the grid that is as bold as the labels."""
+    label = cell[0].field_label
+    if label is None or label.field != "other":
+        return False
+    if len(cell) == 1 and not label.value:
+        return True
+    return not label.known and (len(cell) > 1 or not has_title_label) and all(block.bold for block in cell)
+
+
+def _starts_bold(block: Block) -> bool:
+    return block.bold or bool(block.lead)
+
+
+def _bold_share(blocks: Sequence[Block]) -> float:
+    return sum(block.bold for block in blocks) / max(len(blocks), 1)

@@ -1,0 +1,135 @@
+"""Arrange the lines of a title block that has no table into rows and cells."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from agendaparse.document import Block, Table
+from agendaparse.document.rows import follows_below
+from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, rows_of, section_kind_of
+from agendaparse.extractors.reports.label_grid import Cells, mark_labels
+from agendaparse.extractors.reports.title_block.extent import starts_margin_headings
+from agendaparse.grammar.names.posts import has_job_word, split_name_and_post
+from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label
+
+_SAME_EDGE_PT = 5.0
+_MAX_LINE_STEP = 1.5  # in line heights, between the lines of one label
+_VALUE_INDENT_PT = 50.0  # from the left edge of the labels to that of their values, at least
+_MAX_ITEMS = 60  # of a title block
+_MAX_VALUE_WORDS = 30  # a longer paragraph starts the body
+_LABEL_LOOKAHEAD = 6  # blocks
+_TITLE_BLOCK_FIELDS = ("title", "committee", "date", "key_decision")
+
+
+def mark_label_rows(flow: Flow) -> None:
+    """Mark the labels and values in the lines at the top of a report, as if they were in a table."""
+    top = flow[:_MAX_ITEMS]
+    for above, block in pairwise(item for item in top if isinstance(item, Block)):
+        if not block.text and block.label and label_field(above.text) == "agenda_item":
+            block.text, block.label, block.kind = block.label, None, "paragraph"  # a value, not a paragraph number
+    for blocks in _runs_before_body(top):
+        printed_rows = list(rows_of(blocks))
+        rows = _as_cells(printed_rows, _value_edge(printed_rows))
+        for column, cell in (pair for cells in rows for pair in enumerate(cells)):
+            for block in cell:
+                block.position = block.position._replace(column=column)
+        mark_labels(rows)
+        for block in blocks:
+            if block.field_label is not None or block.value_of is not None:
+                block.position = block.position._replace(grid="labels")
+
+
+def _runs_before_body(top: Flow) -> Iterator[list[Block]]:
+    """The blocks before the body, in one run for each stretch between tables."""
+    run: list[Block] = []
+    for index, item in enumerate(top):
+        if isinstance(item, Table) or item.position.grid not in (None, "layout"):
+            if run:
+                yield run
+            run = []
+            continue
+        starts_row = not item.position.row_index and not (run and item.position.row == run[-1].position.row)
+        if starts_row and not _is_in_value_column(item, run) and _starts_body(top, index):
+            break
+        run.append(item)
+    if run:
+        yield run
+
+
+def _is_in_value_column(block: Block, run: Sequence[Block]) -> bool:
+    """Whether a block is indented like the values, as a list of appendices may be."""
+    has_columns = any(one.position.row_index for one in run)
+    return has_columns and (block.number_left or 0.0) > (run[0].number_left or 0.0) + _VALUE_INDENT_PT
+
+
+def _starts_body(top: Flow, index: int) -> bool:
+    """Whether the body starts with a block: a numbered or long paragraph, a bullet, or a section heading."""
+    block, *below = (item for item in top[index:] if isinstance(item, Block))
+    if is_numbered(block) or block.bullet or block.word_count > _MAX_VALUE_WORDS or starts_margin_headings(top, index):
+        return True
+    kind = section_kind_of(block)
+    if kind is None or any(one.position.row == block.position.row and one.position.row_index for one in below):
+        return False
+    if below and is_release_status(below[0].text):  # "Decision Required" above "Not Exempt" is the report's status
+        return False
+    labels_follow = any(label_field(one.text) in _TITLE_BLOCK_FIELDS for one in below[:_LABEL_LOOKAHEAD])
+    may_be_label = kind == "contacts" or (kind == "purpose" and block.text.endswith(":"))
+    return not (may_be_label and labels_follow and not block.lines)  # "Report author" over its value
+
+
+def _value_edge(rows: Sequence[Sequence[Block]]) -> float | None:
+    """The left edge that the values of most rows share, in blocks of their own or after a gap in the label's line."""
+    lefts = [row[1].number_left if len(row) > 1 else _left_after_gap(row[0]) for row in rows]
+    bins = Counter(round(left / _SAME_EDGE_PT) for left in lefts if left is not None)
+    if not bins:
+        return None
+    mode, count = bins.most_common(1)[0]
+    return mode * _SAME_EDGE_PT if 2 * (count + bins[mode - 1] + bins[mode + 1]) >= bins.total() else None
+
+
+def _left_after_gap(block: Block) -> float | None:
+    segments = block.lines[0].segments if block.lines else []
+    return segments[1].box.x0 if len(segments) > 1 and read_label(block.text) is not None else None
+
+
+def _as_cells(rows: Sequence[list[Block]], value_edge: float | None) -> list[Cells]:
+    """Make cells of printed rows. A line that continues the label or the value above it joins that cell."""
+    grid: list[Cells] = []
+    for row in rows:
+        cell = _continued_cell(grid[-1], row, value_edge) if grid else None
+        if cell is None:
+            grid.append([[block] for block in row])
+        else:
+            cell.extend(row)
+    return grid
+
+
+def _continued_cell(above: Cells, row: Sequence[Block], value_edge: float | None) -> list[Block] | None:
+    block, label = row[0], above[0][0]
+    if block.after_line_break or (not block.lines and _names_another_person(label, block)):
+        return above[-1]
+    if len(row) > 1:
+        return None
+    if len(above) > 1 and _completes_label(above[0][-1], block):
+        return above[0]
+    is_indented = value_edge is not None and (block.number_left or 0.0) > value_edge - 2 * _SAME_EDGE_PT
+    is_own_line = block.text.endswith(":") or block.size > label.size or is_release_status(block.text)
+    return above[-1] if is_indented and not is_own_line else None
+
+
+def _completes_label(above: Block, block: Block) -> bool:
+    """Whether a line has the rest of the label directly above it: "Corporate Plan" / "Priority Area:"."""
+    if above.text.endswith((":", "?")) or not block.text.endswith((":", "?")):
+        return False
+    return follows_below(above, block, _MAX_LINE_STEP) and abs(block.left - above.lines[-1].box.x0) < _SAME_EDGE_PT
+
+
+def _names_another_person(above: Block, block: Block) -> bool:
+    """Whether a line names one more person with a job title, under a label for people."""
+    label = read_label(above.text)
+    if label is None or label.field not in ("author", "report_author", "contact") or is_heading(block):
+        return False
+    name, post = split_name_and_post(block.text)
+    return name is not None and post is not None and has_job_word(post)

@@ -1,0 +1,204 @@
+"""Collect labels and their values, in the title block and at the end of a report."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property
+from itertools import islice
+
+from agendaparse.document import Block, Table
+from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, known_heading, with_text
+from agendaparse.extractors.reports.sections import TITLE_BLOCK_SECTIONS, LabelledValue, ReportSection, Segmentation
+from agendaparse.extractors.reports.title_block.extent import find_extent
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.reports.answers import read_key_decision_line
+from agendaparse.grammar.reports.contact_labels import names_other_people
+from agendaparse.grammar.reports.contact_lines import name_with_role
+from agendaparse.grammar.reports.headings import may_head_recommendations
+from agendaparse.grammar.reports.label_words import END_FIELDS, Field
+from agendaparse.grammar.reports.labels import (
+    LabelText,
+    is_meeting_date_label,
+    is_release_status,
+    label_field,
+    read_label,
+    read_unknown_label,
+    split_labels,
+    with_full_committee_name,
+)
+from agendaparse.grammar.reports.recommendations import starts_with_lead_in
+from agendaparse.grammar.text import fold
+
+_MAX_VAGUE_LABEL_CHARS = 5  # "Name:" and "Tel:" start no list of contacts in the body
+_MAX_WORDS = 60  # of a label with its value
+_MAX_WORDS_AT_END: dict[Field, int] = {
+    "wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6, "date": 6,
+}  # fmt: skip
+"""The fields that may be printed after the title block, with the longest value that each can have there."""
+_CONTACT_FIELDS = END_FIELDS.difference(_MAX_WORDS_AT_END)
+
+
+class LabelReader:
+    """The steps of the segmenter that read labels. Each returns whether it consumed the block."""
+
+    def __init__(self, flow: Flow) -> None:
+        """Start at the top of a report."""
+        self.flow = flow
+        self.found = Segmentation()
+        self.in_title_block = True
+        self.section: ReportSection | None = None
+        self.entries: dict[int, LabelledValue] = {}  # by the identity of the label's block
+        self.title_block_end = find_extent(flow)[0]
+
+    @property
+    def in_contacts(self) -> bool:
+        """Whether the open section lists contacts."""
+        return self.section is not None and self.section.kind == "contacts"
+
+    def read_marked_label(self, index: int, block: Block) -> bool:
+        """Read a label or value that was marked when the flow was built."""
+        if block.value_of is not None:
+            entry = self.entries.get(id(block.value_of))
+            if entry is not None:
+                entry.add(block, block.full_text)
+            return entry is not None
+        if block.field_label is None:
+            return False
+        about_people = self.in_contacts or (self.section is not None and names_other_people(self.section.title or ""))
+        if about_people and not self.in_title_block and block.field_label.field != "key_decision":
+            return False
+        return self._add_entry(block, block.field_label)
+
+    def read_proposal(self, index: int, block: Block) -> bool:
+        """Start the recommendations at a label such as "Proposal" whose value is "Cabinet is asked to: ..."."""
+        is_unmarked = self.in_title_block and block.value_of is None
+        label = block.field_label or (read_unknown_label(block.text) if is_unmarked else None)
+        if label is None or label.field != "other" or not may_head_recommendations(label.label):
+            return False
+        values = self._blocks_after(index, lambda one: one.value_of is block)
+        if not starts_with_lead_in(label.value or (values[0].text if values else "")):
+            return False
+        inline = [with_text(block, label.value)] if label.value else []
+        self.open_section(ReportSection("recommendations", block, title=label.label), *inline)
+        return True
+
+    def read_release_status(self, index: int, block: Block) -> bool:
+        """Read a line such as "Unrestricted" in the title block."""
+        if not self.in_title_block or block.label is not None or self.found.release is not None:
+            return False
+        self.found.release = block if is_release_status(block.text) and known_heading(block) is None else None
+        return self.found.release is not None
+
+    def read_unmarked_label(self, index: int, block: Block) -> bool:
+        """Read any other label, with its value after it, beside it, or in a few words below it."""
+        if block.bullet or block.position.grid == "labels" or block.word_count > _MAX_WORDS:
+            return False
+        beside = self._blocks_after(index, lambda one: _is_beside(one, block))
+        label = read_key_decision_line(block.text) or read_label(block.text)
+        if label is None and self.in_title_block and beside and known_heading(block) is None:
+            label = read_unknown_label(block.text)
+        if label is None or label.field == "purpose":
+            return False
+        if not (label.value or beside):
+            is_late_heading = is_heading(block) and not self.in_title_block and label.field != "date"
+            return is_late_heading and self._read_value_below(index, block, label)
+        is_set_off = label.marked or (block.lead and label_field(block.lead)) or not label.value
+        is_set_off = is_set_off or (label.field == "report_author" and name_with_role(label.value)[0] is not None)
+        return bool(is_set_off) and not is_numbered(block) and self._read_labelled_value(block, label, beside)
+
+    def _read_labelled_value(self, block: Block, label: LabelText, beside: Sequence[Block]) -> bool:
+        if label.field in ("appendices", "background_papers"):
+            starts_list = bool(beside) and not label.value and not self.in_contacts
+            if starts_list:
+                self.open_section(ReportSection(label.field, block, None, label.label))
+            return starts_list
+        if not self.in_contacts:
+            if self.in_title_block:
+                return self._add_entry(block, label, beside)
+            if label.field in _CONTACT_FIELDS and len(label.label) > _MAX_VAGUE_LABEL_CHARS:
+                values = [with_text(block, label.value)] if label.value else []
+                self.open_section(ReportSection("contacts", block, title=label.label, run_in=True), *values)
+                return True
+        return self._is_field_of_report(label, beside) and self._add_entry(block, label, beside)
+
+    def _is_field_of_report(self, label: LabelText, beside: Sequence[Block]) -> bool:
+        """Whether a label in the body is about the whole report, and not about one of several sites or members."""
+        words = label.value.count(" ") + 1 + sum(block.word_count for block in beside)
+        if words > _MAX_WORDS_AT_END.get(label.field, 0) or (
+            label.field == "wards" and starts_with_person(label.value)
+        ):
+            return False
+        if label.field == "date":
+            return is_meeting_date_label(label.label) and sum(one.label == label.label for one in self._labels) == 1
+        count = sum(one.field == label.field for one in self._labels)
+        return count == 1 or (count == 0 and label.field == "key_decision" and bool(beside))
+
+    @cached_property
+    def _labels(self) -> list[LabelText]:
+        """Every label of the report that has a colon or the like after it."""
+        labels = (read_label(item.text) for item in self.flow if isinstance(item, Block))
+        return [label for label in labels if label is not None and label.marked]
+
+    def _read_value_below(self, index: int, block: Block, label: LabelText) -> bool:
+        """Read a label that is set as a heading over a few words: "Wards Affected" / "Quay"."""
+        values = self._blocks_after(index, lambda one: not is_heading(one))
+        if not 0 < sum(value.word_count for value in values) <= _MAX_WORDS_AT_END.get(label.field, 0):
+            return False
+        if sum(isinstance(item, Block) and item.text == block.text for item in self.flow) > 1:
+            return False
+        if not is_numbered(values[0]):
+            return self._add_entry(block, label, values)
+        self._add_entry(block, label)  # "2. Key Decision" over "2.1 No." is a section of the report too
+        for value in values:
+            self.entries[id(block)].add(value, value.text)
+        return False
+
+    def _blocks_after(self, index: int, belongs: Callable[[Block], bool]) -> list[Block]:
+        """The blocks after an index, up to the first table or the first block that fails a test."""
+        found: list[Block] = []
+        for item in islice(self.flow, index + 1, None):
+            if not isinstance(item, Block) or not belongs(item):
+                break
+            found.append(item)
+        return found
+
+    def _add_entry(self, block: Block, label: LabelText, values: Iterable[Block] = ()) -> bool:
+        """Record a label with its value, and any further labels inside that value."""
+        if self.in_title_block:
+            self.section = None
+        elif self.section is not None and not self.section.items:
+            self.section.labelled = True
+        fields = split_labels(label.value, block.bold_spans)
+        for inner, value in with_full_committee_name(fields) if label.field == "committee" else fields:
+            field = label.field if inner is None else label_field(inner) or "other"
+            at_end = not self.in_title_block or self._is_date_of_writing(inner or label.label)
+            entry = LabelledValue(inner or label.label, field, block, at_end=at_end)
+            if inner is None or label.field != "key_decision":  # the next cell answers the question, not its follow-up
+                self.entries[id(block)] = entry
+            entry.add(block, value)
+            self.found.labels.append(entry)
+        for value_block in values:
+            value_block.value_of = block
+        return True
+
+    def _is_date_of_writing(self, label: str) -> bool:
+        """Whether a label is a plain "Date" after a numbered section, where it closes a summary sheet."""
+        return fold(label) == "date" and any(section.number for section in self.found.sections)
+
+    def add_to_section(self, item: Block | Table) -> bool:
+        """Add an item to the open section."""
+        assert self.section is not None
+        self.section.items.append(item)
+        return True
+
+    def open_section(self, section: ReportSection, *items: Block | Table) -> None:
+        """Start a section. Most kinds of section end the title block."""
+        section.items.extend(items)
+        self.section = section
+        self.found.sections.append(section)
+        if section.kind not in TITLE_BLOCK_SECTIONS:
+            self.in_title_block = False
+
+
+def _is_beside(block: Block, label: Block) -> bool:
+    return block.position.row_index > label.position.row_index or block.after_line_break

@@ -1,0 +1,206 @@
+"""Read the lists of appendices and background papers of a report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import groupby
+
+from agendaparse.document import Block
+from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, working_copy
+from agendaparse.extractors.reports.list_tables import names_columns
+from agendaparse.extractors.reports.sections import LabelledValue, ReportSection
+from agendaparse.extractors.reports.signatures import starts_signature
+from agendaparse.extractors.reports.structure import ListedPaper
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.paper_lists import (
+    AFTER_LIST,
+    LEAD_IN,
+    NONE_LISTED,
+    attached_name,
+    describes_list,
+    lists_nothing,
+    names_contact,
+    names_the_law,
+    split_appendix_entries,
+    starts_with_appendix_word,
+)
+from agendaparse.grammar.text import fold, join_lines
+
+_URL = regex.compile(r"(?:https?://|www\.)\S+")
+_VERB = regex.compile(r"\b(?:is|are|have been)\b", regex.IGNORECASE)
+_SENTENCE_WORDS = 12
+_MAX_NAME_WORDS = 40
+_MAX_NONE_WORDS = 3  # a longer way to say "None" is kept in the body
+
+
+def find_appendices(
+    labels: Sequence[LabelledValue], sections: Sequence[ReportSection]
+) -> tuple[list[str], list[Block]]:
+    """Return the names of the appendices, and the blocks in their list that are not entries."""
+    names: list[str | None] = []
+    rest: list[Block] = []
+    for entry in labels:
+        if entry.kind == "appendices":
+            names.extend(map(attached_name, split_appendix_entries(entry.texts)))
+    for section in sections:
+        if section.kind == "appendices":
+            names.extend(_listed_appendices(section, rest))
+        elif section.kind == "background_papers":
+            names.extend(attached_name(block.text) for block in section.blocks if _is_appendix(block))
+    unique: dict[str, str] = {}
+    for name in filter(None, names):
+        unique.setdefault(fold(name), name)
+    return list(unique.values()), rest
+
+
+def find_background_papers(
+    labels: Sequence[LabelledValue], sections: Sequence[ReportSection]
+) -> tuple[list[ListedPaper], list[Block]]:
+    """Return the background papers, and the blocks in their list that are not entries."""
+    papers = _PaperList()
+    for entry in labels:
+        if entry.kind == "background_papers":
+            for block, text in zip(entry.blocks, entry.texts, strict=True):
+                papers.add(block, text)
+    for section in sections:
+        if section.kind == "background_papers":
+            papers.add_section(section)
+    return papers.found, papers.rest
+
+
+def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[str]:
+    """The appendices under a heading, in lines or in a table. Other blocks are added to `rest`."""
+    any_named = any(map(_starts_with_appendix, section.blocks))
+    for group in _entries(section, rest):
+        first, in_table = group[0], group[0].position.grid == "list"
+        text = " ".join(block.text if _is_appendix(block) else block.full_text for block in group).strip()
+        listed = in_table or first.label is not None or _starts_with_appendix(first)
+        unlisted = not listed and (any_named or len(text.split()) > _MAX_NAME_WORDS)
+        if unlisted or LEAD_IN.fullmatch(text) or _is_remark_and_not_entry(first, text, listed=listed):
+            rest.extend(group)
+            continue
+        names = [
+            name
+            for name in map(attached_name, split_appendix_entries([text]) if listed else [text])
+            if name is not None
+        ]
+        if not names and len(group) == 1 and not in_table:  # a "No" in a column of its own needs no keeping
+            rest.extend(group)
+        yield from names
+
+
+def _is_remark_and_not_entry(first: Block, text: str, *, listed: bool) -> bool:
+    long = len(text.split()) > _SENTENCE_WORDS and text.endswith(".")
+    return long and first.label is None and (not listed or _VERB.search(text) is not None)
+
+
+def _is_appendix(block: Block) -> bool:
+    """Whether a numbered or bulleted entry is an appendix: "Appendix A - Map"."""
+    return block.label is not None and read_appendix(block.text) is not None
+
+
+def _starts_with_appendix(block: Block) -> bool:
+    return block.word_count > 1 and starts_with_appendix_word(block.text)
+
+
+def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
+    """The entries of a list; blocks side by side are one entry. "None" ends the list, and what follows is `rest`."""
+    rows = list(rows_of(section.blocks))
+    end = next((index for index, row in enumerate(rows) if _ends_list(row, rows[index + 1 : index + 2])), len(rows))
+    start = next((index for index, row in enumerate(rows) if not _introduces_list(row, section)), len(rows))
+    if start < end and len(rows[start]) == 1 and NONE_LISTED.fullmatch(rows[start][0].text):
+        end, (none,) = start, rows.pop(start)
+        if none.word_count > _MAX_NONE_WORDS and section.kind == "background_papers":
+            rest.append(none)
+    rest.extend(block for row in rows[end:] for block in row)
+    for row in rows[:end]:
+        entries = [row] if len({block.position.row_index for block in row}) > 1 else [[block] for block in row]
+        yield from (entry for entry in entries if not NONE_LISTED.fullmatch(" ".join(block.text for block in entry)))
+
+
+def _ends_list(row: Sequence[Block], following: Sequence[Sequence[Block]]) -> bool:
+    """Whether a row starts what follows a list: a closing phrase, a signature, or the label of another field."""
+    first, below = row[0], following[0][0] if following else None
+    if AFTER_LIST.match(first.text) or starts_signature(first, below):
+        return True
+    return first.label is None and first.word_count > 1 and label_field(first.text) in ("wards", "key_decision")
+
+
+def _introduces_list(row: Sequence[Block], section: ReportSection) -> bool:
+    """Whether a row comes before the entries: the law that requires the list, or the names of its columns."""
+    if section.kind != "background_papers":
+        return False
+    return names_the_law(row[0].text) or describes_list(row[0].text) or _is_column_header(row)
+
+
+def _is_column_header(row: Sequence[Block]) -> bool:
+    texts = [[s.text for s in block.lines[0].segments] if len(block.lines) == 1 else [block.text] for block in row]
+    return names_columns([text for block_texts in texts for text in block_texts])
+
+
+@dataclass
+class _PaperList:
+    """Collects background papers, and in `rest` the blocks among them that are not papers."""
+
+    found: list[ListedPaper] = field(default_factory=list)
+    rest: list[Block] = field(default_factory=list)
+
+    def add_section(self, section: ReportSection) -> None:
+        has_header = False  # then only the first column is the title; the others say where the paper is kept
+        for entry in _entries(section, self.rest):
+            first, *others = entry
+            if _is_column_header(entry):
+                has_header = True
+            elif others:
+                self.add(first, first.full_text if has_header else " ".join(one.full_text for one in entry))
+                if self.rest and self.rest[-1] is first:
+                    self.rest.extend(others)
+            elif not _is_appendix(first):
+                for part, text in _split_papers(first):
+                    self.add(part, text)
+
+    def add(self, block: Block, text: str) -> None:
+        text = text.strip()
+        if not text or names_the_law(text):
+            return
+        if lists_nothing(text):
+            self.rest.extend([block] if len(text.split()) > _MAX_NONE_WORDS else [])
+        elif (not block.label and LEAD_IN.fullmatch(text)) or names_contact(text) or describes_list(text):
+            self.rest.append(block)
+        else:
+            self._add_paper(block, text)
+
+    def _add_paper(self, block: Block, text: str) -> None:
+        """Add a paper with its link or printed address. An address on its own belongs to the paper above it."""
+        links = [link for link in block.links if not link.startswith("mailto:")]
+        url = links[0] if len(links) == 1 else None
+        printed = _URL.search(text) if len(links) < 2 else None
+        if printed is not None:
+            url = url or printed.group().rstrip(").,>")
+            title = f"{text[: printed.start()].rstrip(' -–:(<')} {text[printed.end() :].lstrip(' )>.')}".strip()
+            if fold(title) in ("", "link") and self.found and self.found[-1].url is None:
+                above = self.found[-1]
+                self.found[-1] = ListedPaper(above.title, url, [*above.sources, *block.sources])
+                return
+            text = title or text
+        self.found.append(ListedPaper(text, url, block.sources))
+
+
+def _split_papers(block: Block) -> list[tuple[Block, str]]:
+    """Split a paragraph that names several papers: at lines with different links, or at semicolons."""
+    if len(block.lines) > 1 and len(block.links) > 1 and has_all_lines(block):
+        links = [{run.link for run in line.runs if run.text.strip()} for line in block.lines]
+        if all(len(each) == 1 and None not in each for each in links):
+            found: list[tuple[Block, str]] = []
+            for (link,), grouped in groupby(zip(links, block.lines, strict=True), key=lambda pair: pair[0]):
+                own = [line for _, line in grouped]
+                part = working_copy(replace(block.sources[0], lines=own, links=(link,) if link else ()))
+                found.append((part, join_lines([line.text for line in own])))
+            return found
+    texts = [text.strip() for text in block.text.split(";")]
+    if len(texts) > 1 and len(block.links) < 2 and all(len(text.split()) > 1 for text in texts):
+        return [(block, text.rstrip(".") if i < len(texts) - 1 else text) for i, text in enumerate(texts)]
+    return [(block, block.text)]

@@ -1,0 +1,193 @@
+"""Find the lines of a report that name its contact officers."""
+
+from __future__ import annotations
+
+from bisect import bisect
+from collections.abc import Iterator, Sequence
+from itertools import groupby, zip_longest
+
+from agendaparse.document import Block, Table
+from agendaparse.document.rows import filled_rows
+from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, working_copy
+from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
+from agendaparse.extractors.reports.structure import TextLine
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.posts import CONTACTS_LABEL, is_name, split_name_and_post
+from agendaparse.grammar.reports.contact_labels import names_other_people
+from agendaparse.grammar.reports.contact_lines import ContactLine, name_with_role
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.label_words import END_FIELDS
+from agendaparse.grammar.reports.labels import label_field, read_label
+from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
+from agendaparse.grammar.text import fold
+
+_LINE_KINDS = {
+    "contact": "name",
+    "report_author": "name",
+    "author": "name",
+    "job_title": "role",
+    "telephone": "telephone",
+    "email": "email",
+}
+_CONTACT_FIELDS = (*END_FIELDS, "author", "title")  # "Title" is the job title in a contact form
+_CLOSING_PARAGRAPHS = 4
+_SAME_EDGE_PT = 5.0
+_JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Designation|Title) ?: ?")
+_SEPARATOR = regex.compile(r"\s*(?:;|\n|\s/\s)\s*")
+
+
+def contact_lines(segments: Segmentation) -> list[list[TextLine]]:
+    """The lines that name contact officers: one group for the title block, and one for each column of a section."""
+    groups = [list(_labelled_lines(segments.labels))]
+    for section in segments.sections:
+        if section.kind == "contacts":
+            groups.extend(_side_by_side(section) or _section_columns(section))
+    return [group for group in groups if group]
+
+
+def closing_lines(sections: Sequence[ReportSection]) -> list[TextLine]:
+    """The last paragraphs of a report, such as "This report was written by Jo Reed, who ..."."""
+    blocks = [block for section in sections[-_CLOSING_PARAGRAPHS:] for block in section.blocks]
+    return [ContactLine(block.text, block.sources) for block in blocks[-_CLOSING_PARAGRAPHS:]]
+
+
+def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
+    """The values of the labels that name a contact, and of the job title, telephone and e-mail labels after them."""
+    in_contact = about_others = has_details = False
+    for entry, following in zip_longest(labels, labels[1:]):
+        kind = _LINE_KINDS.get(entry.kind)
+        if names_other_people(entry.label):
+            in_contact, about_others = False, True
+        elif kind == "name" and not (about_others and fold(entry.label) == "name"):
+            in_contact, about_others, has_details = _names_contact(entry, following), False, False
+        elif entry.kind == "portfolio_holder" and has_details:  # any further details are the member's
+            in_contact = False
+        has_details = has_details or kind in ("telephone", "email")
+        if kind is None or not in_contact:
+            continue
+        for block, text in zip(entry.blocks, entry.texts, strict=True):
+            for part in _value_parts(block, text):
+                for line in _split_fields(part, block):
+                    yield ContactLine(line.text.removeprefix("Name:"), line.sources, kind)
+                    kind = None
+
+
+def _names_contact(entry: LabelledValue, following: LabelledValue | None) -> bool:
+    """Whether a label names someone to ask. "Report of" does only with a telephone number or an address."""
+    value = entry.value
+    if fold(value).strip(" .") in EMPTY_VALUES | {"all"}:
+        return False
+    if entry.kind == "contact" or find_emails(value) or find_telephones(value):
+        return True
+    has_details = following is not None and following.kind in ("email", "telephone")
+    return (entry.kind == "report_author" or has_details) and name_with_role(_SEPARATOR.split(value)[0])[0] is not None
+
+
+def _value_parts(block: Block, text: str) -> Iterator[str]:
+    """Split a value at line ends, at semicolons and between two names."""
+    lines = [line.text for line in block.lines] if text == block.full_text and block.lines else [text]
+    if (
+        len(lines) > 1
+        and split_name_and_post(lines[0])[0] is None
+        and split_name_and_post(f"{lines[0]} {lines[1]}")[0] is not None
+    ):
+        lines[:2] = [f"{lines[0]} {lines[1]}"]  # the line ends inside the name
+    for line in lines:
+        names = line.split(" and ")
+        yield from names if all(map(is_name, names)) else _SEPARATOR.split(line)
+
+
+def _side_by_side(section: ReportSection) -> list[list[TextLine]]:
+    """The details under each of several names that share the first line of a section; empty for any other."""
+    lines = [(block, line) for block in section.blocks for line in block.lines]
+    names = lines[0][1].segments if lines else []
+    has_details = any(max(len(find_emails(one.text)), len(find_telephones(one.text))) > 1 for _, one in lines)
+    if len(names) < 2 or not has_details or not all(is_name(name.text) for name in names):
+        return []
+    edges = [name.box.x0 - _SAME_EDGE_PT for name in names[1:]]
+    columns: list[list[TextLine]] = [[] for _ in names]
+    for block, line in lines:
+        for index, segments in groupby(line.segments, key=lambda segment: bisect(edges, segment.box.x0)):
+            columns[index].append(ContactLine(" ".join(segment.text for segment in segments), block.sources))
+    return columns
+
+
+def _section_columns(section: ReportSection) -> Iterator[list[TextLine]]:
+    """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
+    rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
+    blocks = [block for row in rows for block in row]
+    for column in [blocks] if all(map(_is_one_person, rows)) else _columns(rows):
+        yield [part for block in column for line in _unlabelled_lines(block) for part in _split_fields(line, block)]
+
+
+def _columns(rows: Sequence[Sequence[Block]]) -> list[list[Block]]:
+    """Group blocks by their index in the row or, outside a table, by the nearest left edge in the widest row."""
+    edges = [block.left for block in max(rows, key=len) if block.lines and block.position.grid is None]
+    columns: dict[int, list[Block]] = {}
+    for block in (block for row in rows for block in row):
+        distances = [abs(block.left - edge) for edge in edges]
+        columns.setdefault(distances.index(min(distances)) if edges else block.position.row_index, []).append(block)
+    return [columns[index] for index in sorted(columns)]
+
+
+def _contact_rows(section: ReportSection) -> Iterator[list[Block]]:
+    """The rows of a section, without those about other people: advisers, consultees and whoever approved it."""
+    about_others = False
+    for row in (*rows_of(section.blocks), *_table_rows(section)):
+        text = row[0].text
+        label = read_label(text)
+        if names_other_people(text):
+            about_others = True
+        elif (
+            label is not None
+            and label.field in ("contact", "report_author")
+            and fold(label.label) not in ("name", "names")
+        ):
+            about_others = False
+        if not about_others and not (len(row) > 1 and all(label_field(block.text) for block in row)):
+            yield row
+
+
+def _table_rows(section: ReportSection) -> Iterator[list[Block]]:
+    """The rows under a header such as "Name | Designation | Contact details"."""
+    for table in (item for item in section.items if isinstance(item, Table)):
+        header, *rows = filled_rows(table.rows) or [[]]
+        if header and fold(header[0].text) == "name":
+            yield from ([working_copy(block) for cell in row for block in cell.blocks if block.text] for row in rows)
+
+
+def _split_fields(line: str, block: Block) -> Iterator[TextLine]:
+    """Split "Name: Ann Ash Post: Engineer" before the label of the job title."""
+    match = _JOB_LABEL.search(line)
+    if match is None:
+        yield ContactLine(line, block.sources)
+    else:
+        yield from [ContactLine(line[: match.start()], block.sources)] if match.start() else []
+        yield ContactLine(line[match.end() :], block.sources)
+
+
+def _unlabelled_lines(block: Block) -> list[str]:
+    lines = [line.text for line in block.lines] if has_all_lines(block) and block.lines else block.full_text.split("\n")
+    return [lines[0].removeprefix(block.label or "").strip(), *lines[1:]]
+
+
+def _without_label(row: Sequence[Block]) -> Sequence[Block]:
+    """The values in a row of contact details; none if its label is about other people, such as those consulted."""
+    if len(row) < 2:
+        label = read_label(row[0].text)
+        is_other_field = label is not None and bool(label.value) and label.field not in _CONTACT_FIELDS
+        looks_like_name = is_other_field and is_name(row[0].text)  # "Version Final"
+        return () if label and is_other_field and (label.marked or looks_like_name) else row
+    if not (row[0].text.endswith(":") or label_field(row[0].text)):
+        return row
+    heads_column = (
+        CONTACTS_LABEL.fullmatch(row[0].text) and not row[0].text.endswith(":") and row[0].position.grid is None
+    )
+    return row[1:] if heads_column or label_field(row[0].text) in _CONTACT_FIELDS else ()
+
+
+def _is_one_person(row: Sequence[Block]) -> bool:
+    """Whether a row holds at most one name, one telephone number and one address."""
+    emails = sum(len(find_emails(block.text)) for block in row)
+    numbers = sum(len(find_telephones(block.text)) for block in row)
+    return emails < 2 and numbers < 2 and sum(is_name(block.text) for block in row) < 2

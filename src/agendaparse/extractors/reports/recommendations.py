@@ -1,0 +1,235 @@
+"""Split the recommendation sections of a report into recommendations, lead-ins and clauses."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.reports.flow_blocks import is_numbered, with_text
+from agendaparse.extractors.reports.sections import ReportSection
+from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
+from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
+from agendaparse.grammar.reports.meeting_lines import is_date_line
+from agendaparse.grammar.reports.recommendations import (
+    body_in_subheading,
+    body_name,
+    read_lead_in,
+    reads_as_recommendation,
+    split_lead_in,
+    starts_with_lead_in,
+)
+from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.grammar.text import fold
+
+_SUB_CLAUSE_INDENT_PT = 8.0
+_MAX_LEAD_IN_WORDS = 40
+_MAX_SUBHEADING_WORDS = 8
+_MAX_STATUS_WORDS = 2
+_NO_RECOMMENDATION = regex.compile(
+    r"\W*(?:none|yes|no|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE
+)
+
+
+@dataclass
+class _Draft:
+    """The blocks addressed to one body."""
+
+    to: str | None
+    parts: list[Block] = field(default_factory=list)
+
+
+def split_narrative(section: ReportSection, following: ReportSection | None) -> list[ReportSection]:
+    """Split "Summary and Recommendations" or "Conclusions and Recommendations" where the recommendations start."""
+    kind = combined_with_recommendations(section.title or "") if section.kind == "recommendations" else None
+    if kind is None:
+        return [section]
+    start = next(
+        (i for i, item in enumerate(section.items) if isinstance(item, Block) and _starts_recommendations(item.text)),
+        None,
+    )
+    if start is None and following is not None and following.kind == "recommendations":
+        return [replace(section, kind=kind)]
+    if not start:
+        return [section]
+    narrative = replace(section, kind=kind, items=section.items[:start])
+    return [narrative, ReportSection("recommendations", to=section.to, items=section.items[start:])]
+
+
+def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection]:
+    """Decide which sections are the recommendations, where their headings leave it open.
+
+    In a report without any, a section such as "Proposal" that is worded like them is. A later section that restates
+    the first and adds its conditions is part of the body.
+    """
+    first = next((section for section in sections if section.kind == "recommendations"), None)
+    if first is None:
+        return [replace(one, kind="recommendations") if _is_proposal(one) else one for one in sections]
+    return [replace(one, kind="body") if one is not first and _adds_conditions(one, first) else one for one in sections]
+
+
+def _adds_conditions(section: ReportSection, first: ReportSection) -> bool:
+    """Whether "That permission be granted subject to these conditions:" repeats an earlier sentence in other order."""
+    if section.kind != "recommendations" or not section.blocks or len(first.blocks) != 1:
+        return False
+    sentence, again = first.blocks[0].text, section.blocks[0].text
+    return (
+        sentence.startswith("That") and again.endswith(":") and set(words_of(sentence)) - {"."} <= set(words_of(again))
+    )
+
+
+def _is_proposal(section: ReportSection) -> bool:
+    if section.kind != "body" or not may_head_recommendations(section.title or "") or not section.blocks:
+        return False
+    text = section.blocks[0].text
+    is_named = fold(section.title or "").startswith("recommendation")  # "Recommendations of Councillor Ash"
+    return is_named or starts_with_lead_in(text) or text.startswith("That ")
+
+
+def _starts_recommendations(text: str) -> bool:
+    return read_lead_in(text) is not None or reads_as_recommendation(text)
+
+
+def find_recommendations(sections: Sequence[ReportSection], decision_maker: str | None) -> list[RecommendationText]:
+    """Read every recommendation section, in printed order.
+
+    Args:
+        sections: The sections of the report.
+        decision_maker: The committee or member in the title block. A recommendation that starts with their name
+            ("That the Leader approves ...") is addressed to them.
+    """
+    own = [section for section in sections if section.kind == "recommendations"]
+    worded = [section for section in own if not _is_status(section)]
+    drafts = [draft for section in worded or own for draft in _split_by_body(section)]
+    found: list[RecommendationText] = []
+    for draft in drafts:
+        parts = _without_paragraph_number([part for part in draft.parts if part.text])
+        text = " ".join(part.full_text for part in parts)
+        if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
+            named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
+            to = draft.to or (decision_maker if named else None)
+            found.append(RecommendationText(to, text, _clauses(parts), sources_of(draft.parts)))
+    return found
+
+
+def _is_status(section: ReportSection) -> bool:
+    """Whether a section only says what kind of decision is wanted: "Action required: Approve"."""
+    return (
+        line_kind(section.title or "") == "status"
+        and sum(block.word_count for block in section.blocks) <= _MAX_STATUS_WORDS
+    )
+
+
+def _starts_with_name(text: str, name: str) -> bool:
+    start = fold(text).removeprefix("that ").removeprefix("the ")
+    return start.startswith(f"{fold(name).removeprefix('the ')} ")
+
+
+def _split_by_body(section: ReportSection) -> list[_Draft]:
+    """Split a section at each lead-in that addresses another body, and drop the lead-ins."""
+    addressed = (body_name(section.to) or section.to) if section.to else read_lead_in(section.title or "")
+    drafts = [_Draft(addressed or None)]
+    blocks = [block for block in section.blocks if block.label or any(map(str.isalnum, block.text))]  # no ornaments
+    for block in blocks:
+        draft = drafts[-1]
+        body = _lead_in_body(block, started=bool(draft.parts))
+        if not draft.parts:
+            _start(draft, block, body, blocks)
+        elif body is None and _addresses_another_body(draft, block):
+            drafts.append(_Draft(None))
+            _start(drafts[-1], block, None, ())
+        elif not body:
+            draft.parts.append(block)
+        elif body != draft.to:
+            drafts.append(_Draft(body))
+    return [draft for draft in drafts if draft.parts]
+
+
+def _addresses_another_body(draft: _Draft, block: Block) -> bool:
+    """Whether an unnumbered sentence such as "Council is asked to approve it" follows one to a different body."""
+    to = split_lead_in(block.text)[0] if draft.to and block.label is None else ""
+    return bool(to) and fold(to) not in fold(draft.to or "") and fold(draft.to or "") not in fold(to)
+
+
+def _lead_in_body(block: Block, *, started: bool) -> str | None:
+    """The body that a lead-in addresses, "" if it names none, or None if the block is not a lead-in."""
+    lettered_clause = started and block.numeral is not None and not is_numbered(block)
+    if block.bullet or lettered_clause or block.word_count > _MAX_LEAD_IN_WORDS:
+        return None
+    if block.label is None and block.emphasised and (body := body_in_subheading(block.text)) is not None:
+        return body
+    return None if block.text == "That" else read_lead_in(block.text)  # the clauses complete its sentence
+
+
+def _start(draft: _Draft, block: Block, lead_in_body: str | None, blocks: Sequence[Block]) -> None:
+    """Give an empty draft its first block, without the lead-in that the block is or starts with."""
+    to, rest = split_lead_in(block.text) if lead_in_body is None else (lead_in_body, "")
+    draft.to = draft.to or to or None
+    if lead_in_body is not None:
+        return
+    if rest == block.text or any(is_next_label(block.label, other.label) for other in blocks):
+        draft.parts.append(block)  # in a series of clauses, each may repeat "Members are asked to"
+    elif rest:
+        draft.parts.append(with_text(block, rest))
+
+
+def _without_paragraph_number(parts: list[Block]) -> list[Block]:
+    """Drop a first number that counts paragraphs of the report and not clauses: "5.1 Approve: 1. ...", "1 a) That"."""
+    first = parts[0] if parts else None
+    if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(_outermost(parts)) > 1:
+        return parts
+    inner = parse_label(first.text)
+    if inner is None or not any(is_next_label(inner.raw, part.label) for part in parts[1:]):
+        return [with_text(first, first.text), *parts[1:]]
+    position = first.position._replace(number_left=next(part.number_left for part in parts[1:] if part.label))
+    return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), position=position), *parts[1:]]
+
+
+def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
+    """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
+    outer = _outermost(parts)
+    if not outer and len(parts) == 1:  # a converter ran the clauses of a table cell together
+        return [LabelledText(one.label, one.text, parts[0].sources) for one in split_clauses(parts[0].text)]
+    if len(outer) == 1 and outer[0] is not parts[0]:
+        return []
+    clauses: list[list[Block]] = []
+    for part, following in zip(parts, [*parts[1:], None], strict=True):
+        if any(part is one for one in outer):
+            clauses.append([part])
+        elif clauses and not _is_subheading(part, following):
+            clauses[-1].append(part)
+    return [
+        LabelledText(
+            first.numeral or "", " ".join([first.text, *(p.full_text for p in rest)]), sources_of([first, *rest])
+        )
+        for first, *rest in clauses
+    ]
+
+
+def _outermost(parts: Sequence[Block]) -> list[Block]:
+    """The parts that are numbered in the same way as the first numbered one and are not indented from it."""
+    found: list[Block] = []
+    last: Label | None = None
+    for part in (part for part in parts if part.numeral is not None):
+        label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
+        deeper = bool(found) and (part.number_left or 0.0) > (found[0].number_left or 0.0) + _SUB_CLAUSE_INDENT_PT
+        if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):
+            found.append(part)
+            last = label
+    return found
+
+
+def _numbering(label: Label) -> str:
+    """The kind of a label, with capital letters as a kind of their own."""
+    return "capital" if label.kind == "letter" and label.value.isupper() else label.kind
+
+
+def _is_subheading(part: Block, following: Block | None) -> bool:
+    """Whether a short line with a colon introduces the clauses below it."""
+    short = part.numeral is None and part.word_count <= _MAX_SUBHEADING_WORDS and part.text.endswith(":")
+    return short and following is not None and following.numeral is not None

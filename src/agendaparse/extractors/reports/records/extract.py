@@ -1,0 +1,154 @@
+"""Build the model of a report from its labelled structure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
+
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.applications.records import extract_applications
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.reports.records.contacts import report_contacts
+from agendaparse.extractors.reports.records.portfolio_holders import portfolio_holders
+from agendaparse.extractors.reports.records.tables import extract_table
+from agendaparse.extractors.reports.structure import (
+    BodyPart,
+    DataTable,
+    RecommendationText,
+    ReportStructure,
+    TitleBlock,
+)
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.label_features import REPORT_OF
+from agendaparse.grammar.reports.labels import is_generic_title
+from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
+from agendaparse.grammar.reports.title_lines import is_plausible_title, without_presenter
+from agendaparse.grammar.text import fold
+from agendaparse.models.common import Clause, Signatory
+from agendaparse.models.report import (
+    BackgroundPaper,
+    Consideration,
+    EqualityAnswer,
+    Implication,
+    Part,
+    Recommendation,
+    Report,
+    ReportParagraph,
+)
+from agendaparse.split.paper import Paper
+
+_SAME_TEXT = 0.9  # similarity from which two recommendations are one, printed twice
+
+
+def extract_report(
+    structure: ReportStructure, paper: Paper, appendix_tables: Sequence[DataTable], ctx: Context
+) -> Report:
+    """Build a report; fields that it does not print are empty.
+
+    Args:
+        structure: The result of `label_report`.
+        paper: The report's paper, which gives its agenda item and a title if none is printed.
+        appendix_tables: The tables of its appendices, which are listed after its own.
+        ctx: Cites the sources.
+    """
+    block = structure.title_block
+    tables = (extract_table(one, ctx) for one in (*structure.tables, *appendix_tables))
+    return Report(
+        title=report_title(block, paper),
+        reference=block.reference,
+        committee=block.committee,
+        date=block.date,
+        agenda_item=paper.agenda_item or block.agenda_item,
+        author=block.author,
+        status=block.status,
+        classification=block.classification,
+        header=block.header,
+        key_decision=block.key_decision,
+        wards=block.wards,
+        also_considered_by=tuple(_considerations(block, ctx)),
+        portfolio_holders=portfolio_holders(block.portfolio_holders, ctx),
+        contact_officers=report_contacts(structure, ctx),
+        executive_summary=structure.summary,
+        supports=structure.supports,
+        purpose=structure.purpose,
+        recommendations=_recommendations(structure.recommendations, ctx),
+        applications=extract_applications(structure.applications, ctx),
+        reason_for_recommendation=structure.reason,
+        decision=structure.decision,
+        content=tuple(_part(part, ctx) for part in structure.parts),
+        implications=tuple(
+            Implication(kind=kind, text=text, where=ctx.where(sources))
+            for kind, text, sources in structure.implications
+        ),
+        equality=tuple(
+            EqualityAnswer(question=question, answer=answer, explanation=explanation, where=ctx.where(sources))
+            for question, answer, explanation, sources in structure.equality
+        ),
+        appendices=tuple(structure.appendices),
+        background_papers=tuple(
+            BackgroundPaper(title=title, url=url, where=ctx.where(sources))
+            for title, url, sources in structure.background_papers
+        ),
+        signatories=tuple(
+            Signatory(name=name, role=role, where=ctx.where(sources_of(blocks)))
+            for name, role, blocks in structure.signatures
+        ),
+        tables=tuple(table for table in tables if table is not None),
+        where=ctx.where(paper.items),
+    )
+
+
+def report_title(block: TitleBlock, paper: Paper) -> str | None:
+    """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
+    if block.title or (block.site and not paper.bookmarked):
+        return block.title or block.site
+    title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
+    names_form = is_generic_title(title) and not (paper.bookmarked and REPORT_OF.match(title))
+    names_committee = not paper.bookmarked and fold(title) == fold(block.committee or "")
+    return None if names_form or names_committee or heading_kind(title) or not is_plausible_title(title) else title
+
+
+def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:
+    for line in block.also_considered:
+        for body, date in bodies_with_dates(line.text):
+            yield Consideration(body=body, date=date, where=ctx.where(line.sources, text=line.text))
+
+
+def _part(part: BodyPart, ctx: Context) -> Part:
+    paragraphs = tuple(
+        ReportParagraph(
+            number=paragraph.number,
+            text=" ".join(filter(None, paragraph.texts)),
+            bullets=tuple(paragraph.bullets),
+            where=ctx.where(paragraph.blocks),
+        )
+        for paragraph in part.paragraphs
+    )
+    return Part(
+        number=part.number, heading=part.heading, level=part.level, paragraphs=paragraphs, where=ctx.where(part.sources)
+    )
+
+
+def _recommendations(printed: Sequence[RecommendationText], ctx: Context) -> tuple[Recommendation, ...]:
+    """Build the recommendations. One that is printed twice becomes one model that cites both pages."""
+    found: list[Recommendation] = []
+    for one in printed:
+        where = ctx.where(one.sources)
+        index = next((i for i, other in enumerate(found) if _is_repeat(other, one)), None)
+        if index is None:
+            clauses = tuple(Clause(label=c.label, text=c.text, where=ctx.where(c.sources)) for c in one.clauses)
+            found.append(Recommendation(to=one.to, text=one.text, clauses=clauses, where=where))
+            continue
+        first = found[index]
+        pages = {citation.page for citation in first.where}
+        where = (*first.where, *(citation for citation in where if citation.page not in pages))
+        found[index] = first.model_copy(update={"to": first.to or one.to, "where": where})
+    return tuple(found)
+
+
+def _is_repeat(first: Recommendation, again: RecommendationText) -> bool:
+    if first.to and again.to and fold(first.to).removeprefix("the ") not in fold(again.to):
+        return False
+    a, b = fold(first.text).split(), fold(again.text).split()
+    matcher = SequenceMatcher(None, a, b, autojunk=False)
+    return a == b or (matcher.quick_ratio() >= _SAME_TEXT and matcher.ratio() >= _SAME_TEXT)

@@ -1,0 +1,403 @@
+"""One pass through a report that assigns each block to a label or a section, or starts a section with it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from itertools import zip_longest
+
+from agendaparse.document import Block, Position, Role, RoleName, Table
+from agendaparse.extractors.reports.boundaries import closes_recommendations, last_clause, stays_in
+from agendaparse.extractors.reports.flow_blocks import (
+    Flow,
+    is_heading,
+    is_numbered,
+    known_heading,
+    number_and_title,
+    number_stem,
+    run_in_heading,
+    with_text,
+    working_copy,
+)
+from agendaparse.extractors.reports.label_reader import LabelReader
+from agendaparse.extractors.reports.list_tables import entries_in, list_kind
+from agendaparse.extractors.reports.recommendations import resolve_recommendations, split_narrative
+from agendaparse.extractors.reports.sections import (
+    TITLE_BLOCK_SECTIONS,
+    ReportSection,
+    SectionKind,
+    Segmentation,
+    set_levels,
+)
+from agendaparse.extractors.reports.title_block.extent import is_status_banner
+from agendaparse.extractors.reports.title_block.unlabelled import is_likely_title, may_be_title
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.posts import starts_contact
+from agendaparse.grammar.numbers.labels import integers_in, is_next_label
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
+from agendaparse.grammar.reports.labels import is_generic_title, read_label
+from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
+from agendaparse.grammar.text import fold
+from agendaparse.layout.page_breaks import is_footnote
+
+_SUPPORTS = regex.compile(
+    r"""
+    (?:this|the)\s+report\s+supports\s+(?:the\s+)?(?:council'?s?\s+)?              # This report supports the
+    (?:key\s+)?(?:aims?|priorit(?:y|ies)|objectives?|promises?)\s+(?:of|to|in)     # ... Key Aim of
+    \s*:?\s*(?P<text>\S.*)
+    """,
+    regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
+)
+_SUB_NUMBER = regex.compile(r"\d+\.\d*[1-9]")
+_MAY_HOLD_FORMS = frozenset(("body", "implications", "implication", "contacts"))
+_MAY_HAVE_SUBHEADINGS = frozenset(("body", "implications", "implication", "topic"))
+_LISTS = frozenset(("appendices", "background_papers"))
+_LOOKAHEAD = 8  # items
+_MAX_SECTIONS_TO_CLAUSE = 3  # back from a reason to the recommendations that it interrupts
+_MAX_LETTERHEAD_ITEMS = 14
+_CLOSING_ITEMS = 16  # among which contacts without a heading may be printed
+_MAX_CONTACT_LINE_WORDS = 12
+_MAX_RUN_IN_CHARS = 140  # before the colon of a run-in heading
+_MAX_RUN_IN_WORDS = 7
+_MAX_LINE_WORDS, _MAX_SENTENCE_WORDS = 30, 12  # of an unlabelled line of the title block
+_SAME_EDGE_PT = 3
+
+
+def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
+    """Split the flow of a report into labels, unlabelled lines of the title block, and sections."""
+    segmenter = _Segmenter(flow, main_headings)
+    found = segmenter.found
+    letterhead = _letterhead_length(flow)
+    for block in (item for item in flow[:letterhead] if isinstance(item, Block)):
+        block.set_role(
+            Role(RoleName.TITLE_BLOCK, "is in the letterhead", RoleName.HEADING if is_heading(block) else None)
+        )
+        found.unlabelled.append(block)
+    page: int | None = None
+    for index, item in enumerate(flow[letterhead:], letterhead):
+        if isinstance(item, Table):
+            segmenter.read_table(item)
+        elif segmenter.is_repeated_title(index, item, page):
+            continue
+        elif is_footnote(item):
+            item.set_role(Role(RoleName.FOOTNOTE, "starts with a superscript number"))
+            found.footnotes.append(item)
+        else:
+            segmenter.read_block(index, item)
+        page = item.pages[-1]
+    pairs = zip_longest(found.sections, found.sections[1:])
+    found.sections = resolve_recommendations([part for pair in pairs for part in split_narrative(*pair)])
+    set_levels(found.sections)
+    return found
+
+
+def _letterhead_length(flow: Flow) -> int:
+    """The number of blocks above a heading such as "REPORT TO COUNCIL" that has labels directly below it."""
+    for index, item in enumerate(flow[:_MAX_LETTERHEAD_ITEMS]):
+        if not isinstance(item, Block):
+            return 0
+        if index and item.text.isupper() and is_generic_title(item.text):
+            labels = (read_label(block.text) for block in flow[index + 1 : index + 4] if isinstance(block, Block))
+            return index if sum(label is not None and label.marked for label in labels) > 1 else 0
+        if (item.field_label is not None and item.field_label.known) or known_heading(item) is not None:
+            return 0
+    return 0
+
+
+class _Segmenter(LabelReader):
+    """Offers each block to the `_STEPS` in turn. A step returns whether it consumed the block."""
+
+    def __init__(self, flow: Flow, main_headings: Collection[int]) -> None:
+        super().__init__(flow)
+        self.main_headings = main_headings
+
+    def _following(self, index: int) -> Flow:
+        return self.flow[index + 1 : index + 1 + _LOOKAHEAD]
+
+    def _next_item(self, index: int) -> Block | Table | None:
+        return self.flow[index + 1] if index + 1 < len(self.flow) else None
+
+    def read_table(self, table: Table) -> None:
+        """Add a table to the open section, or start the list of appendices or background papers that it holds."""
+        kind = list_kind(table)
+        if self.section is None or (kind is not None and self.section.kind not in _LISTS):
+            self.open_section(ReportSection(kind or "body"))
+        self.add_to_section(table)
+        assert self.section is not None
+        entries = entries_in(table, self.section.kind) if self.section.kind in _LISTS else ()
+        for row, (source, url) in enumerate(entries, 1):
+            block = working_copy(source, Position(row=-row, grid="list"))
+            self.add_to_section(replace(block, links=(url,) if url else ()))
+
+    def read_block(self, index: int, block: Block) -> None:
+        """Give a block to the first step that consumes it, and record its role."""
+        reason = next(reason for step, reason in _STEPS if step(self, index, block))
+        role = self._role_of(block, reason)
+        is_other_heading = is_heading(block) and role.name is not RoleName.SECTION_HEADING
+        block.set_role(role._replace(runner_up=RoleName.HEADING) if is_other_heading else role)
+
+    def _role_of(self, block: Block, reason: str) -> Role:
+        """The role of the block that was consumed last."""
+        if self.found.labels and self.found.labels[-1].label_block is block:
+            return Role(RoleName.REPORT_LABEL, reason)
+        if self.found.unlabelled and self.found.unlabelled[-1] is block:
+            return Role(RoleName.TITLE_BLOCK, "has no label")
+        if block.value_of is not None:
+            return Role(RoleName.VALUE, reason)
+        if self.section is None:
+            return Role(RoleName.RELEASE_STATUS, reason)
+        kind = self.section.kind.replace("_", " ")
+        if self.section.heading is block:
+            return Role(RoleName.SECTION_HEADING, reason, detail=f"heading of {kind}")
+        return Role(RoleName.SECTION_TEXT, reason, detail=kind)
+
+    def is_repeated_title(self, index: int, block: Block, previous_page: int | None) -> bool:
+        """Whether a block repeats a line of the title block, at the top of a page or as a stray running head."""
+        starts_page = previous_page is not None and block.lines and block.first_page not in (None, previous_page)
+        in_empty_list = self.section is not None and self.section.kind in _LISTS and not self.section.items
+        if not self.found.sections or not (
+            starts_page or (in_empty_list and isinstance(self._next_item(index), Table))
+        ):
+            return False
+        labelled = (one for entry in self.found.labels for one in (entry.label_block, *entry.blocks))
+        titles = (entry.value for entry in self.found.labels if entry.kind == "title")
+        lines = map(fold, (*(one.text for one in (*self.found.unlabelled, *labelled)), *titles))
+        text = fold(block.text)
+        return any(line == text or (block.word_count > 2 and line.startswith(text)) for line in lines)
+
+    def read_supported_aim(self, index: int, block: Block) -> bool:
+        """Read "This report supports the Key Aim of ..."."""
+        match = _SUPPORTS.match(block.text) if block.text[:4].casefold() in ("this", "the ") else None
+        if match is not None:
+            title = block.text[: match.start("text")].strip()
+            self.open_section(
+                ReportSection("supports", block, title=title, run_in=True), with_text(block, match["text"])
+            )
+        return match is not None
+
+    def resume_recommendations(self, index: int, block: Block) -> bool:
+        """Return to the recommendations where their next clause follows the reason for the previous one."""
+        if self.section is None or self.section.kind != "reason" or not self.section.run_in or block.label is None:
+            return False
+        latest = reversed(self.found.sections[-_MAX_SECTIONS_TO_CLAUSE:])
+        recent = next((one for one in latest if one.kind == "recommendations"), None)
+        clause = last_clause(recent) if recent is not None else None
+        if clause is None or not is_next_label(clause.label, block.label):
+            return False
+        self.section = recent
+        return self.add_to_section(block)
+
+    def keep_in_section(self, index: int, block: Block) -> bool:
+        """Keep a block that only looks like a heading in the open section."""
+        section = self.section
+        if section is None or not is_heading(block) or self._is_next_main_heading(section, block):
+            return False
+        return stays_in(section, block, self.found.sections, self._following(index)) and self.add_to_section(block)
+
+    def _is_next_main_heading(self, section: ReportSection, block: Block) -> bool:
+        """Whether the outline has both the open section and this block, with a higher number."""
+        heading = section.heading
+        if heading is None or id(heading) not in self.main_headings or id(block) not in self.main_headings:
+            return False
+        same_punctuation = (heading.label or "").endswith(")") == (block.label or "").endswith(")")
+        return same_punctuation and integers_in(number_stem(block.numeral)) > integers_in(number_stem(section.number))
+
+    def start_unheaded_contacts(self, index: int, block: Block) -> bool:
+        """Start the contacts at a name with a telephone number or e-mail address below it."""
+        below = self._next_item(index)
+        if self.in_title_block or not isinstance(below, Block) or block.label is not None or block.position.row_index:
+            return False
+        if not is_heading(block) and (index < len(self.flow) - _CLOSING_ITEMS or self.in_contacts):
+            return False
+        has_details = below.word_count <= _MAX_CONTACT_LINE_WORDS and (
+            find_emails(below.text) or find_telephones(below.text)
+        )
+        if not has_details or not starts_contact(block.text):
+            return False
+        self.open_section(ReportSection("contacts"), block)
+        return True
+
+    def read_heading_block(self, index: int, block: Block) -> bool:
+        """Start a section at a heading, unless it is an unlabelled line of the title block."""
+        if not is_heading(block):
+            return False
+        known = known_heading(block)
+        if known is None and self._split_run_in(block) is not None:
+            return False
+        if known is not None and (self._is_subject(index, known.kind) or is_status_banner(self.flow, index)):
+            known = None
+        number, title = number_and_title(block)
+        if known is None and self.in_title_block and self._is_title_line(index, block, number):
+            self.found.unlabelled.append(block)
+        else:
+            to = known.to if known else None
+            self.open_section(ReportSection(known.kind if known else "body", block, number, title, to))
+        return True
+
+    def _is_subject(self, index: int, kind: SectionKind) -> bool:
+        """Whether what reads like a section heading is the title: "Financial Implications of the Pay Award"."""
+        if kind in TITLE_BLOCK_SECTIONS or kind in _LISTS or self.found.sections:
+            return False
+        below = self._next_item(index)
+        no_text_below = isinstance(below, Table) or (below is not None and is_heading(below))
+        return index < self.title_block_end or (no_text_below and not self._has_title())
+
+    def _is_title_line(self, index: int, block: Block, number: str | None) -> bool:
+        """Whether a heading before the first section is the title, the date, the council or the like."""
+        if self.found.sections:
+            return False
+        if index < self.title_block_end:
+            return True
+        if number is not None and not self._has_item_number(index, block):
+            return False
+        if not self.found.labels:
+            return True
+        return not is_opening_heading(block.text) and not (may_be_title(block) and self._has_title())
+
+    def _has_item_number(self, index: int, block: Block) -> bool:
+        """Whether a heading's number is that of the agenda item, because the report's own numbers start below it."""
+        later = [item for item in self.flow[index + 1 :] if isinstance(item, Block)]
+        first = next(filter(is_numbered, later), None)
+        if first is None:
+            return block.numeral != "1"
+        if first.numeral == "1":
+            return True
+        numbers = [one.numeral or "" for one in later if is_heading(one)]  # a title numbered 1, with 1.1, 1.2 under it
+        return not self._has_title() and "1.1" in numbers and not any(number.isdecimal() for number in numbers)
+
+    def _has_title(self) -> bool:
+        labelled = any(entry.kind == "title" and not read_item_value(entry.value) for entry in self.found.labels)
+        return labelled or any(map(is_likely_title, self.found.unlabelled))
+
+    def _is_only_title(self, line: Block) -> bool:
+        """Whether a heading can be the title, and no label or other line can give one."""
+        if is_opening_heading(line.text) or not is_likely_title(line):
+            return False
+        others = (other for other in self.found.unlabelled if other is not line)
+        has_subject = any(may_be_title(other) and line_kind(other.text) != "meeting" for other in others)
+        return not has_subject and not any(entry.kind == "title" for entry in self.found.labels)
+
+    def _split_run_in(self, block: Block) -> tuple[str, str] | None:
+        """Split a paragraph after a usual heading that its style or its position confirms."""
+        if block.bullet or (":" not in block.text[:_MAX_RUN_IN_CHARS] and not block.lead):
+            return None
+        split = run_in_heading(block)
+        heading = read_heading(split[0]) if split is not None and split[1] else None
+        if split is None or heading is None:
+            return None
+        emphasised, above = _is_emphasised_start(block, split[0]), self.section
+        if heading.kind in ("topic", "contents"):
+            grouped = above is not None and (above.kind == "implications" or (above.run_in and above.kind == "topic"))
+            return split if emphasised and grouped else None
+        is_reason = heading.kind == "reason" and above is not None and above.kind == "recommendations"
+        expected = self.in_title_block or heading.kind in _LISTS or is_reason
+        return split if emphasised or (expected and ":" in block.text[: len(split[0]) + 3]) else None
+
+    def read_run_in_heading(self, index: int, block: Block) -> bool:
+        """Start a section at a paragraph such as "Summary: The swings ..."."""
+        split = self._split_run_in(block)
+        heading = read_heading(split[0]) if split is not None else None
+        if split is None or heading is None:
+            return False
+        is_sub_paragraph = self.section is not None and _SUB_NUMBER.fullmatch(block.numeral or "") is not None
+        if is_sub_paragraph and heading.kind in ("implication", "topic", "implications"):
+            return False
+        section = ReportSection(heading.kind, block, block.numeral, split[0], heading.to, run_in=True)
+        self.open_section(section, with_text(block, split[1]))
+        return True
+
+    def read_bold_run_in(self, index: int, block: Block) -> bool:
+        """Start a section at any bold words with a colon that are aligned with the previous heading."""
+        section, lead = self.section, block.lead
+        if block.label or not lead.endswith(":") or lead.count(" ") >= _MAX_RUN_IN_WORDS or self.in_title_block:
+            return False
+        if section is None or section.heading is None or section.number or section.kind not in _MAY_HAVE_SUBHEADINGS:
+            return False
+        left = block.number_left
+        if left is None or abs(left - (section.heading.number_left or 0.0)) > _SAME_EDGE_PT:
+            return False
+        rest = block.text.removeprefix(lead).strip()
+        if rest != block.text:
+            opened = ReportSection("body", block, None, lead.rstrip(": "), run_in=True, level=section.level)
+            self.open_section(opened, with_text(block, rest))
+        return rest != block.text
+
+    def read_text(self, index: int, block: Block) -> bool:
+        """Add a block to the open section, or start a section without a heading where it does not belong there."""
+        section = self.section
+        if block.position.grid == "contacts" and not self.in_contacts:
+            self.open_section(ReportSection("contacts"))
+        elif section is not None and self.in_title_block and _starts_next_row(section, block):
+            self.section = None
+        elif section is not None and _ends_section(section, block, self._following(index)):
+            self.open_section(ReportSection("body"))
+        if self.section is not None:
+            return self.add_to_section(block)
+        if index < self.title_block_end or not _is_body_text(block):
+            self.found.unlabelled.append(block)
+        else:
+            self._start_body(block)
+        return True
+
+    def _start_body(self, block: Block) -> None:
+        """Start the body at its first paragraph, under the last unlabelled line if that is its heading."""
+        lines = self.found.unlabelled
+        is_headed = len(lines) > 1 and is_heading(lines[-1]) and lines[-1].position.row + 1 >= block.position.row
+        if is_headed and not self._is_only_title(lines[-1]):
+            heading = lines.pop()
+            self.open_section(ReportSection("body", heading, *number_and_title(heading)), block)
+        else:
+            self.open_section(ReportSection("body"), block)
+
+
+def _is_emphasised_start(block: Block, heading: str) -> bool:
+    """Whether the first words of a block are emphasised. Without geometry the emphasis may have been lost."""
+    lead, words = fold(block.lead).strip(" :.-"), fold(heading)
+    return not block.lines or block.bold or (lead != "" and (words.startswith(lead) or lead.startswith(words)))
+
+
+def _is_body_text(block: Block) -> bool:
+    longest = _MAX_SENTENCE_WORDS if block.text.endswith(".") else _MAX_LINE_WORDS
+    return block.word_count > longest or is_numbered(block) or block.bullet
+
+
+def _ends_section(section: ReportSection, block: Block, following: Flow) -> bool:
+    if block.position.grid == "form" and section.kind not in _MAY_HOLD_FORMS:
+        return True
+    return _follows_complete_recommendation(section, block) or closes_recommendations(section, block, following)
+
+
+def _follows_complete_recommendation(section: ReportSection, block: Block) -> bool:
+    """Whether a plain paragraph follows a run-in recommendation that was complete in its first paragraph."""
+    if not section.run_in or section.kind != "recommendations" or block.label is not None:
+        return False
+    complete = len(section.blocks) == 1 and section.blocks[0].text.endswith(".")
+    return complete and not block.text.casefold().startswith(("that ", "to "))
+
+
+def _starts_next_row(section: ReportSection, block: Block) -> bool:
+    """Whether a section is one row of the title block, beside its heading, and a block starts the next row."""
+    heading = section.heading
+    if heading is None or not heading.position.grid == block.position.grid == "labels" or block.position.follows_in_row:
+        return False
+    if block.value_of is heading:
+        return False
+    return any(one.position.follows_in_row and one.position.row == heading.position.row for one in section.blocks)
+
+
+_STEPS: tuple[tuple[Callable[[_Segmenter, int, Block], bool], str], ...] = (
+    (_Segmenter.read_proposal, "is a label whose value is worded as a recommendation"),
+    (_Segmenter.read_marked_label, "is a label or value in the title block"),
+    (_Segmenter.read_release_status, "says who may read the report"),
+    (_Segmenter.read_unmarked_label, "starts with a label"),
+    (_Segmenter.read_supported_aim, "says which aim the report supports"),
+    (_Segmenter.resume_recommendations, "is the next clause after the reason for the previous one"),
+    (_Segmenter.keep_in_section, "is emphasised, but belongs to its section"),
+    (_Segmenter.start_unheaded_contacts, "is a name with a telephone number or e-mail address below it"),
+    (_Segmenter.read_heading_block, "is styled or worded as a heading"),
+    (_Segmenter.read_run_in_heading, "starts with a run-in heading"),
+    (_Segmenter.read_bold_run_in, "starts with bold words and a colon, aligned with the headings"),
+    (_Segmenter.read_text, "is under this heading"),
+)
+"""The steps in the order in which they are tried, each with the reason that `agendaparse inspect` shows."""

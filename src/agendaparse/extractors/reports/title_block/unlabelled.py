@@ -1,0 +1,174 @@
+"""Choose the title and the committee among the lines of a title block that have no label.
+
+The two choices are scored together, because a line can be only one of them: "Annual Report of the Audit Committee"
+is the committee only if nothing else is, and "Cabinet" is the title only if nothing else is.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.document.rows import follows_below
+from agendaparse.extractors.reports.flow_blocks import is_heading
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES, title_case
+from agendaparse.grammar.reports.title_lines import (
+    LineKind,
+    body_in_form_name,
+    is_department_name,
+    line_kind,
+    names_deciding_member,
+    read_meeting_line,
+)
+from agendaparse.grammar.text import fold, join_lines
+
+_TITLE_SCORES: dict[LineKind, float] = {
+    "subject": 4.0,
+    "department": 1.5,
+    "post": 1.5,
+    "author": 1.5,
+    "person": 3.7,
+    "meeting": 0.3,
+    "address": 1.6,
+}
+"""How likely each kind of line is to be the title. Many short titles have the shape of a name."""
+_MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
+_LABELLED_SCORE = 1.0  # for a heading that starts with a label
+_PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
+_MIN_SCORE = 0.1  # so that any candidate beats no title
+_IN_ROW_PENALTY = 0.3  # for a line beside the date or the committee
+_DEPARTMENT_PENALTY = 0.2  # for a line that could name a department
+_LETTERHEAD_PENALTY = 1.5  # for such a line above the date or the committee
+_PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
+_MAX_SIZE_BONUS = 1.2
+_LISTED_BONUS = 4.0  # for a line with the same words as the bookmark or the agenda item
+_MIN_LISTED_OVERLAP = 0.6
+_COMMITTEE_SCORE = 3.0
+_MEMBER_SCORE = 2.0
+_FORM_NAME_SCORE = 1.5  # "Planning Committee Report"
+_WITH_DATE_BONUS = 1.0
+_MAX_TITLE_WORDS = 40
+_SITE_SCORE = 2.8  # what a line must beat if the site of an application can name the report
+_EDGE_PT = 4.0
+_MAX_LINE_STEP = 2.0  # in line heights, between the lines of a title
+
+
+class ChosenLines(NamedTuple):
+    """The line that is the title and the line that names the committee."""
+
+    title: Block | None
+    meeting: Block | None
+
+
+def choose_lines(
+    lines: Sequence[Block], *, need_title: bool, committee: str | None, listed_title: str | None, has_site: bool
+) -> ChosenLines:
+    """Find the best pair of a title line and a committee line.
+
+    Args:
+        lines: The unlabelled lines of the title block.
+        need_title: False if a label gives the title.
+        committee: The committee, if a label gives it.
+        listed_title: The title in the bookmarks or on the agenda.
+        has_site: Whether the report is on an application and gives its site.
+    """
+    candidates = [line for line in lines if need_title and (line.field_label or may_be_title(line, committee))]
+    smallest = min((line.size for line in candidates), default=0)
+    titles: list[tuple[Block | None, float]] = [
+        (line, max(_title_score(line, smallest, listed_title) - _letterhead_penalty(line, lines), _MIN_SCORE))
+        for line in candidates
+    ]
+    titles.append((None, _SITE_SCORE if has_site else 0.0))
+    meetings: list[tuple[Block | None, float]] = list(_meeting_lines(lines)) if committee is None else []
+    meetings.append((None, 0.0))
+    pairs = (
+        (ChosenLines(title, meeting), title_score + meeting_score)
+        for meeting, meeting_score in meetings
+        for title, title_score in titles
+        if title is None or title is not meeting
+    )
+    return max(pairs, key=lambda pair: pair[1])[0]  # of equal pairs, the one printed first
+
+
+def _letterhead_penalty(line: Block, lines: Sequence[Block]) -> float:
+    """The evidence that a line is the department in a letterhead: its words, and its position by the meeting's."""
+    meeting_rows = [one.position.row for one in lines if one is not line and line_kind(one.text) in ("date", "meeting")]
+    penalty = _IN_ROW_PENALTY * (line.position.row in meeting_rows)
+    if not is_department_name(line.text):
+        return penalty
+    is_above_meeting = any(row >= line.position.row for row in meeting_rows)
+    return penalty + (_LETTERHEAD_PENALTY if is_above_meeting else _DEPARTMENT_PENALTY)
+
+
+def may_be_title(line: Block, committee: str | None = None) -> bool:
+    """Whether a line could be the title. A body's name could, as in a report about the Youth Forum."""
+    kind = line_kind(line.text)
+    if kind not in _TITLE_SCORES or line.word_count > _MAX_TITLE_WORDS or label_field(line.text) in _MAIN_LABELS:
+        return False
+    if ": " in line.text and fold(line.text.rpartition(": ")[2]) in (*EMPTY_VALUES, "yes"):  # an unknown label
+        return False
+    body, date = read_meeting_line(line.text)
+    if committee is not None and fold(body or line.text) == fold(committee):
+        return False
+    return kind != "meeting" or (
+        is_heading(line) and date is None and line.word_count > 1 and is_committee(title_case(line.text))
+    )
+
+
+def is_likely_title(line: Block) -> bool:
+    """Whether a line is set as a heading and reads as the subject of a report, not as its department or form."""
+    if not (is_heading(line) and may_be_title(line) and line_kind(line.text) in ("subject", "person")):
+        return False
+    return not is_department_name(line.text) and body_in_form_name(line.text) is None
+
+
+def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
+    """The text and blocks of a title that is centred or flush right, where layout made each line a block."""
+    blocks = [first]
+    for line in lines[next(i for i, other in enumerate(lines) if other is first) + 1 :]:
+        if not _continues_title(blocks[-1], line):
+            break
+        blocks.append(line)
+    return join_lines([block.text for block in blocks]), blocks
+
+
+def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> float:
+    score = _LABELLED_SCORE if line.field_label is not None else _TITLE_SCORES[line_kind(line.text)]
+    if not is_heading(line) or line.text.startswith("("):
+        score = max(score - _PLAIN_PENALTY, _MIN_SCORE)
+    if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
+        score += _LISTED_BONUS
+    return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
+
+
+def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
+    """The lines that may say who the report goes to. A member's post does only if the date follows it."""
+    for line, below in zip_longest(lines, lines[1:]):
+        if line.field_label is not None:
+            continue
+        if line_kind(line.text) == "meeting":
+            yield line, _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
+        elif below is not None and line_kind(below.text) == "date" and names_deciding_member(line.text):
+            yield line, _MEMBER_SCORE
+        elif body_in_form_name(line.text) is not None:
+            yield line, _FORM_NAME_SCORE
+
+
+def _overlap(one: str, other: str) -> float:
+    """The Dice coefficient of the words of two texts."""
+    a, b = set(words_of(one)), set(words_of(other))
+    return 2 * len(a & b) / max(len(a) + len(b), 1)
+
+
+def _continues_title(above: Block, line: Block) -> bool:
+    is_next = line.position.row == above.position.row + 1 and follows_below(above, line, _MAX_LINE_STEP)
+    if not is_next or line.emphasis != above.emphasis:
+        return False
+    a, b = above.lines[-1].box, line.lines[0].box
+    aligned = abs(a.x1 - b.x1) < _EDGE_PT or abs(a.mid_x - b.mid_x) < _EDGE_PT
+    return aligned and abs(a.x0 - b.x0) >= _EDGE_PT and line_kind(line.text) in ("subject", "person")

@@ -1,0 +1,8 @@
+"""Work programmes and forward plans: meetings and the items planned for them.
+
+The tables and lists of a paper go in, and `WorkPlan` models come out of `records`. Start at `label`.
+"""
+
+from agendaparse.extractors.work_plans.label import LabelledPlan, label_work_plans
+
+__all__ = ["LabelledPlan", "label_work_plans"]

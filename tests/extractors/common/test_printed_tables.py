@@ -1,0 +1,18 @@
+"""Which rows of a table are its header."""
+
+from __future__ import annotations
+
+from agendaparse.extractors.common.printed_tables import read_header
+from tests.extractors.rag_tables.builders import table
+
+
+def test_a_dated_row_without_an_amount_is_not_part_of_the_header():
+    rows = [["30/04/2031", "Clerk", "", ""], ["30/04/2031", "Auditor", "100", "20"], ["1/05/2031", "Hall", "9", "0"]]
+    assert read_header(table(["Date", "To", "Net", "VAT"], *rows)).columns == ("Date", "To", "Net", "VAT")
+
+
+def test_years_and_units_are_a_header_without_any_emphasis():
+    budget = table(
+        ["", "2031/32", "2032/33"], ["", "£m", "£m"], ["Funding", "", ""], ["Grants", "4", "5"], header=False
+    )
+    assert read_header(budget).columns == ("", "2031/32 £m", "2032/33 £m")

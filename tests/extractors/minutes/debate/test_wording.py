@@ -1,0 +1,92 @@
+# ruff: noqa: E501  (one example per line)
+"""The wording of a motion that is printed apart from its movers."""
+
+from agendaparse.document import Block
+from agendaparse.extractors.common.context import Context
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
+from tests.extractors.minutes.debate.build import MOTION, motions_of
+from tests.extractors.minutes.samples import FOUR_MEMBERS, INITIALS_KNOWN, PREAMBLE, TOWN_COUNCIL
+
+
+def motion_texts(text: str) -> list[tuple[str, str | None, str | None]]:
+    """Kind, words and outcome of each motion."""
+    items = minutes_of(f"{INITIALS_KNOWN}{text}\n**2. ROADS**\nNothing.").items
+    return [(motion.kind, motion.text, motion.outcome) for motion in items[0].motions]
+
+
+def test_the_wording_of_an_amendment_is_all_its_fields():
+    fields = "Purpose:\n“Paint the pier.”\nAmount:\n“£900”"
+    _, amendment = motions_of(f"{MOTION}Councillor Fir moved and Councillor Oak seconded this amendment:\n{fields}")
+    assert amendment.text == "Purpose: “Paint the pier.” Amount: “£900”"
+
+
+def test_struck_words_are_kept_separately():
+    paper = paper_of(
+        PREAMBLE
+        + "**1. Boat**\nMr Ash proposed and Mr Elm seconded the following amendment:\n“Council is asked to buy a boat”\n"
+        "**2. Trees**\nNone.\n"
+    )
+    quoted = next(b for b in paper.items if isinstance(b, Block) and b.text.startswith("“"))
+    quoted.struck = ("red",)
+    ctx = Context()
+    motion = read_minutes(paper, ctx).items[0].motions[0]
+    assert (motion.text, motion.struck) == ("Council is asked to buy a boat", ("red",))
+    assert [(d.code, "“red”" in d.message) for d in ctx.diagnostics] == [("struck-text-removed", True)]
+
+
+def test_the_decision_completes_the_movers_sentence():
+    minutes = minutes_of(TOWN_COUNCIL, FOUR_MEMBERS, "**1. FINANCE**\nMoved by Councillor Beech\nSeconded by Councillor Elm and\n",
+                         "**RESOLVED - that the accounts be paid.**\n**ACTION BY: A Dell, Chief Executive**\n",
+                         "**2. ROADS**\nNothing was reported.\n**NO ACTION**")  # fmt: skip
+    item = minutes.items[0]
+    (motion,), (resolution,), (action,) = item.motions, item.resolutions, item.actions
+    assert motion.text == resolution.text == "that the accounts be paid."
+    assert (motion.proposer.name, motion.seconder.name, motion.outcome) == ("Beech", "Elm", "carried")
+    assert (action.owner, action.text) == ("A Dell, Chief Executive", "RESOLVED - that the accounts be paid.")
+    assert not minutes.items[1].actions
+
+
+def test_a_motion_moved_in_its_heading():
+    minutes = minutes_of(
+        TOWN_COUNCIL,
+        FOUR_MEMBERS,
+        "**1. Apologies**\nNone.\n**2. Notice of Motion proposed by Councillor Beech, seconded by Councillor Elm**\n",
+        "“That this Council buys a pond.”\nCouncillor Beech proposed, and Councillor Elm seconded, the motion.\n"
+        "11 Members voted For, 2 Members voted Against, 1 Member Abstained.\nThe Mayor declared the motion carried.",
+    )
+    (motion,) = minutes.items[1].motions
+    assert (motion.text, motion.proposer.name, motion.outcome) == ("That this Council buys a pond.", "Beech", "carried")
+    assert (motion.vote.ayes.count, motion.vote.noes.count, motion.vote.abstentions.count) == (11, 2, 1)
+
+
+def test_a_long_quotation_is_the_wording_of_its_motion() -> None:
+    lost = "On being put to the vote the motion was lost."
+    closed = f"“This Council resolves to:\n- plant trees.\n- cut none.”\n{lost}"
+    forgotten = f"“This Council notes that trees are few.\nThis Council resolves to:\na. ask for more.\n{lost}"
+    found = motion_texts(
+        f"Councillor Ash proposed, and Councillor Elm seconded the motion that {closed}\n"
+        f"Councillor Fir proposed, and Councillor Oak seconded the motion that\n{forgotten}"
+    )
+    assert found == [
+        ("original", "This Council resolves to: plant trees. cut none.", "lost"),
+        ("original", "This Council notes that trees are few. This Council resolves to: a. ask for more.", "lost"),
+    ]
+
+
+def test_minutes_that_are_motions_headed_by_their_movers() -> None:
+    minutes = minutes_of(
+        "**PRESENT: Mayor Ann Ash and Councillors Ben Elm, Cy Fir and Di Oak**\n"
+        "**R2032-14 B. Elm, C. Fir:**\nThat the minutes be adopted as published. Carried.\n"
+        "**R2032-15 C. Fir, D. Oka:**\nTHAT we pass By-Law 9.\nRead a third time. Defeated.\n"
+        "**R2032-16 D. Oak, B. Elm:**\nThat we pay £14 Carried."
+    )
+    assert [(item.number, item.title) for item in minutes.items] == [(f"R2032-{n}", None) for n in (14, 15, 16)]
+    motions = [motion for item in minutes.items for motion in item.motions]
+    assert [(motion.text, motion.outcome) for motion in motions] == [
+        ("That the minutes be adopted as published.", "carried"),
+        ("THAT we pass By-Law 9. Read a third time.", "lost"),
+        ("That we pay £14", "carried"),
+    ]
+    assert [(m.proposer and m.proposer.name, m.seconder and m.seconder.name) for m in motions[:1]] == [
+        ("B. Elm", "C. Fir")
+    ]

@@ -1,0 +1,323 @@
+# ruff: noqa: E501  (one example per line)
+"""Lists of payments in minutes, from the printed lines to `is_payment` and the warnings."""
+
+from __future__ import annotations
+
+import pytest
+
+import agendaparse
+from agendaparse.archive.writing.rows import rows_of
+from tests.readers.pdf.build import pdf_of
+
+START = """# Marlbeck Parish Council
+# Minutes of the meeting held on 4 May 2031
+Present: Cllrs Ash and Birch
+## 1. Apologies
+There were none.
+## 2. Finance
+"""
+END = "\n## 3. Footpaths\nThe stile was mended.\n"
+
+
+def parsed(text):
+    """Parse minutes with some lines under "Finance". Each line is a paragraph, except the rows of a table."""
+    return agendaparse.parse((START + text + END).replace("\n", "\n\n").replace("|\n\n|", "|\n|").encode())
+
+
+def printed(*lines):
+    """Parse a page without tags. A line that starts with "*" is bold, and "|" is a tab."""
+    content = ""
+    start = [
+        "*Marlbeck Parish Council",
+        "*Minutes of the meeting held on 4 May 2031",
+        "Present: Cllrs Ash and Birch",
+        "",
+    ]
+    for row, line in enumerate([*start, "*1. Apologies", "There were none.", "", "*2. Finance", *lines, "", "*4. Footpaths", "The stile was mended."]):  # fmt: skip
+        shown = " -3000 ".join(f"({part})" for part in line.removeprefix("*").split("|"))
+        content += f"BT /{'B' if line[:1] == '*' else 'F1'} 10 Tf 72 {700 - 12 * row} Td [{shown}] TJ ET "
+    return agendaparse.parse(pdf_of(content), ocr=False)
+
+
+def payments(pack):
+    return [cell["pounds"] for cell in rows_of(pack)["table_cells"] if cell["is_payment"]]
+
+
+def warnings(pack):
+    return [one.code for one in pack.diagnostics if one.code.startswith("payments")]
+
+
+def table(*rows):
+    lines = [f"|{row}|" for row in rows]
+    return "\n".join([lines[0], "|" + "---|" * (rows[0].count("|") + 1), *lines[1:]])
+
+
+@pytest.mark.parametrize(
+    ("text", "paid"),
+    [
+        (
+            "These payments were agreed:\nOak Ltd £12.50\nClerk, wages - £300\nElm & Co (gate) £1,200.00 by cheque",
+            [12.5, 300, 1200],
+        ),
+        ("One invoice was passed for payment:\n- Oak Ltd £12.00 (VAT £2.00)", [12]),
+        ("Bills to pay\n£12.50 Oak Ltd\n£30.00 Elm Ltd", [12.5, 30]),
+        ("Bills to pay\nOak Ltd 10.00 2.00 12.00\nClerk 300.00\nTotal 312.00", [12, 300]),
+        ("Bills to pay\nOak Ltd £10.00 plus VAT £2.00 = £12.00\nElm Ltd £60.00 including VAT of £10.00", [12, 60]),
+        ("Bills to pay\nOak Ltd £10.00 + £2.00 VAT", [10, 2]),
+        ("Bills to pay\nClerk £320.00, being wages £300.00 and travel £20.00", [320]),
+        ("Bills to pay\nOak Ltd £50.00\nOak Ltd, returns £20.00 CR\n£30.00", [50, -20]),
+        ("Bills to pay: Oak Ltd £12.50; Elm Ltd £30; Clerk £4. 50 - it was so agreed.", [12.5, 30, 4.5]),
+        ("Bills to pay - Oak 10.00 2.00 12.00 Elm 5.00 0.00 5.00 Total 15.00 2.00 17.00", [12, 5]),
+        ("Cheques: £1.00 Oak Ltd £2.00 Elm Ltd £3.00 total", [1, 2]),
+        ("Bills to pay\nOak Ltd net £10.00 VAT £2.00 total £12.00", [12]),
+        (
+            "Bills to pay\na) Oak Ltd £1.00\nb) Insurance which is due in June £2.00\nc) The hall was hired for £3.00\nd) Elm Ltd £4.00",
+            [1, 2, 4],
+        ),
+        ("Payments totalling £3.00 were agreed.\nOak Ltd £1.00\nElm Ltd £2.00", [1, 2]),
+        ("Bills to pay\nOak Ltd £45-20\nElm Ltd £36,00\nAsh Ltd £8:50", [45.2, 36, 8.5]),
+        ("Bills to pay\nOak Ltd £1, 200.00\nElm Ltd £1 300.00\nAsh Ltd £1.400.00", [1200, 1300, 1400]),
+        ("Bills to pay\n2.1 Oak Ltd £12.50\n2.2 Elm Ltd £30.00", [12.5, 30]),
+        ("Oak Ltd £12.50\nElm Ltd £30.00\nThe above payments were agreed.", [12.5, 30]),
+        (
+            "Payments\nOak Ltd £12.50\nCllr Ash declared an interest and left the room.\nA Ash, paint £8.00\nTotal £20.50",
+            [12.5, 8],
+        ),
+        ("The bank balance was noted and the following cheques were signed:\nOak Ltd £12.50", [12.5]),
+        (
+            "Payments\n" + table("Payee|Amount", "Oak Ltd|£50.00", "Oak Ltd|20.00 CR") + "\nElm Ltd £5.00\n£35.00",
+            [50, -20, 5],
+        ),
+        ("Payments\n" + table("Payee|Amount", "Oak Ltd|£50.00", "Elm Ltd|£6.00 (with VAT)"), [50, 6]),
+        ("Payments\n" + table("Payee|Amount", "Oak Ltd<br>Elm Ltd|£50.00<br>£6.00"), [50, 6]),
+        ("Chq No. Payee Details Amount\n101 Oak Ltd gate 12.50\n102 Elm Ltd seat 30.00", [12.5, 30]),
+        ("Chq 101 Oak Ltd £12.50\nDD Elm Ltd £30.00", [12.5, 30]),
+        ("Oak Ltd £12.50\nElm Ltd £30.00\nIt was agreed that these be paid.", [12.5, 30]),
+        ("It was agreed to settle the undernoted accounts:\nOak Ltd £12.50", [12.5]),
+        ("Expenses approved:\nA Ash, paint £12.50", [12.5]),
+        (
+            "The following items of expenditure were agreed:\n(a) £12.50 to Oak Ltd; and\n(b) £30.00 to Elm Ltd.",
+            [12.5, 30],
+        ),
+        (table("Date|Name|Paid in|Paid out|Balance", "1 May|Oak Ltd||12.50|87.50", "2 May|Rent|5.00||92.50"), [12.5]),
+        (
+            "Payments\n" + table("Code|Bank|Details|Supplier|Total", "Grounds|Current account|Gate|Oak Ltd|12.50"),
+            [12.5],
+        ),
+        (
+            "Payments\n"
+            + table("Name|Details|£", "Oak Ltd|Gate|12.50", "Elm Ltd||30.00", "Receipts||£", "Hall|Rent|5.00"),
+            [12.5, 30],
+        ),
+        # Other amounts are not payments.
+        ("Money in: rent £5.00\nMoney out: Oak Ltd £12.50", [12.5]),
+        ("Debits\nOak Ltd £12.50\nCredits\nRent £5.00", [12.5]),
+        ("The fees payable next year are as follows:\nPlot £40.00\nBurial £240.00", []),
+        ("Outgoings:\nOak Ltd £12.50\nIncomings:\nRent £5.00", [12.5]),
+        ("Payments\nOak Ltd £12.50\nCredit - interest £5.00", [12.5]),
+        (
+            "Payments\n"
+            + table("Name|£", "Oak Ltd|12.50", "The following sums had been received since April:|", "Rent|5.00"),
+            [12.5],
+        ),
+        ("The following budget was set:\nExpenditure\nWages £900.00\nMowing £300.00", []),
+        (table("Service|Income|Expenditure", "Hall|£900.00|", "Mowing||£300.00"), []),
+        ("Prices from DD - Oak Ltd £12.50, Elm Ltd £30.00, by invoice", []),
+        ("Payments\nOak Ltd £12.50\nReceipts\nPrecept £9,000.00\nInterest £2.00", [12.5]),
+        ("Receipts: Precept £9,000.00\nPayments: Oak Ltd £12.50", [12.5]),
+        ("Payments in\nPrecept £9,000.00\nPayments out\nOak Ltd £12.50", [12.5]),
+        ("Payments\nOak Ltd £12.50\nGrant received £500.00\nHMRC income tax £40.00", [12.5, 40]),
+        ("Payments\nOak Ltd £12.50\nCurrent account £900.00\nPlay area fund £50.00", [12.5]),
+        ("Payments\nOak Ltd £12.50\nThe balance is now £900.00.\nThe bank opens at 9.30 am", [12.5]),
+        ("Payments\nOak Ltd £12.50\n**Hall hire charges**\nEvenings £20.00", [12.5]),
+        ("The payment was queried. Three quotes were obtained:\nOak Ltd £12.50\nElm Ltd £30.00", []),
+        ("The county had paid its grant into the account last month.\nProject fund £600.00\nHall fund £50.00", []),
+        ("Payments\nApproved the scheme in paragraph 2.14", []),
+        ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nMarlbeck Bank £900.00", [1, 2]),
+        ("Payments\nOak Ltd £1.00\nReceipts in May £2.00\nInterest £3.00", [1]),
+        ("Payments\nOak Ltd £1.00\nLeaving £900.00", [1]),
+        ("Fees\nBurial £200.00\nPlot £30.00", []),
+    ],
+)
+def test_payments_are_found_whatever_separates_the_columns(text, paid):
+    assert payments(parsed(text)) == paid
+
+
+@pytest.mark.parametrize(
+    ("text", "codes"),
+    [
+        ("Payments\nOak Ltd £12.50\nElm Ltd £30.00\nTotal £42.50", []),
+        ("Payments\nOak Ltd £12.50\nElm Ltd £30.00\nTotal £52.50", ["payments-total-mismatch"]),
+        ("Payments\nOak Ltd £12.50\nElm Ltd £30.00\n£52.50", ["payments-total-mismatch"]),
+        ("Cheques\nOak Ltd £1.00\nElm Ltd £2.00\nSub-total £3.00\n**Direct debits**\nGas £4.00\nTotal £7.00", []),
+        ("Payments\nOak Ltd £12.50\nElm Ltd £30.00\nIt was agreed that payments of £42.50 be made.", []),
+        (
+            "Payments\nOak Ltd £12.50\nElm Ltd £30.00\nIt was agreed that payments of £52.50 be made.",
+            ["payments-unclaimed"],
+        ),
+        ("Payments\nOak Ltd £1.00\nElm Ltd £2.00\nTotal £3.00\nAsh Ltd £2.00", ["payments-unclaimed"]),
+        ("Payments\nOak Ltd £12.50\nElm Ltd £20-45\nAsh Ltd £2.00", ["payments-unclaimed"]),
+        ("Payments\nIt was agreed that £30.00 be paid to Elm Ltd.", ["payments-unclaimed"]),
+        ("Payments\nOak Ltd £12.50\nAfter this payment the account will stand at £900.00.", []),
+        ("Payments\nOak Ltd £12.50\nReceipts\nPrecept £9,000.00\nTotal £9,500.00", []),
+        ("Clerk, salary £301.15\nOak Ltd £12.50", ["payments-unclaimed"]),
+        (
+            "Receipts and payments\n" + table("Name|Amount", "Clerk, salary|-£301.15", "Rent|£5.00"),
+            ["payments-unclaimed"],
+        ),
+        ("New salary £301.15", []),
+        ("Budget\nClerk, salary £3,001.15\nMowing £300.00", []),
+        ("Unpresented cheques\nChq 101 Oak Ltd £12.50\nChq 102 Elm Ltd £30.00", []),
+    ],
+)
+def test_incomplete_payments_are_reported(text, codes):
+    assert warnings(parsed(text)) == codes
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "101\tOak Ltd\tGate\t£12.50\n102\tElm and Willow Limited\tSeat\t£30.00\n103\tAsh\tPaint for the hall\t£5.00",
+        "Oak Ltd\t12.50\nElm and Willow Limited\t\t30.00\nAsh\t\t\t\t\t\t5.00\nTotal\t\t47.50",
+        "Oak Ltd      Gate      12.50\nElm and Willow Limited      Seat      30.00\nAsh      Hall paint      5.00",
+        "Name\tReceipts\tPayments\nOak Ltd\t\t12.50\nRent of the field\t9.00\t\nElm and Willow\t\t30.00\nAsh\t\t5.00",
+    ],
+)
+def test_rows_of_plain_text_stay_together(rows):
+    text = f"{START}Payments approved:\n\n{rows}\n{END}".replace("## ", "\n").replace("# ", "")
+    pack = agendaparse.parse(text.encode())
+    assert (pack.source.media_type, payments(pack), warnings(pack)) == ("text/plain", [12.5, 30, 5], [])
+
+
+def test_an_amount_that_is_paid_twice_is_not_a_running_head():
+    assert payments(parsed("Payments\ni) Clerk, April\n£300.00\nii) Clerk, May\n£300.00\niii) Oak Ltd\n£12.50")) == [300, 300, 12.5]  # fmt: skip
+
+
+def test_a_header_that_is_run_in_is_no_part_of_the_first_row():
+    pack = parsed("Bills to pay: Payee Details Net VAT Total Oak Ltd gate 10.00 2.00 12.00 Elm Ltd 5.00 0.00 5.00")
+    assert pack.minutes[0].items[1].tables[0].rows[0] == ("Oak Ltd gate", "10.00", "2.00", "12.00")
+
+
+def test_a_header_in_plain_cells_names_the_columns():
+    rows = ("Day|Name|Receipts|Payments", "1 May|Oak Ltd||12.50", "2 May|Rent|5.00|")
+    cells = "".join(f"<tr><td>{row.replace('|', '</td><td>')}</td></tr>" for row in rows)
+    start, end = ("".join(f"<p>{line.lstrip('# ')}</p>" for line in text.split("\n")) for text in (START, END))
+    assert payments(agendaparse.parse(f"<html><body>{start}<table>{cells}</table>{end}</body></html>".encode())) == [12.5]  # fmt: skip
+
+
+def test_expenditure_under_a_budget_is_not_paid():
+    assert payments(parsed("Budget\nExpenses\nWebsite £71.88\nHall £20.00")) == []
+    pack = parsed("Nothing to report.\n## 3. Budget\nExpenditure\nWages £900.00\nMowing £300.00")
+    assert (payments(pack), warnings(pack)) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("text", "paid"),
+    [
+        ("J Ash salary £412.60\nHMRC £103.20\nOak Ltd mowing £300.00", [412.6, 103.2, 300]),
+        ("Lumen Energy – street lighting – £61.18\nVillage Hall – room hire – £24.00", [61.18, 24]),
+        ("Approved: J Ash wages £412.60; Oak Ltd insurance £300.00.", [412.6, 300]),
+        ("001204 J Ash £40.00\n001205 Oak Ltd £300.00", [40, 300]),
+        ("Current account £4,210.55\nJ Ash salary £412.60\nOak Ltd hedge £30.00\nReceipts: J Elm hall hire £12.50", [412.6, 30]),
+        (table("Supplier|Description|Net|VAT|Total", "Oak Ltd|Mowing|250.00|50.00|300.00", "Inkwell|Toner|31.50|6.30|37.80"), [300, 37.8]),
+        (table("Details|Income|Expenditure", "J Ash salary||£412.60", "Allotment rent|£22.50|", "Elm Ltd toner||£37.80"), [412.6, 37.8]),
+        ("Expenses\nWebsite £71.88\nHall £20.00", [71.88, 20]),
+        ("March expenditure\nWebsite £71.88\nHall £20.00", [71.88, 20]),
+        ("Payments\nOak Ltd gate 12.50 Elm Ltd seat 30.00 total", [12.5, 30]),
+        ("Oak Ltd – mowing – £2,412.00\nElm Ltd – mowing – £1,995.00", []),
+        ("Prices for the work:\nOak Ltd – hedge – £812.40\nElm Ltd – grass – £1,044.00", []),
+        ("HMRC VAT refund £412.77\nJ Elm, burial £250.00\nBank interest £3.19", []),
+        ("Salary £5,200\nInsurance £650\nGrass cutting £2,400", []),
+        ("101 Salaries £5,200.00\n102 Insurance £650.00", []),
+        ("Year to date\nClerk's salary £3,112.40\nStreet lighting £644.08", []),
+        ("Earmarked funds\nElections £1,500.00\nLighting repairs £822.40", []),
+        ("Payments In\nTennis Club – insurance – £146.78\nBowls Club – water – £14.67", []),
+        ("Current account £1,067.03 (with £565.62 for repairs)\nProject fund £200.00", []),
+        ("Northbank £4,210.55\nBuilding society £12,000.18", []),
+    ],
+)  # fmt: skip
+def test_the_rows_decide_under_a_heading_that_does_not_say(text, paid):
+    pack = parsed(text)
+    assert (payments(pack), warnings(pack)) == (paid, [])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Hall hire £30.00\nPrinting £12.85",
+        "101 Salaries £5,212.80\n102 Insurance £650.33",
+        "Tennis Club – insurance contribution – £146.78\nBowls Club – share of water – £14.67",
+        "Oak Ltd – mowing – £2,412.50\nElm Ltd – mowing – £1,995.00",
+        table("Details|Income|Expenditure", "Insurance||£388.21", "Allotments|£22.50|"),
+    ],
+)
+def test_doubtful_costs_are_reported_but_not_read(text):
+    pack = parsed(text)
+    assert (payments(pack), warnings(pack)) == ([], ["payments-unclaimed"])
+
+
+@pytest.mark.parametrize(
+    ("rows", "messages"),
+    [
+        (("Payee|Net|VAT", "Oak Ltd|250.00|50.00", "Elm Ltd|31.50|6.30"), ["leave out £56.30 of VAT"]),
+        (("Payee|Amount|VAT", "Oak Ltd|300.00|50.00", "Elm Ltd|4.20|0.20"), []),
+        (("Payee|Net|VAT|Gross", "Oak Ltd|250.00|50.00|300.00", "Elm Ltd|31.50|6.30|37.80"), []),
+    ],
+)
+def test_vat_that_is_in_no_payment_is_reported(rows, messages):
+    found = [one.message for one in parsed(table(*rows)).diagnostics if one.code == "payments-unclaimed"]
+    assert len(found) == len(messages)
+    assert all(words in message for words, message in zip(messages, found, strict=True))
+
+
+def test_a_wrong_total_is_reported_under_its_own_heading():
+    rows = ("Payments In|", "Grant|£90.00", "Payments Out|", "Oak Ltd|£12.50", "Elm Ltd|£30.00", "Total|£52.50")
+    (message,) = [one.message for one in parsed(table(*rows)).diagnostics if one.code.startswith("payments")]
+    assert "“Payments Out” add up to £42.50" in message
+
+
+def test_ragged_columns_are_a_table_with_their_header():
+    pack = printed("Payee|Details|Amount", "Oak Ltd|Gate|12.50", "Elm and Willow Limited|Seat by the pond|30.00", "Total|42.50")  # fmt: skip
+    (found,) = pack.minutes[0].items[1].tables
+    assert found.columns == ("Payee", "Details", "Amount")
+    assert found.rows[1:] == (("Elm and Willow Limited", "Seat by the pond", "30.00"), ("Total", "", "42.50"))
+    assert (payments(pack), warnings(pack)) == ([12.5, 30], [])
+
+
+def test_a_wrapped_sentence_is_not_a_row():
+    lines = ["Cheques signed:", "Oak Ltd 12.50", "Elm Ltd 30.00", "The clerk said that the new seat by the pond on the village green would cost", "about 400.00 in all."]  # fmt: skip
+    assert payments(printed(*lines)) == [12.5, 30]
+
+
+def test_a_resolution_keeps_the_payments_that_it_lists():
+    pack = parsed("RESOLVED that these invoices be paid:\n- Oak Ltd £12.50\n- Elm Ltd £30.00")
+    assert pack.minutes[0].items[1].resolutions[0].text.endswith("Oak Ltd £12.50 Elm Ltd £30.00")
+    assert payments(pack) == [12.5, 30]
+
+
+def test_a_line_of_payments_is_not_an_item():
+    text = "Marlbeck Parish Council\nMinutes of the meeting held on 4 May 2031\nPresent: Cllrs Ash and Birch\nAPOLOGIES\nThere were none.\nPAYMENTS\nOak Ltd £12.50\nHMRC PAYE 30.00\nElm Ltd £5.00\nFOOTPATHS\nThe stile was mended."  # fmt: skip
+    pack = agendaparse.parse(text.replace("\n", "\n\n").encode())
+    assert [item.title for item in pack.minutes[0].items] == ["APOLOGIES", "PAYMENTS", "FOOTPATHS"]
+    assert payments(pack) == [12.5, 30, 5]
+
+
+def test_an_item_with_an_amount_in_its_title_may_follow_a_list():
+    pack = parsed("Payments\nOak Ltd £12.50\nElm Ltd £30.00\n## 3. Grant of £500.00\nIt was refused.")
+    assert pack.minutes[0].items[2].title == "Grant of £500.00"
+    assert payments(pack) == [12.5, 30]
+
+
+def test_markdown_prints_a_list_once():
+    assert parsed("Payments\nOak Ltd £12.50\nElm Ltd £30.00").minutes[0].to_markdown().count("12.50") == 1
+
+
+def test_details_that_wrap_above_their_amount_stay_in_the_row():
+    pack = printed("Cheques signed:", "Oak Ltd, gate by the pond,", "Cheque 101|12.50", "Elm Ltd|30.00")
+    assert pack.minutes[0].items[1].tables[0].rows[0] == ("Oak Ltd, gate by the pond, Cheque 101", "12.50")
+
+
+def test_a_heading_with_a_tab_after_its_number_is_not_a_column_header():
+    pack = printed("Nothing to report.", "", "*3|Invoices", "Oak Ltd 12.50", "Elm Ltd 30.00")
+    assert "Invoices" in [item.title for item in pack.minutes[0].items]
+    assert payments(pack) == [12.5, 30]

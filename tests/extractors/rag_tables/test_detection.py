@@ -1,0 +1,202 @@
+"""Which tables are RAG tables."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse.document import Table
+from agendaparse.extractors.rag_tables.structure import read_structure
+from tests.extractors.rag_tables.builders import heading, read_one, read_tables, table
+
+RAG_TABLES = {
+    "risk scores": table(
+        ["Risk", "Likelihood", "Impact", "Score"],
+        ["Loss of the data centre", "4", "5", "#R 20"],
+        ["Flooding", "1", "4", "#G 4"],
+    ),
+    "words": table(["Ref", "Action", "Status"], ["1", "Plant ten trees", "Green"], ["2", "Mend the gate", "Red"]),
+    "one row": table(["Ref", "Action", "Due", "Status"], ["1", "Plant ten trees", "May", "Green"]),
+    "fills": table(["Measure", "Target", "RAG"], ["Bins missed", "5", "#G"], ["Calls answered", "90%", "#R"]),
+    "tints": table(["Measure", "Target", "RAG"], ["Bins missed", "5", "#g"], ["Calls answered", "90%", "#a"]),
+    "letters": table(["Action", "Due", "RAG"], ["Build the pool", "May", "A"], ["Mend the roof", "June", "G"]),
+    "fills without header": table(
+        ["Action", "Due date", ""], ["Build it", "May", "#G"], ["Mend it", "June", "#R"], ["Sell it", "July", "#G"]
+    ),
+    "coloured results": table(
+        ["Indicator", "Target", "Q1", "Q2"],
+        ["Tax collected", "95%", "#G 96%", "#G 97%"],
+        ["Calls", "90%", "#R 80%", "#A 88%"],
+        ["Bins emptied", "99%", "#R 80%", "#A 98%"],
+    ),
+    "status first": table(["RAG", "Project", "Update"], ["#G", "Town hall", "Done"], ["#A", "Baths", "Waiting"]),
+    "discs": table(["Project", "Status"], ["Roof", "@disc:G"], ["Boiler", "@disc:R"]),
+    "symbols": table(["Project", "Status"], ["Roof", "🟢"], ["Boiler", "🔴"]),
+    "status words": table(
+        ["Recommendation", "Officer", "Due date", "Status"],
+        ["Reconcile the bank", "FD", "May", "Implemented"],
+        ["Review leavers", "HR", "June", "Not started"],
+        ["Number the assets", "IT", "July", "In progress"],
+    ),
+    "status and words": table(
+        ["Objective", "When", "Progress"],
+        ["Open the hub in the old school", "May", "Green - on track to open in May"],
+        ["Hire two wardens for the park", "June", "Amber: one hired, one to come"],
+        ["Mend the path round the lake", "July", "Green - done in March"],
+    ),
+    "Welsh": table(["Mesur", "Statws"], ["Canran ailgylchu", "Gwyrdd"], ["Amser ateb galwadau", "Coch"]),
+    "two levels": table(
+        ["Indicator", "RAG", "<", "Latest"],
+        ["^", "Now", "Last", "^"],
+        ["Calls answered", "G", "A", "83%"],
+        ["Letters", "R", "G", "1"],
+    ),
+}
+
+RAG_TABLES["risks before and after controls"] = table(
+    ["Ref", "Risk", "Inherent risk", "<", "Controls", "Residual risk", "<"],
+    ["^", "^", "L", "Score", "^", "L", "Score"],
+    ["1", "The money runs out", "4", "#R 20", "Monthly reports", "3", "#A 12"],
+    ["2", "The bridge is closed", "5", "#R 25", "Yearly tests", "1", "#G 5"],
+    ["3", "The clerk leaves", "3", "#A 12", "Handover notes", "3", "#A 12"],
+)
+
+RAG_TABLES["words on colours"] = table(
+    ["Objective", "Where we are"],
+    ["Open the hub", "#G On track"],
+    ["Hire wardens", "#A Some slippage"],
+    ["Sell", "#R Off track"],
+    ["Dig the pond", "#G On track"],
+)
+
+RAG_TABLES["discs among columns of prose"] = table(
+    ["Project", "Manager", "Current RAG", "Progress this period", "Next milestones"],
+    ["Market hall", "Ann", "@disc:G", "Forty traders signed.", "Open on 3 May"],
+    ["Pool", "Bo", "@disc:R", "The supplier failed.", "New tender in March"],
+)
+
+RAG_TABLES["status words under a performance header"] = table(
+    ["KPI", "Year to date", "Target", "Performance"],
+    ["Calls answered", "81%", "90%", "Below target"],
+    ["Bins emptied", "99%", "98%", "Above target"],
+    ["Rent collected", "97%", "97%", "On target"],
+)
+
+RAG_TABLES["a last column without header, each colour once"] = table(
+    ["Proposal", "Saving", "Forecast", ""],
+    ["Fewer agency staff", "120", "130", "#G"],
+    ["Shared legal team", "80", "40", "#R"],
+    ["Parking charges", "200", "185", "#A"],
+)
+
+OTHER_TABLES = {
+    "key": table(
+        ["#G Green", "Target met"], ["#A Amber", "Just below target"], ["#R Red", "Target missed"], header=False
+    ),
+    "key with heading": table(
+        ["RAG", "Description"], ["Green", "On target"], ["Amber", "Slightly off"], ["Red", "Off target"]
+    ),
+    "key of three": table(
+        ["Status", "Symbol", "Meaning"],
+        ["Red", "@disc:R", "Act now"],
+        ["Amber", "@disc:A", "Wait"],
+        ["Green", "@disc:G", "Fine"],
+    ),
+    "key of statuses and arrows": table(
+        ["Status", "<", "Trend", "<"],
+        ["@disc:R", "Alert", "↑", "Improving"],
+        ["@disc:A", "Warning", "→", "No change"],
+        ["@disc:G", "OK", "↓", "Getting worse"],
+    ),
+    "totals": table(["Actions", "Number"], ["#G Green", "7"], ["#A Amber", "2"], ["#R Red", "0"]),
+    "totals across": table(["", "#G G", "#A A", "#R R"], ["Housing", "2", "", "1"], ["Planning", "4", "2", "0"]),
+    "strip of totals": table(["KPI Summary", "#G GREEN", "#A AMBER", "#R RED"], ["", "2", "", "1"]),
+    "colours of directorates": table(
+        ["Directorate", "", "Budget", "Forecast"],
+        ["Adult care", "#B", "10.0", "11.0"],
+        ["Children and schools", "#A", "9.0", "9.5"],
+        ["Roads and waste", "#G", "5.0", "5.1"],
+        ["Chief executive", "#R", "1.0", "1.0"],
+    ),
+    "coloured headings": table(["#G Housing", "#A Planning"], ["12 homes", "3 appeals"], ["4 sites", "2 sites"]),
+    "coloured variances": table(
+        ["Service", "Budget", "Variance"], ["Adults", "100", "#R 20"], ["Children", "90", "#G -10"]
+    ),
+    "coloured rows": table(
+        ["Name", "Ward", "Telephone"], ["#G Ann Roe", "#G East", "#G 1"], ["#R Bo Lee", "#R West", "#R 2"]
+    ),
+    "options appraisal": table(
+        ["Objective", "Site A", "Site B", "Site C"],
+        ["Fewer cars", "#G", "#R", "#A"],
+        ["More homes", "#R", "#G", "#G"],
+        ["Less flooding", "#A", "#A", "#G"],
+    ),
+    "bins": table(["Waste", "Bin"], ["Paper and card", "Blue"], ["Garden waste", "Green"], ["All the rest", "Grey"]),
+    "heat map": table(["Likelihood", "1", "2"], ["5 Certain", "#A 5", "#R 10"], ["1 Rare", "#G 1", "#G 2"]),
+    "parties": table(["Party", "Seats"], ["Green", "4"], ["Labour", "7"], ["Conservative", "9"]),
+    "letters of officers": table(
+        ["Application", "Site", "Officer"], ["24/1", "Red Lion", "G"], ["24/2", "Green Man", "A"]
+    ),
+    "attendance": table(["Member", "Apr", "May"], ["Cllr Green", "A", "A"], ["Cllr Red", "A", "Y"]),
+    "action log": table(
+        ["Action", "Owner", "Status"], ["Write to the county", "Clerk", "Complete"], ["Buy a bench", "Chair", "Open"]
+    ),
+    "budget": table(["Service", "Budget", "Forecast"], ["Adults", "100", "120"], ["Children", "90", "80"]),
+    "one column": table(["Green"], ["Amber"], header=False),
+}
+
+
+@pytest.mark.parametrize("rag_table", RAG_TABLES.values(), ids=RAG_TABLES)
+def test_rag_tables_are_detected(rag_table: Table) -> None:
+    assert read_structure(rag_table) is not None
+    tables, _ = read_tables(rag_table)
+    assert len(tables) == 1
+    with_status = [row for row in tables[0].rows if row.status is not None or row.status_raw is not None]
+    assert len(with_status) == len(tables[0].rows)
+
+
+@pytest.mark.parametrize("other", OTHER_TABLES.values(), ids=OTHER_TABLES)
+def test_other_tables_are_not_rag_tables(other: Table) -> None:
+    assert read_structure(other) is None
+    assert read_tables(other)[0] == ()
+
+
+def test_minutes_and_front_sheets_are_not_searched() -> None:
+    rag_table = RAG_TABLES["words"]
+    assert read_tables(rag_table, kind="minutes")[0] == ()
+    assert read_tables(rag_table, kind="front_sheet")[0] == ()
+
+
+def test_a_table_that_defines_scores_or_icons_is_a_key() -> None:
+    rows = [["15-25", "#R Red", "Act at once"], ["5-12", "#A Amber", "Watch it"], ["1-4", "#G Green", "Look yearly"]]
+    assert read_structure(table(["Score", "Rating", "What is to be done"], *rows)) is None
+    symbols = [["@disc:R", "Alert", "@up", "Improving"], ["@disc:A", "Warning", "@level", "No change"]]
+    assert read_structure(table(*symbols, ["@disc:G", "OK", "@down", "Getting worse"], header=False)) is None
+
+
+def test_answers_under_a_question_are_a_status() -> None:
+    found = read_one(
+        table(["Measure", "Target", "Outturn", "On target?"], ["Bins", "40", "55", "No"], ["Tax", "9", "9", "Yes"])
+    )
+    assert [(row.status, row.status_raw) for row in found.rows] == [("red", "No"), ("green", "Yes")]
+
+
+def test_a_risk_has_its_residual_rating() -> None:
+    headers = ["Risk No.", "Risk", "Inherent score", "Controls", "Residual score", "Direction of travel"]
+    found = read_one(table(headers, ["R1", "Cyber attack", "#R 25", "Training", "#A 12", "↑"]))
+    (row,) = found.rows
+    assert (row.ref, row.status, row.commentary, row.direction) == ("R1", "amber", "Training", None)
+
+
+def test_a_caption_above_the_header_can_name_the_first_group() -> None:
+    rows = [["Homes"], ["Measure", "Target", "RAG"], ["Rents paid", "9", "Green"], ["Roads"], ["Bumps", "3", "Red"]]
+    (found,), _ = read_tables(heading("Quarter 3"), table(*rows))
+    assert (found.title, [row.group for row in found.rows]) == ("Quarter 3", ["Homes", "Roads"])
+
+
+def test_the_latest_of_several_coloured_results_is_the_actual() -> None:
+    rows = [["Days lost", "8", "#G 7", "#G 7.9", "#R 8.8"], ["Bills paid", "95%", "#A 93%", "#G 96%", "#G 97%"]]
+    found = read_one(table(["Indicator", "Target", "Apr-31", "May-31", "Jun-31"], *rows))
+    assert [(row.previous, row.actual, row.status) for row in found.rows] == [
+        ("7.9", "8.8", "red"),
+        ("96%", "97%", "green"),
+    ]

@@ -1,0 +1,27 @@
+"""Fitting is deterministic, and gives weights that separate the kinds."""
+
+from __future__ import annotations
+
+from agendaparse.grammar.meetings.paper_words import CUES
+from agendaparse.split.pages.features import features
+from agendaparse.split.pages.kinds import ranked, weights
+from tools.training.labelled import sketches
+from tools.training.regression import even_shares, fit
+
+CUE_FORMS = ("at top", "rate", "count", "in bookmark")
+
+
+def test_fitting_is_deterministic_and_separates_the_kinds() -> None:
+    papers = list(sketches())
+    samples = [(features(paper.pages, first=paper.first, title=paper.title), paper.kind) for paper in papers]
+    shares = even_shares([(paper.body, paper.kind) for paper in papers])
+    fitted = fit(samples, shares)
+    assert fit(samples, shares) == fitted
+    correct = sum(ranked(found, fitted)[0][0] == kind for found, kind in samples)
+    assert correct > 0.9 * len(samples)
+
+
+def test_every_weighted_feature_is_in_the_vocabulary() -> None:
+    weighted = {name for by in weights().values() for name in by}
+    cues = {name.removesuffix(f" {form}") for name in weighted for form in CUE_FORMS if name.endswith(f" {form}")}
+    assert cues - {"case", "date", "time"} <= set(CUES)

@@ -1,0 +1,1 @@
+"""Programs for contributors: benchmarks, and the training of fitted weights."""
