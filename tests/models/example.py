@@ -96,7 +96,15 @@ def minutes() -> m.Minutes:
         level=1,
         paragraphs=(m.MinuteParagraph(label="18.1", text="The Clerk spoke – at length.", where=HERE),),
         declarations=(
-            m.Declaration(person=person("Hale"), who="Cllr. Hale", interest="a member of the band", where=HERE),
+            m.Declaration(
+                person=person("Hale"),
+                who="Cllr. Hale",
+                interest="a member of the band",
+                kind="personal",
+                items=("5",),
+                withdrew=True,
+                where=HERE,
+            ),
             m.Declaration(who="All Members present", where=HERE),
         ),
         motions=(motion,),

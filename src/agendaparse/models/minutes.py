@@ -26,6 +26,14 @@ MotionOutcome = Literal["carried", "lost", "withdrawn", "deferred"]
 ResolutionKind = Literal["resolved", "recommended", "noted"]
 """`recommended` to another body; `noted` if it only notes, receives or comments; otherwise `resolved`."""
 
+ResolutionBasis = Literal["cue", "narrative", "motion"]
+"""How the minutes record a decision: after a cue such as "RESOLVED", in a sentence, or only as a carried motion."""
+
+InterestKind = Literal[
+    "pecuniary", "prejudicial", "personal", "non_pecuniary", "registrable", "non_registrable", "other"
+]
+"""The printed class of an interest. "Financial" is `pecuniary`, and "personal and prejudicial" is `prejudicial`."""
+
 
 class Attendance(Record):
     """One person's attendance, as the minutes record it."""
@@ -44,6 +52,13 @@ class Declaration(Record):
     person: Person | None = Field(default=None, description="Who declared it; null for a collective declaration.")
     who: str | None = Field(default=None, description="Who declared it, as printed ('All Members present').")
     interest: str | None = Field(default=None, description="The interest, verbatim, or null if not stated.")
+    kind: InterestKind | None = Field(default=None, description="The printed class of interest; it is never inferred.")
+    items: tuple[str, ...] = Field(
+        default=(), description="Numbers of the items that it concerns, as printed but without the word ('7a')."
+    )
+    withdrew: bool | None = Field(
+        default=None, description="True if the member left or would leave, false if they stayed, null if not minuted."
+    )
     where: Evidence = ()
 
 
@@ -95,7 +110,7 @@ class ResolutionClause(Record):
 
 
 class Resolution(Record):
-    """A decision of the meeting, introduced by a cue such as "resolved", "agreed" or "recommended"."""
+    """A decision of the meeting, however the minutes record it."""
 
     kind: ResolutionKind = Field(default="resolved", description="Kind of decision.")
     to: str | None = Field(default=None, description="Body recommended to, or null.")
@@ -107,6 +122,10 @@ class Resolution(Record):
         default=None,
         ge=0,
         description="Position, from 0, in the item's `motions` of the motion that it records; null if none or unsure.",
+    )
+    basis: ResolutionBasis = Field(
+        default="cue",
+        description="`cue` after a formula such as 'RESOLVED', `narrative` in a sentence, `motion` if only carried.",
     )
     where: Evidence = ()
 

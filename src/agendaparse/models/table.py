@@ -24,6 +24,10 @@ class Table(MarkdownMixin, Record):
         default=(), description="Rows of cell text; an empty cell is an empty string."
     )
     notes: str | None = Field(default=None, description="Unit or footnote, not the caption, or null.")
+    colours: tuple[tuple[str | None, ...], ...] = Field(
+        default=(),
+        description="For each cell of `rows`, the colour of its fill or mark ('red'), or null. Empty if none has one.",
+    )
     where: Evidence = ()
 
     def to_records(self) -> list[dict[str, str]]:
