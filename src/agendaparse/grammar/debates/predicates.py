@@ -1,0 +1,290 @@
+"""Analyse the verbs of deciding in a sentence: who did what, and whether the sentence states it as a fact.
+
+This is a shallow parse. From each verb it reads backwards over the auxiliaries to the subject, and then to the start of
+the clause. Cues, narrative decisions, outcomes of applications and the check for lost decisions all use the result.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from typing import Literal, NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.names.titles import ANY_TITLE
+
+WINDOW_CHARS = 300  # read on each side of a verb, so that time is linear in a text without full stops
+
+Form = Literal["active", "passive", "fragment", "operative", "modifier"]
+"""How a verb is used.
+
+`active`: "Members approved it". `passive`: "It was approved". `fragment`: "Minutes approved". `operative`, as in the
+wording of a decision: "be approved", "to approve", "approves". `modifier`: "the approved plans", "a grant".
+"""
+
+Status = Literal["stated", "denied", "conditional", "earlier", "reported", "subordinate"]
+"""`stated` in a main clause; otherwise why the sentence does not say that it happened at this meeting."""
+
+Agent = Literal["members", "body", "other"]
+"""Who acts: those at the meeting, a body that may be the one that met, or anyone else."""
+
+_REGULAR_VERBS = """
+    accept adjourn adopt agree appoint approve authorise authorize award confirm co-opt decide decline delegate
+    determine dismiss elect endorse grant instruct nominate note object order pass postpone receive recommend refuse
+    reject resolve revoke sign support suspend vote""".split()
+_PAST_FORMS = {f"{verb.removesuffix('e')}ed": verb for verb in _REGULAR_VERBS} | {
+    "deferred": "defer", "referred": "refer", "permitted": "permit", "ratified": "ratify", "withdrawn": "withdraw",
+    "reappointed": "appoint", "agreement": "agree", "favour": "agree",
+}  # fmt: skip
+_LEMMAS = {verb + ending: verb for verb in _PAST_FORMS.values() for ending in ("", "s")} | _PAST_FORMS
+_IDIOMS = ("agreement", "favour")  # "were in agreement" is read as "agreed"
+_WORD = re.compile(r"(?:[Cc][Oo]-)?[A-Za-z]{4,}")
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_ADVERB = r"""
+    (?: (?!july|assembly|family|supply|reply)(?-i:\p{Ll}{2,14}ly) | unanimously | duly | then | also | therefore
+      | further | now | thereafter | thereupon | hereby | thus | again | already | yet | however | otherwise )"""
+_MODAL = r"(?:would|will|could|should|can|cannot|may|might|must|shall)"
+_AUXILIARY = rf"(?:was|were|is|are|has|have|had|did|(?-i:{_MODAL}))"
+_VERB_GROUP = regex.compile(  # "had not been formally"; `(?r)` matches backwards from the end
+    rf"""(?r)
+    (?: \b(?: {_AUXILIARY} | be | been | being | having | to | not | never | {_ADVERB}
+            | (?<=\b(?:was|were|members|councillors|cllrs)\ )(?:all|both|declared) )
+        ,?\s{{1,99}} ){{0,6}} (?:re-)?""",
+    _FLAGS,
+)
+_PAST_VERB = r"""
+    (?<!\b(?:the|an?|as|of|be|been|being|having|for|with|to|and)\ )
+    (?-i: \p{Ll}{2,}ed(?<!speed|need|shed|hundred) | [A-Z]{3,}ED | said | felt | heard | took | gave | thought | spoke
+        | met | told | read | made | went | saw )"""
+_FINITE_VERB = regex.compile(rf"\b(?:{_AUXILIARY}|{_PAST_VERB}(?!\ (?:by|on|in|at)\b))\b", _FLAGS)
+_MEMBERS = r"""
+    (?: (?:(?:a|the)\ majority\ of\ )?(?:all\ (?:of\ )?)?(?:the\ )?
+        (?:(?:parish|town|community|committee|board|panel)\ )? (?:members|council+ors|cllrs\.?|trustees)
+      | all(?:\ those)? | everyone | those(?=\ present) | we | the\ meeting | the\ majority )
+    (?:\ present)?"""
+_BODY = r"""
+    (?:(?:the\ )?members\ of\ )? (?:th(?:e|is)\ )?
+    (?P<body> (?-i:(?!The\b)\p{Lu}[\p{L}'’-]{1,20}\ (?:and\ |&\ )?){0,5} (?:(?:parish|town|community|full)\ |sub[\ -]?)?
+        (?:council|committee|cabinet|executive|board|panel|commission|forum|authority|body|group|party|partnership)
+        (?:\ meeting)?
+      | (?-i:\p{Lu}{0,3}[PTC]C)                                         # initials of a parish or town council
+    )"""
+_COLLECTIVE = rf"\b(?:{_MEMBERS}|{_BODY})\b"
+_COLLECTIVE_SUBJECT = regex.compile(
+    rf"(?r){_COLLECTIVE}\.?(?:,\ (?:having|after|on|by|in|with|following)\ [^,;]{{3,120}})?[,:\s]*", _FLAGS
+)
+_NOT_BEFORE_SUBJECT = regex.compile(  # "the Chair of | the Committee", "some | Members"
+    r"(?r)\b(?:of|for|to|by|with|from|at|on|some|several|many|other|two|three|both|ward|local|district|county)\s+",
+    _FLAGS,
+)
+_BY_AGENT = regex.compile(
+    rf"""\s*(?:(?:{_ADVERB}|to|for\ \w+)\ )*by\s+
+    (?: (?P<collective>{_COLLECTIVE})
+      | (?P<manner> [(\d] | (?:[\w'’]+\ ){{0,3}}(?:votes?|majority|show|assent|affirmation|acclamation|consensus)\b )
+    )?""",
+    _FLAGS,
+)
+_CONJUNCTION = regex.compile(r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with)\ (?:\w+,?\ ){1,4})?", _FLAGS)
+_CLAUSE_BREAK = regex.compile(r"[;:•]|\s[-–—]|(?P<weak>,?\s(?:and|but|so|whereupon)\b|,)", _FLAGS)
+_FRAGMENT_START = regex.compile(r"(?r)(?:^\W*|[;:•.)–—-]\s*)")
+_NOUN_PHRASE_START = regex.compile(
+    r"(?r)\b(?:the|an?|as|of|for|with|by|on|in|its|their|any|no|if|once|when|unless|until)\s+", _FLAGS
+)
+_OBJECT_START = regex.compile(r"\s*(?:that|to|the|an?|this|it|with|he|she|they|his|her|there)\b", _FLAGS)
+_PERSON = regex.compile(rf"\W*(?:{ANY_TITLE}|[Hh]e|[Ss]he|[Tt]hey|(?:[Tt]he\s)?(?:Chair\w*|Clerk|[Oo]fficers?))\b")
+_IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
+
+_CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", _FLAGS)
+_SUBORDINATOR = regex.compile(
+    r"""\b(?: (?<!\b(?:after|following)\ )which | who | whom | where | when | why | how | what | because | although
+            | whilst | while | whereby | since | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
+            | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b | ^\W*as\b(?=\ (?:the|it|this)\b)""",
+    _FLAGS,
+)
+_REPORTING = regex.compile(
+    r"""\b(?: said | stated | explained | advised | informed | reported | reminded | replied | responded | commented
+            | told | recalled | clarified | pointed\ out | felt | thought | believed | understood | queried
+            | (?:\w{2,20}(?:ed|ing)|heard|notes?)(?=,?\ that\b|:)
+            | (?:noted|confirmed|added)(?=\ (?:the|it|this|s?he)\b) )\b""",
+    _FLAGS,
+)
+_MONTH = r"(?:January|February|March|April|May|June|July|August|September|October|November|December)"
+_OTHER_TIME = rf"""
+    (?: previously | originally | recently | already | initially | historically | earlier | on\ appeal
+      | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
+      | (?:at|during)\ (?:its|their|that|an?|the(?!\ (?:meeting(?!\ (?:of|on|in|held|with))|start|end|beginning|next)))
+        \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM)
+      | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{_MONTH}|(?:19|20)\d\d) )\b"""
+_TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ ){_OTHER_TIME}", _FLAGS)
+_TIME_AFTER = regex.compile(  # not in the object: "agreed to meet in May", "approved the minutes of last month"
+    rf"""(?:[\s,]+(?!(?:to|that|for|until|and|subject|held|of|with|from|minutes|will|would|be)\b)[\w'’/-]+){{0,7}}?
+    [\s,]+{_OTHER_TIME}""",
+    _FLAGS,
+)
+_BRACKETS = regex.compile(r"\([^()]{4,200}\)")
+_PAST_ADVERBS = frozenset("had previously originally recently already initially".split())
+_MODALS = frozenset("would will could can cannot may might".split())
+_OPERATIVE_AUXILIARIES = frozenset("be to is are should shall must".split())
+
+
+class Predicate(NamedTuple):
+    """A verb of deciding in a sentence.
+
+    Attributes:
+        verb: Its base form, such as "approve".
+        start, end: Its offsets in the sentence.
+        form: How it is used.
+        status: Whether the sentence states it.
+        subject: The words of its clause before it. A verb after "and" has the subject of the verb before.
+        rest: The words after it.
+        agent: Who acts; None if the sentence does not say.
+        body: The name of that agent, if it is a body.
+    """
+
+    verb: str
+    start: int
+    end: int
+    form: Form
+    status: Status
+    subject: str
+    rest: str
+    agent: Agent | None = None
+    body: str | None = None
+
+    @property
+    def is_impersonal(self) -> bool:
+        """Whether it is like "it was agreed"."""
+        return self.form == "passive" and _IT.match(f"{self.subject} ") is not None
+
+
+@lru_cache(maxsize=2048)  # the cues, the decisions and the checks ask for the same sentence
+def find_predicates(sentence: str, *, past_only: bool = False) -> tuple[Predicate, ...]:
+    """Analyse each verb of deciding in a sentence, or only the past tenses and participles, which is faster."""
+    lemmas = _PAST_FORMS if past_only else _LEMMAS
+    found = []
+    for word in _WORD.finditer(sentence):
+        printed, start = word[0].lower(), word.start()
+        if printed in _IDIOMS and sentence[start - 4 : start].lower() == " in ":
+            found.append(_analyse(sentence, printed, start - 3, word.end()))
+        elif printed in lemmas and printed not in _IDIOMS:
+            found.append(_analyse(sentence, printed, start, word.end()))
+    return tuple(found)
+
+
+def has_past_form(text: str) -> bool:
+    """Return whether a text has the past tense or participle of a verb of deciding."""
+    return not _PAST_FORMS.keys().isdisjoint(_WORD.findall(text.lower()))
+
+
+def _analyse(sentence: str, printed: str, start: int, end: int) -> Predicate:
+    verb, rest = _LEMMAS[printed], sentence[end : end + WINDOW_CHARS]
+    before, group = _split_verb_group(_BRACKETS.sub("", sentence[max(0, start - WINDOW_CHARS) : start]))
+    if not group & {"was", "were", *_OPERATIVE_AUXILIARIES} and _NOUN_PHRASE_START.match(before):
+        return Predicate(verb, start, end, "modifier", "subordinate", "", rest)
+    if _CONJUNCTION.match(before) and not _collective_subject(before.removesuffix(" ")):
+        before, group = _shared_subject(before, group)
+    collective = _collective_subject(before)
+    clause_start = _clause_starts(before)[-1]
+    subject = before[clause_start:].strip()
+    form = _form(printed, group, before, rest, subject, is_collective=collective is not None)
+    agent, body = _agent(collective) if form == "active" else _agent_after(rest)
+    is_own = (form == "active" and collective is not None) or _IT.match(before) is not None
+    status: Status
+    if group & {"not", "never"} or is_denied(sentence, start):
+        status = "conditional" if _CONDITION.search(subject) else "denied"
+    elif group & _MODALS or _CONDITION.search(subject):
+        status = "conditional"
+    elif form != "operative" and _is_earlier(verb, group, before, rest):
+        status = "earlier"
+    else:
+        status = _embedding(before, clause_start, form, is_own=is_own)
+    return Predicate(verb, start, end, form, status, subject, rest, agent, body)
+
+
+def _split_verb_group(text: str) -> tuple[str, set[str]]:
+    """Separate the auxiliaries and adverbs at the end of a text from what is before them."""
+    start = group.start() if (group := _VERB_GROUP.match(text)) else len(text)
+    return text[:start], set(text[start:].lower().replace(",", " ").split())
+
+
+def _clause_starts(text: str) -> list[int]:
+    """Return where the clauses of a text start. A comma or "and" ends a clause only after its verb."""
+    starts = [0]
+    for mark in _CLAUSE_BREAK.finditer(text):
+        is_subject_open = mark["weak"] and (
+            not text[mark.end() :].strip() or not _FINITE_VERB.search(text, starts[-1], mark.start())
+        )
+        if not is_subject_open:
+            starts.append(mark.end())
+    return starts
+
+
+def _shared_subject(before: str, group: set[str]) -> tuple[str, set[str]]:
+    """For a verb after "and", return the text up to the end of the subject that it shares, and its auxiliaries."""
+    has_auxiliary = bool(group & {"was", "were", "had", "has", "have", *_OPERATIVE_AUXILIARIES, *_MODALS})
+    if has_auxiliary and before.rstrip().endswith(","):  # "The minutes, which had been circulated, were"
+        return before.partition(",")[0] + " ", group
+    for start in reversed(_clause_starts(before)):
+        if (first := _FINITE_VERB.search(before, start)) is None:
+            continue
+        shared, _ = _split_verb_group(before[: first.start()])
+        if shared[start:].strip() and not shared.endswith(("which ", "who ")):
+            is_active = has_auxiliary or (_collective_subject(shared) and first[0] in ("was", "were"))
+            return shared, group if is_active else group | {first[0].lower()}
+    return before, group | ({"be"} if " be " in before else set())
+
+
+def _collective_subject(before: str) -> regex.Match[str] | None:
+    found = _COLLECTIVE_SUBJECT.match(before)
+    if found is None or (before.endswith(",") and found[0].count(",") == 1):
+        return None
+    return None if _NOT_BEFORE_SUBJECT.match(before, 0, found.start()) else found
+
+
+def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *, is_collective: bool) -> Form:
+    if printed in _IDIOMS:
+        return "active" if is_collective else "modifier"
+    if group & {"being", "having"}:
+        return "modifier"
+    if printed not in _PAST_FORMS or group & _OPERATIVE_AUXILIARIES:
+        return "operative"
+    if group & {"was", "were", "been"}:
+        return "passive"
+    if is_collective or group & {"has", "have", "had"}:
+        return "active"
+    if _FRAGMENT_START.match(before) or subject.endswith((",", " and", "&")):
+        return "fragment"
+    if _OBJECT_START.match(rest) or (_PERSON.match(subject) and not printed.endswith(("elected", "opted", "pointed"))):
+        return "active"
+    return "modifier" if _FINITE_VERB.search(subject) else "fragment"
+
+
+def _agent(collective: regex.Match[str] | None) -> tuple[Agent, str | None]:
+    if collective is None:
+        return "other", None
+    return ("body", collective["body"]) if collective["body"] else ("members", None)
+
+
+def _agent_after(rest: str) -> tuple[Agent | None, str | None]:
+    by = _BY_AGENT.match(rest)
+    return (None, None) if by is None or by["manner"] else _agent(by if by["collective"] else None)
+
+
+def _is_earlier(verb: str, group: set[str], before: str, rest: str) -> bool:
+    """Whether the tense or a phrase of time puts it before this meeting. A notice says "has decided" of its own."""
+    if group & _PAST_ADVERBS or (group & {"has", "have"} and verb not in ("decide", "resolve", "determine")):
+        return True
+    return _TIME_BEFORE.search(before) is not None or _TIME_AFTER.match(rest) is not None
+
+
+def _embedding(before: str, clause_start: int, form: Form, *, is_own: bool) -> Status:
+    """Whether a clause depends on another. The meeting's own act ends reported speech: "... and it was agreed"."""
+    if _REPORTING.search(before, clause_start if is_own else 0):
+        return "reported"
+    clause = before[clause_start:]
+    # "That the fee be waived" is the main clause of a decision.
+    marks = [mark for mark in _SUBORDINATOR.finditer(clause) if form != "operative" or mark[0].lower() != "that"]
+    is_open = marks and not _FINITE_VERB.search(clause, marks[-1].end())  # not "The minutes which he read were"
+    return "subordinate" if is_open else "stated"
