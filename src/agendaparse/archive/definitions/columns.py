@@ -119,6 +119,9 @@ ITEM_EVIDENCE: Final = ("item_evidence", TEXT, "The kinds of evidence for `item_
 MATTER_ID: Final = ("matter_id", TEXT, "Shared by the items that are one piece of business; null for a standing item.")
 NOT_HELD: Final = ("not_held", TEXT, "`cancelled` or `moved` if the meeting did not take place; `meetings` omits it.")
 PERSON_ID: Final = ("person_id", TEXT, "The person; null if the name may be that of several.", "persons.id")
+BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
+INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
+WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they stayed, null if that is not minuted.")
 
 
 def define_record_table(

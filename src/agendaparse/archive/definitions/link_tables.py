@@ -3,6 +3,7 @@
 from typing import Final
 
 from agendaparse.archive.definitions.columns import (
+    BASIS,
     BOOLEAN,
     DATE,
     DECIMALS,
@@ -43,13 +44,13 @@ ITEMS: Final = define_record_table(
 
 DECISIONS: Final = define_record_table(
     "decisions",
-    "A decision, once, whether it was minuted as a resolution, a carried motion or both. This is a view.",
+    "A decision, once, whether it was minuted after a cue, in narrative or as a carried motion. This is a view.",
     [
         ("minute", TEXT, "The minute it is in.", "minutes.id"),
         ("title", TEXT, "Title of that minute."),
-        ("kind", TEXT, "`resolved`, `recommended` or `noted`; without a resolution, `carried` or `procedural`."),
+        ("kind", TEXT, "`resolved`, `recommended` or `noted`; `carried` or `procedural` if `basis` is `motion`."),
         ("text", TEXT, "The resolution, else the motion, verbatim; null when printed only by reference."),
-        ("resolution", TEXT, "Its resolution, if it has one.", "resolutions.id"),
+        ("resolution", TEXT, "Its row in `resolutions`, if it has one.", "resolutions.id"),
         ("motion", TEXT, "The motion that was carried; null if none was minuted, or if uncertain.", "motions.id"),
         ("ayes", INTEGER, "Printed number of votes for."),
         ("noes", INTEGER, "Printed number of votes against."),
@@ -62,6 +63,7 @@ DECISIONS: Final = define_record_table(
         ("file", TEXT, "Name of the file that it was read from."),
         ("url", TEXT, "Where that file is published, if known."),
         ("pounds", DECIMALS, "The sums of money in its text, in pounds and in printed order."),
+        BASIS,
     ],
 )
 

@@ -3,15 +3,18 @@
 from typing import Final
 
 from agendaparse.archive.definitions.columns import (
+    BASIS,
     BOOLEAN,
     CLAUSES,
     INTEGER,
+    INTEREST_KIND,
     ITEM_EVIDENCE,
     ITEM_ID,
     MATTER_ID,
     PERSON_ID,
     TEXT,
     TEXTS,
+    WITHDREW,
     define_record_table,
 )
 
@@ -69,6 +72,11 @@ MINUTES_TABLES: Final = (
             PERSON_ID,
         ],
         label="interest",
+        added=[
+            INTEREST_KIND,
+            ("items", TEXTS, "Numbers of the items that it concerns, as printed."),
+            WITHDREW,
+        ],
     ),
     define_record_table(
         "resolutions",
@@ -82,7 +90,10 @@ MINUTES_TABLES: Final = (
             ITEM_ID,
         ],
         label="text",
-        added=[("motion", TEXT, "The motion that it records; null if there is none, or if uncertain.", "motions.id")],
+        added=[
+            ("motion", TEXT, "The motion that it records; null if there is none, or if uncertain.", "motions.id"),
+            BASIS,
+        ],
     ),
     define_record_table(
         "motions",

@@ -133,7 +133,7 @@ REPORT_TABLES: Final = (
             ("row", INTEGER, "Row of the table, from 0."),
             ("column", INTEGER, "Column of the table, from 0."),
             ("header", TEXT, "Header of the column."),
-            ("text", TEXT, "The cell, verbatim."),
+            ("text", TEXT, "The cell, verbatim; empty if it has only a colour."),
             ("number", DECIMAL, "Numeric value, negative if in brackets; null for text."),
             ("unit", TEXT, "Unit of the number, from the cell, its column or its table: `£`, `£000`, `£m` or `%`."),
             ("pounds", DECIMAL, "Amount in pounds, with thousands and millions multiplied out; null if not money."),
@@ -145,6 +145,7 @@ REPORT_TABLES: Final = (
             ITEM_ID,
         ],
         label="text",
+        added=[("colour", TEXT, "Colour of its fill or of a mark in it, such as `red`, `amber` or `green`.")],
     ),
     define_record_table(
         "work_plan_entries",

@@ -1,4 +1,8 @@
-"""The view `decisions`: each decision once, whether it was minuted as a resolution, a carried motion or both."""
+"""The view `decisions`: each decision once, however it was minuted.
+
+Since JSON 1.5 every decision is a resolution, and the view adds only the procedural motions. An earlier result has only
+the resolutions with a cue, so the view also works out which of its carried motions are further decisions.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,7 @@ MIN_SHARED_WORDS = 0.6  # of the shorter text, if a resolution repeats a motion
 _PLACE: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
 DECISION_SOURCES: Final = {
     "minutes": ("id", "pack", "title", "matter_id"),
-    "resolutions": (*_PLACE, "minute", "kind", "text", "item_id", "motion"),
+    "resolutions": (*_PLACE, "minute", "kind", "text", "item_id", "motion", "basis"),
     "motions": (*_PLACE, "minute", "kind", "text", "item_id", "outcome"),
     "votes": ("motion", "ayes", "noes", "abstentions"),
 }
@@ -34,24 +38,36 @@ def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, Pac
         for row in rows[table]:
             by_minute[row["minute"]][side].append(row)
     votes = {row["motion"]: row for row in rows["votes"]}
+    # A pack that is exported without an archive has no version, so only its records show how recent it is.
+    complete = {row["pack"] for row in rows["resolutions"] if row["basis"] in ("narrative", "motion")}
+    complete |= {pack for pack, file in files.items() if file.has_all_decisions}
     decisions = []
     for minute in (row for row in rows["minutes"] if row["id"] in by_minute):
         file = files.get(minute["pack"], PackFile())
-        for resolution, motion in _decisions_of(*by_minute[minute["id"]], has_links=file.has_vote_links):
-            record = resolution or motion or {}
-            kind = record["kind"] if resolution or record["kind"] == "procedural" else "carried"
-            parts = {"kind": kind, "resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
-            cited = {"file": file.name, "url": file.url, "pounds": sums_in(record["text"])}
-            decisions.append(minute | votes.get(parts["motion"], {}) | record | parts | cited)
+        for resolution, motion in _decisions_of(
+            *by_minute[minute["id"]], has_links=file.has_vote_links, is_complete=minute["pack"] in complete
+        ):
+            row = _decision(resolution, motion)
+            cited = {"file": file.name, "url": file.url, "pounds": sums_in(row["text"])}
+            decisions.append(minute | votes.get(row["motion"], {}) | row | cited)
     return pa.Table.from_pylist(decisions, DECISIONS.schema)
 
 
+def _decision(resolution: Row | None, motion: Row | None) -> Row:
+    row = {"basis": "motion", **(resolution or motion or {})}
+    if row["basis"] == "motion":
+        row["kind"] = "procedural" if motion and motion["kind"] == "procedural" else "carried"
+    return row | {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}
+
+
 def _decisions_of(
-    resolutions: Sequence[Row], motions: Sequence[Row], *, has_links: bool
+    resolutions: Sequence[Row], motions: Sequence[Row], *, has_links: bool, is_complete: bool
 ) -> Iterator[tuple[Row | None, Row | None]]:
     """Yield the resolution and the motion of each decision of a minute. Only the parser pairs them."""
     by_id = {motion["id"]: motion for motion in motions}
     carried = _deciding(motions, has_resolution=bool(resolutions))
+    if is_complete:
+        carried = [motion for motion in carried if motion["kind"] == "procedural"]
     main = [motion for motion in carried if motion["kind"] != "procedural"]
     if not has_links and len(resolutions) == len(main) == 1:
         resolutions = [resolutions[0] | {"motion": main[0]["id"]}]

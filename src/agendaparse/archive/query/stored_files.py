@@ -9,6 +9,7 @@ from typing import Any, Final, NamedTuple
 FILE_COLUMNS: Final = ("pack", "name", "status", "url", "version", "needs_review")
 
 _BEFORE_VOTE_LINKS: Final = re.compile(r"0\.[0-3]\.")  # the parsers that wrote JSON 1.0 to 1.3
+_BEFORE_BASIS: Final = re.compile(r"0\.[0-4]\.")  # JSON 1.0 to 1.4
 
 
 class PackFile(NamedTuple):
@@ -19,19 +20,22 @@ class PackFile(NamedTuple):
         url: Where it, or a duplicate of it, is published.
         has_vote_links: Whether its result says which motion each resolution records.
         needs_review: Whether a person should check its result.
+        has_all_decisions: Whether its resolutions are known to include narrative decisions and carried motions.
     """
 
     name: str | None = None
     url: str | None = None
     has_vote_links: bool = True
     needs_review: bool | None = None
+    has_all_decisions: bool = False
 
 
 def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, PackFile]:
     """Combine the `FILE_COLUMNS` of the files that have the same content."""
     found: dict[str, PackFile] = {}
     for row in sorted(rows, key=lambda row: row["status"] != "parsed"):
-        own = PackFile(row["name"], None, has_vote_links(row["version"]), row["needs_review"])
+        version = row["version"]
+        own = PackFile(row["name"], None, has_vote_links(version), row["needs_review"], has_all_decisions(version))
         file = found.get(row["pack"], own)
         found[row["pack"]] = file._replace(url=file.url or row["url"])
     return found
@@ -40,3 +44,8 @@ def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, PackFile]:
 def has_vote_links(version: str | None) -> bool:
     """Whether the parser with this `files.version` linked resolutions to their motions."""
     return _BEFORE_VOTE_LINKS.match(version or "") is None
+
+
+def has_all_decisions(version: str | None) -> bool:
+    """Whether the parser with this `files.version` is known to have returned the decisions that have no cue."""
+    return version is not None and _BEFORE_BASIS.match(version) is None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any
@@ -19,7 +19,7 @@ from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisi
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import STEPS, read_parts
+from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
 from agendaparse.arguments import checks_types
 from agendaparse.errors import UsageError
 
@@ -76,13 +76,14 @@ class TableReader:
         if self.compute is not None:
             return ds.dataset(self.compute())
         schema, store = self.about.schema, self.catalogue.store
-        if outdated(self.catalogue, self.name):
-            return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
         filesystem = None if store.local is not None else store.filesystem
         paths = self.catalogue.paths(self.name)
         if not paths:
             return ds.dataset(schema.empty_table())
-        return ds.dataset(paths, schema=schema, format="parquet", filesystem=filesystem)
+        stored = ds.dataset(paths, schema=schema, format="parquet", filesystem=filesystem)
+        if outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ())):
+            return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
+        return stored
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""
@@ -299,3 +300,7 @@ def outdated(catalogue: Catalogue, name: str) -> bool:
     """Return whether a table has a part that needs a migration, beyond adding null columns."""
     versions = [manifest.schema_version for manifest in catalogue.chunks.values() if name in manifest.tables]
     return any(name in STEPS.get(step, {}) for version in versions for step in range(version, SCHEMA_VERSION))
+
+
+def _lacks_columns(stored: ds.Dataset, columns: Iterable[str]) -> bool:
+    return any(column not in part.physical_schema.names for column in columns for part in stored.get_fragments())

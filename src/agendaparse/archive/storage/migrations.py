@@ -34,6 +34,9 @@ STEPS: Final[dict[int, dict[str, Step]]] = {
 }
 """Format version → table → migration to the next version. New columns need no migration."""
 
+DEFAULTS: Final[dict[str, dict[str, str]]] = {"resolutions": {"basis": "cue"}}
+"""Table → column → its value in the parts that were written before it was added, where that is not null."""
+
 
 def version_of(schema: pa.Schema) -> int:
     """Version of the tables a part was written with."""
@@ -43,7 +46,7 @@ def version_of(schema: pa.Schema) -> int:
 def upgrade(
     name: str, table: pa.Table, *, steps: Mapping[int, Mapping[str, Step]] = STEPS, to: int = SCHEMA_VERSION
 ) -> pa.Table:
-    """Convert a part to the current schema. Removed columns are dropped, and new ones are null.
+    """Convert a part to the current schema. Removed columns are dropped, and new ones get their default.
 
     Args:
         name: The table's name.
@@ -54,12 +57,15 @@ def upgrade(
     for version in range(version_of(table.schema), to):
         if step := steps.get(version, {}).get(name):
             table = step(table)
-    return _conform(table, TABLES[name].schema)
+    return _conform(name, table)
 
 
-def _conform(table: pa.Table, schema: pa.Schema) -> pa.Table:
-    """Give a table a schema. Missing columns are null."""
-    written = dict(zip(table.column_names, table.columns, strict=True))
+def _conform(name: str, table: pa.Table, wanted: Collection[str] | None = None) -> pa.Table:
+    """Give a part the current columns of its table, or only those that are wanted."""
+    schema = TABLES[name].schema
+    schema = schema if wanted is None else pa.schema(map(schema.field, wanted), schema.metadata)
+    written = {column: pa.repeat(value, len(table)) for column, value in DEFAULTS.get(name, {}).items()}
+    written.update(zip(table.column_names, table.columns, strict=True))
     found = (written[field.name] if field.name in written else pa.nulls(len(table), field.type) for field in schema)
     columns = [
         one if one.type == field.type else one.cast(field.type) for one, field in zip(found, schema, strict=True)
@@ -69,10 +75,10 @@ def _conform(table: pa.Table, schema: pa.Schema) -> pa.Table:
 
 def read_part(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
     """Read the given columns (all by default) of one part, in the current schema."""
-    found, schema = read_raw_part(store, table, chunk, columns), TABLES[table].schema
+    found = read_raw_part(store, table, chunk, columns)
     if columns is None or version_of(found.schema) < SCHEMA_VERSION:
         found = upgrade(table, found)
-    return found if columns is None else _conform(found, pa.schema(map(schema.field, columns), schema.metadata))
+    return found if columns is None else _conform(table, found, columns)
 
 
 def read_parts(catalogue: Catalogue, table: str, columns: Collection[str] | None = None) -> Iterator[pa.Table]:

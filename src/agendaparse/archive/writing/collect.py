@@ -172,15 +172,16 @@ class RowNode:
                 )
 
     def add_cells(self, table: models.Table, path: str) -> None:
-        """Add the cells of a table that have text, with their numbers and amounts of money."""
+        """Add the cells of a table that have text or a colour, with their numbers and amounts of money."""
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
         pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
         money = read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title))
         for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
             where = [place for place in table.where if pages and place.page == pages[index]] or table.where
             row_text = table_text([row])
+            colours = dict(enumerate(table.colours[index])) if index < len(table.colours) else {}
             for column, (text, (amount, total, payment)) in enumerate(zip(row, cells, strict=True)):
-                if not text:
+                if not text and not colours.get(column):
                     continue
                 self.add(
                     "table_cells", f"{path}/rows/{index}/{column}", where=where,
@@ -188,7 +189,7 @@ class RowNode:
                     header=(table.columns[column] or None) if column < len(table.columns) else None,
                     text=text, number=amount and amount.number, unit=amount and amount.unit,
                     pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,
-                    record_table=self.table, record=self.record,
+                    record_table=self.table, record=self.record, colour=colours.get(column),
                 )  # fmt: skip
 
 
