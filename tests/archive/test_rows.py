@@ -7,6 +7,7 @@ import json
 
 import pytest
 
+from agendaparse import models as m
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import meeting_key, person_key
 from agendaparse.archive.writing.rows import rows_of, tables_of
@@ -149,3 +150,10 @@ def test_cells_of_printed_tables_are_numbers_beside_their_row(rows):
         ("3.0", 3.0, "£000", 3000.0),
     }
     assert {cell["row_text"] for cell in cells} == {"Library | 12.5", "Band | 3.0"}
+
+
+def test_a_cell_that_has_only_a_colour_is_a_row():
+    table = m.Table(columns=("Project", "Time", "Cost"), rows=(("Pier", "", ""),), colours=((None, "red", None),))
+    pack = m.AgendaPack(source=m.Source(sha256="0" * 64), reports=(m.Report(tables=(table,)),))
+    cells = [(row["header"], row["text"], row["colour"]) for row in rows_of(pack)["table_cells"]]
+    assert cells == [("Project", "Pier", None), ("Time", "", "red")]

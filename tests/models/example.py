@@ -40,6 +40,7 @@ def table() -> m.Table:
         columns=("Body", "£000"),
         rows=(("Library", "12.5"), ("Band", "3.0")),
         notes="Figures are rounded.",
+        colours=((None, "green"), (None, None)),
         where=HERE,
     )
 
