@@ -85,7 +85,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
 
 def test_the_model_reader_is_independent_of_the_rules() -> None:
     found = {name for tree in trees("model_reader").values() for name in imported(tree)}
-    assert found == {"document", "errors", "extras", "grammar", "model_reader", "models"}
+    assert found == {"document", "errors", "extras", "grammar", "model_reader", "models", "proxies"}
 
 
 def test_extractors_do_not_read_styles() -> None:

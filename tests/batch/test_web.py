@@ -1,22 +1,26 @@
 """Sources on a web server on loopback that is busy, refuses, stalls, or needs its URLs unchanged."""
 
 import time
+from base64 import b64decode
 from contextlib import suppress
 from email.utils import formatdate
 from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Event, Thread
 
+import pyarrow.parquet as pq
 import pytest
 
 import agendaparse
 from agendaparse.archive.inputs import files as input_files
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch, find
+from agendaparse.archive.manifest import vacuum
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import files
 from tests.conftest import FIXTURES
 from tests.readers.word.build import packed
+from tests.test_proxies import set_proxies
 
 web = pytest.importorskip("agendaparse.archive.inputs.web", reason="needs agendaparse[http]")
 
@@ -53,14 +57,16 @@ class Handler(BaseHTTPRequestHandler):
         with suppress(OSError):
             (replies.pop(0) if len(replies) > 1 else replies[0])(self)
 
-    do_HEAD = do_GET
+    do_HEAD = do_CONNECT = do_GET
 
     def log_message(self, *_):
         pass
 
 
 @pytest.fixture
-def server(monkeypatch):
+def server(monkeypatch, tmp_path):
+    set_proxies(monkeypatch)
+    monkeypatch.setenv("NETRC", str(tmp_path / "netrc"))
     monkeypatch.setattr(web, "BACK_OFF_SECONDS", 0.001)
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         server.replies, server.log, server.finished = {}, [], Event()
@@ -180,9 +186,74 @@ def test_a_proxy_is_used_unless_the_host_is_exempt(server, monkeypatch):
     url = f"{server.url}/a.pdf"
     server.replies = {url: [reply(body=b"Through the proxy")], "/a.pdf": [reply(body=b"Direct")]}
     monkeypatch.setenv("http_proxy", server.url)
-    for exempt, body in [("", b"Through the proxy"), ("127.0.0.1", b"Direct")]:
+    for exempt, body in [("", b"Through the proxy"), (f"127.0.0.1:{server.server_port}", b"Direct")]:
         monkeypatch.setenv("no_proxy", exempt)
         assert fetch(url, "a.pdf").read() == body
+
+
+def echo(header):
+    """Reply with the login in a header."""
+    return lambda request: reply(body=b64decode(request.headers.get(header, "").removeprefix("Basic ")))(request)
+
+
+def test_only_the_proxy_gets_its_login(server, monkeypatch):
+    proxied = server.url.replace("127.0.0.1", "localhost")
+    server.replies = {
+        f"{proxied}/a": [echo("Proxy-Authorization")], "/a": [echo("Proxy-Authorization")],
+        f"{proxied}/moved": [reply(302, Location=f"{server.url}/a")],
+    }  # fmt: skip
+    monkeypatch.setenv("http_proxy", server.url.replace("http://", "ann:sesame@"))
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    assert [fetch(f"{proxied}/{path}", "a").read() for path in ("a", "moved")] == [b"ann:sesame", b""]
+
+
+def test_a_tunnel_is_opened_with_the_login(server, monkeypatch):
+    host, logins = server.url.removeprefix("http://"), set()
+    server.replies[host] = [lambda request: (logins.add(request.headers["Proxy-Authorization"]), reply(407)(request))]
+    monkeypatch.setenv("https_proxy", f"ann:sesame@{host}")
+    (found,) = find([f"https://{host}/a.pdf"])
+    assert [b64decode(login.split()[1]) for login in logins] == [b"ann:sesame"]
+    assert found.message.endswith("HTTP 407 Proxy Authentication Required.")
+
+
+@pytest.mark.parametrize("value", ["socks5://ann:sesame@{}", "ann:sesame@{}x", "ann:sesame"])
+def test_an_unusable_proxy_is_named_but_not_quoted(server, monkeypatch, value):
+    monkeypatch.setenv("http_proxy", value.format(server.url.removeprefix("http://")))
+    (found,) = find([f"{server.url}/a.pdf"])
+    assert "HTTP_PROXY" in found.message
+    assert "sesame" not in repr(found)
+    assert server.log == []
+
+
+@pytest.mark.parametrize(
+    ("entry", "in_url", "sent"),
+    [
+        ("machine 127.0.0.1", "", b"ann:sesame"),
+        ("machine 127.0.0.1", "bo:own@", b"bo:own"),
+        ("machine localhost", "", b""),
+        ("default", "", b""),
+        ("damaged", "", b""),
+    ],
+)
+def test_a_login_in_netrc_goes_only_to_its_machine(server, tmp_path, entry, in_url, sent):
+    (tmp_path / "netrc").write_text(f"{entry} login ann password sesame\n", "utf8")
+    server.replies["/a"] = [echo("Authorization")]
+    assert fetch(server.url.replace("//", f"//{in_url}") + "/a", "a").read() == sent
+
+
+def test_a_retry_and_a_vacuum_remove_an_old_message_from_the_disk(server, batch, tmp_path):
+    def stored_messages():
+        parts = (tmp_path / "archive/tables/files").iterdir()
+        return str([pq.read_table(part)["message"].to_pylist() for part in parts])
+
+    server.replies = {"/a.pdf": [reply(407)], "/gone.pdf": [reply(407)]}
+    batch("/a.pdf", "/gone.pdf")
+    assert "HTTP 407" in stored_messages()
+    server.replies = {"/a.pdf": [reply()]}
+    batch("/a.pdf", "/gone.pdf", retry=True)
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        vacuum(archive.store, archive.catalogue)
+    assert "HTTP 407" not in stored_messages()
 
 
 @pytest.mark.parametrize(

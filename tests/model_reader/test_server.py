@@ -5,17 +5,19 @@ import json
 import logging
 import threading
 import time
+from contextlib import closing
 
 import jsonschema
 import pytest
 
 import agendaparse
-from agendaparse import ModelError
+from agendaparse import ModelError, UsageError
 from agendaparse.model_reader import server as client
 from agendaparse.model_reader.replies import Failure, Reply
 from agendaparse.model_reader.requests import Request
 from tests.model_reader.chat_server import answering, chat_server, completion, error
 from tests.model_reader.samples import UNFAMILIAR, codes, records
+from tests.test_proxies import set_proxies
 
 KEY = "sk-test-0123456789abcdef"
 RULES = agendaparse.parse(UNFAMILIAR.encode(), form="markdown")
@@ -80,6 +82,27 @@ def test_options_that_the_server_refuses_are_dropped(ask, refused):
     ) as server:
         assert ask(server).sections[0].model.parts
     assert set(server.seen[-1][1]) == {"model", "messages", "max_tokens", "response_format", "temperature"} - refused
+
+
+@pytest.mark.parametrize("message", ["max_tokens must be at most 8192", "maxOutputTokens is too high", "Bad request"])
+def test_a_limit_that_is_too_high_costs_no_other_option(ask, message):
+    with chat_server(lambda body: error(400, message) if 16_000 in body.values() else answering(body)) as server:
+        assert ask(server).sections[0].model.parts
+    assert set(server.seen[-1][1]) == {"model", "messages", "response_format", "temperature"}
+
+
+def test_only_the_proxy_that_applies_must_be_usable(monkeypatch):
+    monkeypatch.setattr(client, "_LOOPBACK", ())
+    with chat_server(lambda body: completion("{}")) as server:
+        proxy = f"ann:sesame@127.0.0.1:{server.server_port}"
+        for more in ({"http": proxy}, {"no": "127.0.0.1"}):
+            set_proxies(monkeypatch, all=f"socks://{proxy}", **more)
+            with closing(client.Server("m", server.url)) as model:
+                model(Request("k", "Hi"))
+        assert ["Proxy-Authorization" in headers for headers, _ in server.seen] == [True, False]
+        set_proxies(monkeypatch, all=f"socks://{proxy}")
+        with pytest.raises(UsageError, match=r"ALL_PROXY \(socks://127"):
+            client.Server("m", server.url)
 
 
 @pytest.mark.parametrize("status", [429, 503])

@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Sequence
 from contextlib import nullcontext
+from functools import partial
 from itertools import count, product
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
@@ -41,7 +42,10 @@ Options = tuple[str, ...]
 
 _LOOPBACK = ("localhost", "127.0.0.1", "::1")
 _LIMITS = ("max_tokens", "max_completion_tokens")  # Ollama ignores the second; OpenAI's newer models refuse the first
-_OTHER_NAMES = {"response_format": ("schema", "grammar")}
+_OTHER_NAMES = {
+    "response_format": ("schema", "grammar"),
+    **dict.fromkeys(_LIMITS, ("tokens",)),  # "max_new_tokens", "maxOutputTokens", "at most 8192 output tokens"
+}
 _LARGER_CONTEXT = (
     "Give each request a context of 32,000 tokens or more: set OLLAMA_CONTEXT_LENGTH for Ollama, or -c for llama.cpp, "
     "whose --parallel slots share it."
@@ -86,7 +90,7 @@ class Server:
             api_key=self._key or "none",
             timeout=openai.Timeout(self._timeout, connect=10.0),
             max_retries=0,
-            http_client=openai.DefaultHttpxClient(follow_redirects=False, trust_env=address.hostname not in _LOOPBACK),
+            http_client=_http_client(url),
         )
         self._values: dict[str, Any] = {}
         if not _is_unset(MAX_TOKENS_VARIABLE):
@@ -213,6 +217,27 @@ class Server:
         return text.replace(self._key, "[key]") if len(self._key) >= 8 else text
 
 
+def _http_client(url: str) -> Any:
+    """A client that uses the environment's proxy, unless the server is on this machine, and its certificates."""
+    import ssl
+
+    import openai
+
+    from agendaparse.proxies import proxy_for
+
+    proxy = None if urlsplit(url).hostname in _LOOPBACK else proxy_for(url, use_all_proxy=True)
+    has_certificates = os.environ.get("SSL_CERT_FILE") or os.environ.get("SSL_CERT_DIR")
+    verify = ssl.create_default_context() if has_certificates else True
+    create = partial(openai.DefaultHttpxClient, follow_redirects=False, trust_env=False, verify=verify)
+    if proxy is None:
+        return create()
+    try:
+        return create(proxy=proxy.url_with_login)
+    except Exception:  # the errors are those of the client's HTTP library, and may quote the login
+        remedy = "Name an HTTP proxy, or add the model's host to NO_PROXY. For socks5://, run: pip install socksio"
+        raise UsageError(f"The proxy in {proxy.variable} ({proxy.url}) cannot be used.", remedy=remedy) from None
+
+
 def _preference(options: Options) -> list[bool]:
     return [name not in options for name in (*_LIMITS, "response_format", "temperature")]
 
@@ -236,7 +261,7 @@ def _left_after(failure: Failure, choices: Sequence[Options]) -> list[Options]:
     Servers refuse an option with 400 or 422, and some with 500. Some count the limit on the reply against the context.
     """
     sent, others = choices[0], choices[1:]
-    named = {name for name in sent if any(word in failure.text for word in (name, *_OTHER_NAMES.get(name, ())))}
+    named = {name for name in sent if any(word in failure.text.lower() for word in (name, *_OTHER_NAMES.get(name, ())))}
     if failure.cause in ("context", "size"):
         return [one for one in others if set(one) <= set(sent).difference(_LIMITS)] if set(sent) & set(_LIMITS) else []
     if failure.cause != "other" or not (named or failure.status in (400, 422)):
@@ -244,7 +269,7 @@ def _left_after(failure: Failure, choices: Sequence[Options]) -> list[Options]:
     if named:
         return [one for one in others if named.isdisjoint(one)]
     limit = set(sent).intersection(_LIMITS)  # is the least likely to be refused, so it goes last
-    return [one for one in others if not one or limit <= set(one)]
+    return [one for one in others if limit.issuperset(set(one).intersection(_LIMITS))]
 
 
 def _is_unset(variable: str) -> bool:

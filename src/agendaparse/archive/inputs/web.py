@@ -9,7 +9,10 @@ from __future__ import annotations
 import asyncio
 import datetime as dt
 import io
+import netrc
+import os
 import string
+from base64 import b64encode
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
@@ -25,7 +28,8 @@ from lxml import etree
 from yarl import URL
 
 from agendaparse import limits
-from agendaparse.errors import DownloadTimeoutError, SourceError
+from agendaparse.errors import DownloadTimeoutError, SourceError, UsageError
+from agendaparse.proxies import Login, proxy_for
 from agendaparse.version import VERSION
 
 T = TypeVar("T")
@@ -174,13 +178,45 @@ async def _response(
 ) -> AsyncIterator[aiohttp.ClientResponse]:
     """Send a request. Redirects are followed here, because aiohttp would re-encode their URLs."""
     for _ in range(MAX_REDIRECTS + 1):
-        async with session.request(method, _unchanged(url), headers=headers, allow_redirects=False) as response:
+        options = _request_options(url, dict(headers or {}))
+        async with session.request(method, _unchanged(url), allow_redirects=False, **options) as response:
             if response.status not in _REDIRECTS or "Location" not in response.headers:
                 response.raise_for_status()
                 yield response
                 return
             url = urljoin(url, response.headers["Location"])
     raise aiohttp.ClientError("too many redirects")
+
+
+def _request_options(url: str, headers: dict[str, str]) -> dict[str, Any]:
+    """The proxy and the headers for one URL. Logins go in headers, because errors quote URLs."""
+    target = urlsplit(url)
+    if target.username is None:
+        headers |= _login_header("Authorization", _netrc_login(url))
+    proxy = proxy_for(url)
+    if proxy is None:
+        return {"headers": headers}
+    if not proxy.url.startswith(("http:", "https:")):
+        raise UsageError(f"{proxy.variable} is not an HTTP proxy.", remedy="Name one, or add the host to NO_PROXY.")
+    for_proxy = _login_header("Proxy-Authorization", proxy.login or _netrc_login(proxy.url))
+    if target.scheme == "https":  # the proxy reads only the request that opens the tunnel
+        return {"headers": headers, "proxy": proxy.url, "proxy_headers": for_proxy}
+    return {"headers": headers | for_proxy, "proxy": proxy.url}
+
+
+def _netrc_login(url: str) -> Login | None:
+    """The login that `.netrc` has for a URL's host. Its `default` login is not used, because any site would get it."""
+    path = os.environ.get("NETRC", os.path.expanduser("~/_netrc" if os.name == "nt" else "~/.netrc"))
+    try:
+        machines = {host.lower(): entry for host, entry in netrc.netrc(path).hosts.items() if host != "default"}
+        user, account, password = machines[urlsplit(url).hostname or ""]
+    except (OSError, UnicodeError, netrc.NetrcParseError, KeyError):
+        return None
+    return user or account, password
+
+
+def _login_header(name: str, login: Login | None) -> dict[str, str]:
+    return {name: f"Basic {b64encode(':'.join(login).encode()).decode()}"} if login else {}
 
 
 def _unchanged(url: str) -> URL:
@@ -204,7 +240,6 @@ def _with_retries(attempt: Callable[[aiohttp.ClientSession], Awaitable[T]], url:
         async with aiohttp.ClientSession(
             headers=_HEADERS,
             timeout=aiohttp.ClientTimeout(),
-            trust_env=True,  # HTTP_PROXY, HTTPS_PROXY and NO_PROXY
             max_line_size=MAX_HEADER_BYTES,
             max_field_size=MAX_HEADER_BYTES,
         ) as session:
@@ -212,6 +247,8 @@ def _with_retries(attempt: Callable[[aiohttp.ClientSession], Awaitable[T]], url:
 
     try:
         result: T = sync(get_loop(), run)  # on fsspec's event loop, because a notebook already runs its own
+    except UsageError as error:
+        raise SourceError(f"{url!r} could not be downloaded: {error}", remedy=error.remedy) from error
     except (aiohttp.ClientError, OSError, EOFError, ValueError) as error:
         raise _source_error(error, url, seconds) from error
     return result
