@@ -38,6 +38,7 @@ _PAST_FORMS = {f"{verb.removesuffix('e')}ed": verb for verb in _REGULAR_VERBS} |
     "reappointed": "appoint", "agreement": "agree", "favour": "agree",
 }  # fmt: skip
 _LEMMAS = {verb + ending: verb for verb in _PAST_FORMS.values() for ending in ("", "s")} | _PAST_FORMS
+del _LEMMAS["vote"], _LEMMAS["votes"]  # nouns
 _IDIOMS = ("agreement", "favour")  # "were in agreement" is read as "agreed"
 _WORD = re.compile(r"(?:[Cc][Oo]-)?[A-Za-z]{4,}")
 
