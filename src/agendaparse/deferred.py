@@ -16,6 +16,7 @@ _FUNCTIONS: Final = {
     "review": ("agendaparse.display.review.cited", "review_cited"),
     "frame": ("agendaparse.exporters.frames", "rag_frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
+    "interests": ("agendaparse.matching.interests", "link_declarations"),
     "chunks": ("agendaparse.text.chunks", "chunks_of"),
 }
 

@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from agendaparse.deferred import deferred
 from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
 from agendaparse.models.table import Table
@@ -47,7 +48,7 @@ class Attendance(Record):
 
 
 class Declaration(Record):
-    """An interest declared under an item; one per person and item."""
+    """A declared interest. A member who declares different interests in different items has one for each."""
 
     person: Person | None = Field(default=None, description="Who declared it; null for a collective declaration.")
     who: str | None = Field(default=None, description="Who declared it, as printed ('All Members present').")
@@ -202,6 +203,24 @@ class Minutes(MarkdownMixin, Record):
     def decisions(self) -> tuple[Resolution, ...]:
         """Return the resolutions of all items, in printed order."""
         return tuple(resolution for item in self.items for resolution in item.resolutions)
+
+    def declarations_for(self, item: MinuteItem | str | int) -> tuple[Declaration, ...]:
+        """Find the interests that were declared in an item, at the start of the meeting or during the item.
+
+        Args:
+            item: One of `items`, or its number.
+
+        Returns:
+            The declarations in printed order. One whose business is uncertain is returned for no item.
+
+        Raises:
+            ValueError: If these minutes have no such item.
+        """
+        wanted = self.item(item) if isinstance(item, str | int) else item
+        if wanted not in self.items:
+            raise ValueError(f"These minutes have no item {item!r}. Pass one of `minutes.items`, or its number.")
+        links = (link for link in deferred("interests")(self) if self.items[link.business] == wanted)
+        return tuple(self.items[link.item].declarations[link.declaration] for link in links)
 
     def attendance_by_status(self) -> dict[AttendanceStatus, tuple[Attendance, ...]]:
         """Group the attendance list by status.

@@ -8,6 +8,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.attendance import Attendee, Roster
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
 from agendaparse.extractors.minutes.records.people import make_person
+from agendaparse.grammar.attendance.interests import read_interest
 from agendaparse.models import Attendance, Declaration
 
 
@@ -25,6 +26,7 @@ def extract_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> 
             person=make_person(one.person, one.sources, ctx) if one.person else None,
             who=" ".join(one.who.split()) or None,
             interest="; ".join(one.interests) or None,
+            **read_interest(" ".join(source.text for source in one.sources))._asdict(),
             where=ctx.where(one.sources),
         )
         for one in declared

@@ -1,0 +1,167 @@
+"""What a declaration prints about an interest: its class, the business it concerns, and whether the member left."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Literal, NamedTuple, cast
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.debates.votes import NUMBER_WORDS
+
+if TYPE_CHECKING:
+    from agendaparse.models.minutes import InterestKind
+
+MAX_CLAUSE_CHARS = 160  # searched before a word for a denial or a condition
+
+_CLASS = regex.compile(
+    r"""(?ix) \b (?:
+      (?P<non_pecuniary> non\W{0,3} (?:disclos\w+\s)? (?:pecuniary|financial) | (?-i:NPIs?) )
+    | (?P<non_registrable> non\W{0,3} registe?rable | (?-i:NRIs?) )
+    | non\W{0,3} (?:prejudicial|disclos\w+)                                    # it says only what the class is not
+    | (?P<pecuniary> pecuniary | financial | (?-i:DPIs?) | ariannol )
+    | (?P<prejudicial> prejudicial | rh?agfarn\w* )
+    | (?P<registrable> registe?rable | (?-i:ORIs?) )
+    | (?P<personal> personal | [pb]ersonol )
+    | (?P<other> other | significant | affected | ordinary | (?-i:OSIs?) )
+    ) \b"""
+)
+_AFTER_CLASS = regex.compile(
+    r"""(?ix) (?<= (?-i:\p{Lu}Is?) | ol | agfarn\w{0,6} )                      # "DPI"; in Welsh it follows the noun
+    | (?: \W{1,4} (?: and | or | but | not | non | an? | \w{1,12}(?:al|ary|able|ant) ) ){0,6}
+      \W{1,4} (?: interests? | conflict | declaration ) \b                     # "personal and prejudicial interest"
+    | (?<! (?-i:other|significant|affected|ordinary) )
+      \s? (?: $ | [-–—,;:.()/&] | (?:and|but|as|in|only|non) \b )              # "Item 5 - Personal - trustee"
+    """
+)
+_STRICTEST_FIRST = ("pecuniary", "prejudicial", "non_registrable", "registrable", "non_pecuniary", "personal", "other")
+_CLASS_DENIED = regex.compile(
+    r"""(?irx) (?: \b (?: not | no(?![.\s]*\d) | none | nor | neither | if | whether | any | than ) | n['’]t ) \b
+    (?: (?! \b (?:but|however|declared|only) \b ) [^,;.()–] )*                 # "did not amount to a"
+    """
+)
+
+_PLACE = r"(?:the\s)? (?:\w+\s)? (?:room|meeting|chamber|hall|table)"
+_MOVEMENT = regex.compile(
+    rf"""(?ix) \b (?:
+      (?P<left>
+        (?: left | leav(?:e|es|ing) | withdr[ae]w(?:s|ing)? ) \b
+        (?= \s? (?:$|[-–,;.)]) | \s (?: {_PLACE} | for | during | before | prior | while | whilst | when | at | if | and
+                                    | after | from\s(?:{_PLACE}|(?:\w+\s){{0,2}}(?:item|consideration|discussion)) ) \b )
+      | (?: vacat\w+ | exit\w* | (?:retir\w+|withdrawn|\w+sel(?:f|ves)) \s from | step\w*\sout\sof ) \s {_PLACE}
+      | absent\w* \s \w+sel(?:f|ves) | g?adael | g?adawodd | g?adawsant )
+    | (?: remain | stay ) (?:s|ed|ing)? \b                                      # not "remained open-minded"
+      (?= \s? (?:$|[-–,;.)]) | \s (?: (?:in|at|within)\s{_PLACE} | and | but | to | for | during | present | throughout )\b )
+    )"""
+)
+_CLAUSE = regex.compile(r"(?ir)(?:(?!\b(?:and|but|so|however|therefore)\b)[^,;.()–])*")
+_NOT = regex.compile(r"(?i)(?:\bnot|n['’]t)\s(?:be\s)?$")
+_NOT_AN_EVENT = regex.compile(  # "did not require him to", "was entitled to", "her son, who"
+    r"(?i)\b(?:not|no(?![.\s]*\d)|whether|could|may|might|entitled|allow\w+|permit\w+)\b|\b(?:the|on|who)\s$"
+)
+
+_NUMBER = rf"""(?: (?-i: (?:\p{{Lu}}{{1,4}}[./]?)? \d{{1,5}} (?:[./-]\d{{1,5}}){{0,3}} )     # 5, 9.2, P/18, 14/31
+                   (?: [a-z][ivx]{{0,3}}\b | \s?\((?:[a-z]|[ivx]{{2,4}}|\d)\) ){{0,2}}       # 7a, 7(a)
+                 | (?-i:[IVX]{{1,5}}) | {regex.any_of(NUMBER_WORDS)} ) (?![\w/]|\.\d)"""
+_NO = r"(?: (?:nos?|numbers?|ref(?:erence)?|rhif)\b [.:]?\s? | \#\s? )"
+_CAPTION = r"(?: \s?\([^()]{1,120}\) | \s[-–—]\s[^–—,;.\d]{1,80}? | \s[“‘'\"][^\d]{1,80}?[”’'\"] )"
+_ITEM_NUMBERS = regex.compile(
+    rf"""(?ix) \b (?: (?P<minute> min(?:ute)?s?\b\.? (?:\sitems?)? | articles? | cofnod )
+                    | (?P<agenda> agenda (?:\sitems?)? ) | items? | eitem(?:au)? )
+    :?\s? {_NO}? (?P<number>{_NUMBER})
+    (?: {_CAPTION}? (?: ,?\s(?:and|&|a|ac|/)\s {_NO}? (?P<number>{_NUMBER})      # "items 5 (Fees) and 6"
+                      | ,\s? (?P<number>{_NUMBER}) (?!\s(?-i:\p{{Lu}})) )        # not "item 5, 2 Mill Lane"
+    ){{0,20}}
+    (?P<agenda> \s o[nf]\sthe\sagenda )?"""
+)
+_LEADING_NUMBER = regex.compile(rf"(?ix) {_NO}? (?=\d) (?P<number>{_NUMBER}) (?= \.?$ | \s[-–—(] | \sre\b )")
+_SAME_ITEM = regex.compile(r"(?:(?!\b(?:and|also)\b\W*$)[^.;¶]){0,100}[(\[]|[\s,/–-]{1,3}")  # "Item 8 (Minute 19)"
+
+
+class InterestDetails(NamedTuple):
+    """The fields of a `Declaration` that are read from its wording."""
+
+    kind: InterestKind | None = None
+    items: tuple[str, ...] = ()
+    withdrew: bool | None = None
+
+    def completed_by(self, other: InterestDetails) -> InterestDetails:
+        """Return these details, with any that are missing taken from others."""
+        withdrew = other.withdrew if self.withdrew is None else self.withdrew
+        return InterestDetails(self.kind or other.kind, self.items or other.items, withdrew)
+
+
+class ItemMention(NamedTuple):
+    """The number of an item in a text.
+
+    Attributes:
+        number: As printed, but in digits if it is spelt out.
+        series: Whether it is the agenda's number or the minute's; None for a plain "item 5".
+        minute: The minute's number, if it is this one or is printed beside it.
+        end: Where the number ends.
+    """
+
+    number: str
+    series: Literal["agenda", "minute"] | None
+    minute: str | None
+    end: int
+
+
+def read_interest(text: str) -> InterestDetails:
+    """Read the class, the item numbers and the withdrawal from the words of one declaration."""
+    items = dict.fromkeys(one.number for one in find_item_mentions(text))
+    return InterestDetails(next(iter(find_classes(text)), None), tuple(items), _withdrew(text))
+
+
+def find_classes(text: str) -> list[InterestKind]:
+    """The classes of interest that a text names and does not deny, the strictest first."""
+    named = {
+        match.lastgroup
+        for match in _CLASS.finditer(text)
+        if _AFTER_CLASS.match(text, match.end()) and not _CLASS_DENIED.match(_before(match))
+    }
+    return [cast("InterestKind", kind) for kind in _STRICTEST_FIRST if kind in named]
+
+
+def find_item_mentions(text: str) -> list[ItemMention]:
+    """The items that a text names by number. An agenda number and the minute number beside it are one mention."""
+    found: list[ItemMention] = []
+    applications = {one.text for one in find_references(text) if one.certain}
+    end = 0
+    for match in _ITEM_NUMBERS.finditer(text):
+        series: Literal["agenda", "minute"] | None = (
+            "minute" if match["minute"] else "agenda" if match["agenda"] else None
+        )
+        own = [
+            ItemMention(number, series, number if match["minute"] else None, number_end)
+            for number, number_end in zip(map(_in_digits, match.captures("number")), match.ends("number"), strict=True)
+            if number not in applications
+        ]
+        if found and len(own) == 1 and _SAME_ITEM.fullmatch(text, end, match.start()):
+            minute, other = (own[0], found[-1]) if match["minute"] else (found[-1], own[0])
+            if minute.series == "minute" and other.minute is None:
+                found[-1], own = other._replace(minute=minute.number), []
+        found += own
+        end = match.end()
+    if not found and (leading := _LEADING_NUMBER.match(text)) and not find_references(leading["number"]):
+        return [ItemMention(leading["number"], None, None, leading.end())]  # "Cllr Ash re 412"
+    return found
+
+
+def _in_digits(number: str) -> str:
+    return str(NUMBER_WORDS.get(number.lower(), number))
+
+
+def _withdrew(text: str) -> bool | None:
+    """Whether the member left. One who stayed to speak and then left did; being allowed to stay says nothing."""
+    found = set()
+    for match in _MOVEMENT.finditer(text):
+        clause = own.group() if (own := _CLAUSE.match(_before(match))) else ""
+        if _NOT.search(clause):
+            found.add(not match["left"])
+        elif not _NOT_AN_EVENT.search(clause):
+            found.add(bool(match["left"]))
+    return max(found, default=None)
+
+
+def _before(match: regex.Match[str]) -> str:
+    return match.string[max(0, match.start() - MAX_CLAUSE_CHARS) : match.start()]
