@@ -12,7 +12,7 @@ from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.common.printed_tables import read_header, visible_text
+from agendaparse.extractors.common.printed_tables import has_traffic_lights, read_header, table_text
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables import join_cut_rows
@@ -54,7 +54,7 @@ def extract_blocks(
 def _without_frames(items: Iterable[Item], *, headed_frames: bool) -> Iterator[Item]:
     """Replace each table that only positions text on the page by the blocks in its cells."""
     for item in items:
-        if isinstance(item, Table) and _is_frame(item, headed_frames=headed_frames):
+        if isinstance(item, Table) and _is_frame(item, headed_frames=headed_frames) and not has_traffic_lights(item):
             yield from blocks_in([item])
         else:
             yield item
@@ -175,28 +175,20 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
     if len(grid.pages) > 1:
         grid = join_cut_rows(grid)
-    captions, header, header_rows = read_header(grid)
-    header = _without_needless_repeats(header, grid.rows[len(captions) : header_rows])
-    rows: list[list[str]] = []
-    pages: list[int] = []
-    for cells in grid.rows[header_rows:]:
-        row = [""] * grid.width
-        for cell in cells:
-            row[cell.column] = visible_text(cell)
-        if any(row):
-            rows.append(row)
-            pages.extend(cell.page for cell in cells[:1] if cell.page is not None)
-    used = [index for index, name in enumerate(header) if name or any(row[index] for row in rows)]
+    header = read_header(grid)
+    columns = _without_needless_repeats(header.columns, grid.rows[len(header.captions) : header.rows])
+    text = table_text(grid, header._replace(columns=columns), grid.rows[header.rows :])
     where = ctx.cite_each(grid.where)
     table = models.Table(
-        title=captions[0] if captions else None,
-        columns=tuple(header[index] for index in used) if any(header) else (),
-        rows=tuple(tuple([row[index] for index in used]) for row in rows),
-        notes=" ".join(captions[1:]) or None,
+        title=text.title,
+        columns=text.columns,
+        rows=text.rows,
+        notes=" ".join(text.notes) or None,
+        colours=text.colours,
         where=where,
     )
-    spans_pages = ctx.paged and len(where) > 1 and len(pages) == len(rows)
-    return models.SectionBlock(kind="table", table=table, row_pages=tuple(pages) if spans_pages else (), where=where)
+    spans_pages = ctx.paged and len(where) > 1 and len(text.pages) == len(text.rows)
+    return models.SectionBlock(kind="table", table=table, row_pages=text.pages if spans_pages else (), where=where)
 
 
 def _without_needless_repeats(header: Sequence[str], header_rows: Sequence[Sequence[Cell]]) -> tuple[str, ...]:

@@ -18,7 +18,7 @@ class Table(MarkdownMixin, Record):
 
     title: str | None = Field(default=None, description="Caption or nearest heading, or null.")
     columns: tuple[str, ...] = Field(
-        default=(), description="Header texts in order; a column with no text at all is left out."
+        default=(), description="Header texts in order; a column with no text or colour is left out."
     )
     rows: tuple[tuple[str, ...], ...] = Field(
         default=(), description="Rows of cell text; an empty cell is an empty string."

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import islice
@@ -10,7 +10,9 @@ from math import ceil
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
+from agendaparse.extractors.common.cell_colours import cell_colours
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
 from agendaparse.grammar.tables.money_columns import names_money
 from agendaparse.grammar.tables.payments import has_money
@@ -45,12 +47,17 @@ class TableHeader(NamedTuple):
 
 
 class TableText(NamedTuple):
-    """The text of a table, without empty columns. `notes` are the captions between the title and the headers."""
+    """The text and colours of a table, without empty rows and columns.
+
+    `notes` are the captions between the title and the headers. `pages` has the PDF page of each row that has one.
+    """
 
     title: str | None
     notes: tuple[str, ...]
     columns: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
+    colours: tuple[tuple[str | None, ...], ...] = ()
+    pages: tuple[int, ...] = ()
 
 
 class PeriodCells(NamedTuple):
@@ -120,21 +127,46 @@ def visible_text(cell: Cell) -> str:
 
 def read_printed(table: Table) -> TableText | None:
     """The title, headers and rows of a table as text; None if it is empty."""
-    captions, columns, count = read_header(table)
-    below = [
-        {i: visible_text(c) for i, c in cells.items() if c.row >= count} for cells in cells_by_column(table)[count:]
-    ]
-    body = [[texts.get(i, "") for i in range(table.width)] for texts in below]
-    rows = [row for row in body if any(row)]
-    if not rows and not any(columns):
-        return None
-    kept = [i for i, column in enumerate(columns) if column or any(row[i] for row in rows)]
+    header = read_header(table)
+    body = ([c for c in cells.values() if c.row >= header.rows] for cells in cells_by_column(table)[header.rows :])
+    text = table_text(table, header, body)
+    return text if text.rows or text.columns else None
+
+
+def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]) -> TableText:
+    """The text and colours of a table, given the cells to show in each row of its body."""
+    named = cell_colours(table, header.rows)
+    rows: list[list[str]] = []
+    colours: list[dict[int, str]] = []
+    pages: list[int] = []
+    for cells in body:
+        row = [""] * table.width
+        for cell in cells:
+            row[cell.column] = visible_text(cell)
+        coloured = {c.column: named[c.row, c.column] for c in cells if (c.row, c.column) in named} if named else {}
+        if any(row) or coloured:
+            rows.append(row)
+            colours.append(coloured)
+            pages.extend(cell.page for cell in cells[:1] if cell.page is not None)
+    with_colour = {column for _, column in named}
+    kept = [i for i, name in enumerate(header.columns) if name or i in with_colour or any(row[i] for row in rows)]
     return TableText(
-        captions[0] if captions else None,
-        captions[1:],
-        tuple(columns[i] for i in kept) if any(columns) else (),
-        tuple(tuple(row[i] for i in kept) for row in rows),
+        title=header.captions[0] if header.captions else None,
+        notes=header.captions[1:],
+        columns=tuple(header.columns[i] for i in kept) if any(header.columns) else (),
+        rows=tuple(tuple([row[i] for i in kept]) for row in rows),
+        colours=tuple(tuple(map(row.get, kept)) for row in colours) if named else (),
+        pages=tuple(pages),
     )
+
+
+def has_traffic_lights(table: Table) -> bool:
+    """Whether the cells of a table's body show at least two of red, amber and green."""
+
+    def varies(header_rows: int) -> bool:
+        return len(GRADES.intersection(cell_colours(table, header_rows).values())) > 1
+
+    return table.width > 1 and varies(0) and varies(_count_header_rows(table.rows))  # the header is slow to find
 
 
 def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:

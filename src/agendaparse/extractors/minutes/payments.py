@@ -543,7 +543,8 @@ def _fitted(found: _List, table: TableText) -> TableText:
         is_misread = not read_amount(row[paid]) and (strayed or has_money(row[paid]))
         entries = read_entries("\t".join(filter(None, row))) if is_misread else []
         rows += [_fitted_row(entry, len(columns), paid, of_words) for entry in entries] or [row]
-    return table._replace(rows=tuple(rows))
+    colours, plain = dict(zip(table.rows, table.colours, strict=False)), (None,) * len(columns)
+    return table._replace(rows=tuple(rows), colours=tuple(colours.get(row, plain) for row in rows) if colours else ())
 
 
 def _fitted_row(entry: Entry, width: int, paid: int, of_words: Sequence[int]) -> tuple[str, ...]:

@@ -12,9 +12,10 @@ from itertools import pairwise
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, is_heading_row
-from agendaparse.extractors.rag_tables.cells import GRADES, fill_status
+from agendaparse.extractors.rag_tables.cells import fill_status
 from agendaparse.extractors.rag_tables.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ColumnRole, column_role, is_known_header
 
 MAX_ROWS = 8  # of a scorecard box

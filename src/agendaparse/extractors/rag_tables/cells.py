@@ -5,12 +5,10 @@ from __future__ import annotations
 from agendaparse.document import Cell
 from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.arrows import arrow_of
-from agendaparse.grammar.tables.colours import Colour, hsv, is_pale, name_colour
+from agendaparse.grammar.tables.colours import GRADES, Colour, is_pale, name_colour, plain_name
 from agendaparse.grammar.tables.status import Arrow, Status, read_arrow
 
-GRADES = frozenset({"red", "amber", "green"})
 MAX_COLOURED_TEXT = 24  # characters whose colour is a status; a whole sentence in red is emphasis
-PURPLE_HUES = (255, 320)  # degrees
 
 
 def fill_status(cell: Cell) -> Colour | None:
@@ -23,9 +21,7 @@ def fill_status(cell: Cell) -> Colour | None:
 
 def fill_name(cell: Cell) -> str | None:
     """The name of a fill for looking it up in a key, which may also define purple."""
-    if cell.fill is not None and not is_pale(cell.fill) and PURPLE_HUES[0] <= hsv(cell.fill)[0] < PURPLE_HUES[1]:
-        return "purple"
-    return fill_status(cell)
+    return plain_name(cell.fill) if cell.fill is not None and not is_pale(cell.fill) else fill_status(cell)
 
 
 def text_colour_status(cell: Cell) -> Status | None:
@@ -33,14 +29,6 @@ def text_colour_status(cell: Cell) -> Status | None:
     style = cell.blocks[0].style if cell.blocks and len(cell.text) <= MAX_COLOURED_TEXT else None
     colour = name_colour(style.colour) if style is not None and style.colour else None
     return colour if colour in GRADES else None
-
-
-def icon_colour(cell: Cell) -> Colour | None:
-    """The one colour of the icons drawn in a cell. Grey outlines, and a blue frame around a RAG colour, are ignored."""
-    drawn = (shape.fill if shape.fill is not None else shape.stroke for shape in cell.drawings if shape.kind != "rule")
-    colours = {colour for rgb in drawn if (colour := name_colour(rgb)) is not None and colour != "grey"}
-    colours = {colour for colour in colours if colour in GRADES} or colours
-    return colours.pop() if len(colours) == 1 else None
 
 
 def font_of(cell: Cell) -> str:

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from agendaparse.document import Cell
-from agendaparse.extractors.rag_tables.cells import GRADES
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.status import CellStatus, read_cell
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.periods import Period, counts_down

@@ -9,15 +9,10 @@ from itertools import pairwise
 from typing import NamedTuple, TypeVar
 
 from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import visible_text
-from agendaparse.extractors.rag_tables.cells import (
-    GRADES,
-    arrow_in,
-    fill_name,
-    icon_colour,
-    symbol_in,
-    text_colour_status,
-)
+from agendaparse.extractors.rag_tables.cells import arrow_in, fill_name, symbol_in, text_colour_status
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
 from agendaparse.grammar.tables.status_keys import (
     colour_entries,

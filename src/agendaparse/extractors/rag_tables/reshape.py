@@ -7,9 +7,10 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, visible_text
-from agendaparse.extractors.rag_tables.cells import GRADES, fill_status
+from agendaparse.extractors.rag_tables.cells import fill_status
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
 from agendaparse.grammar.tables.status import could_start_with_status, read_status
 

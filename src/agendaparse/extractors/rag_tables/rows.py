@@ -19,9 +19,9 @@ from agendaparse.extractors.common.printed_tables import (
     is_heading_row,
     read_header,
 )
-from agendaparse.extractors.rag_tables.cells import GRADES, fill_status
+from agendaparse.extractors.rag_tables.cells import fill_status
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.colours import is_pale
+from agendaparse.grammar.tables.colours import GRADES, is_pale
 from agendaparse.grammar.tables.columns import FIGURE, ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold

@@ -5,19 +5,19 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from agendaparse.document import Cell
+from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.cells import (
-    GRADES,
     arrow_in,
     fill_name,
     fill_status,
     font_of,
-    icon_colour,
     symbol_in,
     text_colour_status,
 )
 from agendaparse.extractors.rag_tables.legend import NO_KEY, Key
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.status import (

@@ -7,14 +7,15 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.document import Cell
+from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
-from agendaparse.extractors.rag_tables.cells import GRADES, arrow_in, fill_status, icon_colour, text_colour_status
+from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
 from agendaparse.extractors.rag_tables.status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.colours import name_colour
+from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
 from agendaparse.grammar.tables.status import Direction, Status, has_words, read_status

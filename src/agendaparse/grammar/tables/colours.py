@@ -13,12 +13,15 @@ Colour = Literal["red", "amber", "green", "blue", "grey"]
 
 HUES: tuple[tuple[float, float, Colour], ...] = (
     (0, 17, "red"),
-    (17, 66, "amber"),
-    (66, 172, "green"),
+    (17, 63, "amber"),
+    (63, 172, "green"),  # from lime; pure yellow is 60
     (185, 255, "blue"),
     (342, 360, "red"),
 )
-"""Ranges of hue in degrees, with their names. Turquoise, purple and pink have no name here."""
+"""Ranges of hue in degrees, with their names."""
+OTHER_HUES = ((172, 185, "turquoise"), (255, 320, "purple"), (320, 342, "pink"))
+"""The hues that are a status only if a key says so."""
+GRADES = frozenset({"red", "amber", "green"})
 
 PALE = 0.32
 """Saturation below which a colour is a tint, which may be only the shading of a header or band."""
@@ -68,6 +71,14 @@ def name_colour(rgb: int | None) -> Colour | None:
     if value < DARK or (saturation < DULL_SATURATION and value < DULL_VALUE):
         return None
     return next((colour for low, high, colour in HUES if low <= hue < high), None)
+
+
+@lru_cache(maxsize=1024)
+def plain_name(rgb: int | None) -> str | None:
+    """The name of any colour, whether or not it can be a status; None for white and black."""
+    hue, saturation, value = hsv(rgb or 0)
+    others = (name for low, high, name in OTHER_HUES if low <= hue < high and saturation >= GREY and value >= DARK)
+    return name_colour(rgb) or next(others, None)
 
 
 @lru_cache(maxsize=1024)

@@ -23,6 +23,7 @@ def read_tables(item: OutlineItem, after: Sequence[Block], ctx: Context) -> tupl
             columns=text.columns,
             rows=text.rows,
             notes=" ".join(text.notes) or None,
+            colours=text.colours,
             where=ctx.where(*(block.table or block.sources for block in blocks)),
         )
         for text, blocks in (*find_tables(item.title, item.sources, item.body), *find_tables(None, (), after))

@@ -27,5 +27,6 @@ def extract_table(data: DataTable, ctx: Context) -> Table | None:
         columns=printed.columns,
         rows=printed.rows,
         notes=notes or None,
+        colours=printed.colours,
         where=ctx.where(grid, sources_of(around)),
     )
