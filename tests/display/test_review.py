@@ -19,6 +19,7 @@ from agendaparse.api import gather
 from agendaparse.corrections import with_corrections
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.document import Page
+from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
 from tests.checks.test_quality import UNDATED
@@ -144,6 +145,61 @@ def test_corrections_made_in_the_page_are_saved_and_applied(browser: Any, page: 
     assert browser.find_element("id", "save").text == "Save 3 corrections"
     again = browser.execute_script("return correctionsFile()")["changes"]
     assert again == json.loads(saved.read_text("utf-8"))["changes"]
+
+
+def open_item(browser: Any, folder: Path, corrections: Path | None = None, **fields: Any) -> AgendaPack:
+    """Open the review page of minutes with one item."""
+    item = {"number": "2", "title": "Pier", **fields}
+    pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "minutes": [{"items": [item]}]})
+    (folder / "item.html").write_text(agendaparse.review(pack, corrections=corrections), "utf-8")
+    browser.get((folder / "item.html").as_uri())
+    return pack
+
+
+def revealed(browser: Any, path: str) -> Any:
+    return browser.execute_script("return reveal(parsePath(arguments[0]))", f"minutes[0].items[0].{path}")
+
+
+def corrected_item(browser: Any, pack: AgendaPack, folder: Path) -> Any:
+    (folder / "saved.json").write_text(json.dumps(browser.execute_script("return correctionsFile()")), "utf-8")
+    return with_corrections(pack, folder / "saved.json").minutes[0].items[0]
+
+
+def test_the_details_of_a_declaration_are_shown_and_corrected(browser: Any, tmp_path: Path) -> None:
+    stayed = {"who": "Cllr Ash", "interest": "a tenant", "kind": "non_pecuniary", "items": ["5"], "withdrew": False}
+    pack = open_item(browser, tmp_path, declarations=[stayed, {"who": "Cllr Elm"}])
+    assert "non-pecuniary; item 5; stayed" in revealed(browser, "declarations[0]").text
+    assert revealed(browser, "declarations[0].withdrew").text.split() == ["Withdrew", "no"]
+    assert revealed(browser, "declarations[1]").text.splitlines() == ["Cllr Elm", "Who", "Cllr Elm"]
+    browser.find_element("id", "edit").click()
+    for path, option in (("[0].kind", "personal"), ("[0].withdrew", ""), ("[1].withdrew", "no")):
+        revealed(browser, f"declarations{path}").find_element("css selector", f'[value="{option}"]').click()
+    revealed(browser, "declarations[0].items").find_element("css selector", "textarea").send_keys(", 7a\t")
+    found = [(one.kind, one.items, one.withdrew) for one in corrected_item(browser, pack, tmp_path).declarations]
+    assert found == [("personal", ("5", "7a"), None), (None, (), False)]
+
+
+def test_a_record_that_an_earlier_version_added_gets_the_new_fields(browser: Any, tmp_path: Path) -> None:
+    added = {"action": "add", "path": "minutes[0].items[0].declarations", "value": {"who": "Cllr Ash"}}
+    saved = {"sha256": "0" * 64, "changes": [added | {"record": {"number": "2", "title": "Pier"}}]}
+    (tmp_path / "old.json").write_text(json.dumps(saved), "utf-8")
+    pack = open_item(browser, tmp_path, tmp_path / "old.json")
+    browser.find_element("id", "edit").click()
+    revealed(browser, "declarations[0].items").find_element("css selector", "textarea").send_keys("4\t")
+    assert [one.items for one in corrected_item(browser, pack, tmp_path).declarations] == [("4",)]
+
+
+def test_the_colours_of_a_table_are_shown_and_corrected(browser: Any, tmp_path: Path) -> None:
+    table = {"title": "Works", "rows": [["Pier", "", "Late"]], "colours": [[None, "green", "red"]]}
+    pack = open_item(browser, tmp_path, tables=[table])
+    cells = revealed(browser, "tables[0].rows").find_elements("css selector", "td")
+    assert [cell.get_attribute("title") for cell in cells] == ["", "green", "red"]
+    assert len({cell.value_of_css_property("background-color") for cell in cells}) == 3
+    browser.find_element("id", "edit").click()
+    cell = revealed(browser, "tables[0].colours").find_elements("css selector", "td")[1]
+    cell.clear()
+    cell.send_keys("Amber\t")
+    assert corrected_item(browser, pack, tmp_path).tables[0].colours == ((None, "amber", "red"),)
 
 
 def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:

@@ -21,6 +21,12 @@ COLOURS: dict[RagStatus | None, str] = {
 DARK = frozenset({"red", "green", "blue", "complete"})
 """Statuses whose fill needs white text."""
 
+CELL_FILLS = {
+    "red": "#f5a3a3", "amber": "#fbd87f", "green": "#a5dcb0", "blue": "#a9cdf2", "grey": "#d4d4d4",
+    "turquoise": "#a0e5df", "purple": "#d2b6ea", "pink": "#f9c6e0",
+}  # fmt: skip
+"""The fill for each name in `Table.colours`. They are pale, so that black text can be read on them."""
+
 ARROWS = {"improving": "▲", "stable": "►", "worsening": "▼", None: ""}
 """The symbol of each direction of travel."""
 

@@ -87,9 +87,11 @@ function savedChanges() {
   return [...CHANGES.values()].filter(({ path }) => !path.some((_, end) => isChanged(path.slice(0, end))));
 }
 
-// A value without the gaps that undone additions leave in its lists.
+// A value without the gaps that undone additions leave in its lists. In a row of colours, null is a value.
 function savedValue(path) {
-  const withoutGaps = (_, value) => (Array.isArray(value) ? value.filter((one) => one !== null) : value);
+  const withoutGaps = function (_, value) {
+    return Array.isArray(value) && !Array.isArray(this) ? value.filter((one) => one !== null) : value;
+  };
   return JSON.parse(JSON.stringify(valueAt(path), withoutGaps));
 }
 
@@ -127,9 +129,18 @@ function restoreChanges() {
     const deleted = action === "correct" && value === null && isShownAsRecord(shapeAt(steps));
     if (action === "strike" || deleted) strike(steps);
     else if (action === "correct") correct(steps, value);
-    else addRecord([...steps, valueAt(steps).length], value);
+    else addRecord([...steps, valueAt(steps).length], withDefaults(value, shapeAt([...steps, 0])));
   }
   unsaved = false;
+}
+
+// A saved value, with the fields that later versions added to its records.
+function withDefaults(value, kind) {
+  if (value && kind.kind === "list") return value.map((one) => withDefaults(one, shape(kind.of)));
+  if (!value || kind.kind !== "record" || kind.name === "Where") return value;
+  const record = { ...emptyRecord(kind), ...value };
+  for (const [name, node] of Object.entries(kind.fields)) record[name] = withDefaults(record[name], shape(node));
+  return record;
 }
 
 function addRecord(path, record) {
@@ -145,7 +156,8 @@ function scalarFields(record) {
       name !== "where" &&
       !isEmpty(value) &&
       !(Array.isArray(value) && typeof value[0] === "object") &&
-      name !== "source",
+      name !== "source" &&
+      name !== "basis",
   );
   return Object.fromEntries(
     kept.map(([name, value]) => [
@@ -182,10 +194,15 @@ function showChange(element, path) {
   for (const kind of ["correct", "strike", "add"]) element.classList.toggle(`change-${kind}`, change?.action === kind);
   element.querySelector(":scope > .was")?.remove();
   if (change?.action === "correct") {
-    const read = originalValue(path);
-    const was = isEmpty(read) ? "was empty" : typeof read === "object" ? read.name || "changed" : `was: ${read}`;
-    element.append(make("span", { className: "was" }, was));
+    element.append(make("span", { className: "was" }, describeOriginal(originalValue(path))));
   }
+}
+
+function describeOriginal(value) {
+  if (typeof value === "boolean") return `was: ${value ? "yes" : "no"}`;
+  if (isEmpty(value)) return "was empty";
+  if (typeof value !== "object") return `was: ${value}`;
+  return typeof value[0] === "string" ? `was: ${value.join(", ")}` : value.name || "changed";
 }
 
 // Returns an input for a value and a function that converts its text. Tables and maps use `editedGrid`.
@@ -207,11 +224,12 @@ function editorFor(path, kind) {
     ];
   }
   if (kind.kind === "list" && shape(kind.of).type === "string") {
+    const isNumbers = shapeAt(path.slice(0, -1)).name === "Declaration"; // "5, 7a" is two items
     return [
       textArea(value.join("\n")),
       (text) =>
         text
-          .split("\n")
+          .split(isNumbers ? /[\n,;]/ : "\n")
           .map((line) => line.trim())
           .filter(Boolean),
     ];
@@ -275,10 +293,14 @@ function editedGrid(path, node, kind) {
     cell.contentEditable = "plaintext-only";
   table.addEventListener("focusin", () => select(path));
   table.addEventListener("focusout", () => {
-    const rows = [...table.rows].map((row) => [...row.cells].map((cell) => cell.textContent.trim()));
+    const valueOf = path.at(-1) === "colours" ? (text) => text.toLowerCase() || null : (text) => text;
+    const rows = [...table.rows].map((row) => [...row.cells].map((cell) => valueOf(cell.textContent.trim())));
     correct(path, kind.kind === "map" ? Object.fromEntries(rows) : rows);
     showChange(field, path);
+    for (const one of field.parentElement.children) showColours(one, path);
   });
+  showChange(field, path);
+  showColours(field, path);
   field.dataset.path = formatPath(path);
   return field;
 }

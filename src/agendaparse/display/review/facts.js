@@ -17,6 +17,7 @@ const LABELS = {
   rag_tables: "RAG tables",
   resolutions: "Decisions",
 };
+const BASES = { narrative: "in narrative", motion: "by a carried motion" };
 const SECONDARY_FIELDS = new Set([
   "paragraphs",
   "content",
@@ -26,6 +27,7 @@ const SECONDARY_FIELDS = new Set([
   "signatories",
   "notices",
   "rows",
+  "colours",
   "cells",
   "header",
 ]);
@@ -48,10 +50,10 @@ const HEADLINE_FIELDS = [
 const HEADLINES = {
   Attendance: (one) => [personName(one.person), one.role && spaced(one.role), spaced(one.status), one.position],
   Member: (one) => [personName(one.person), spaced(one.role), one.party],
-  Declaration: (one) => [personName(one.person) || one.who, one.interest],
+  Declaration: (one) => [personName(one.person) || one.who, interestDetails(one), one.interest],
   Motion: (one) => [spaced(one.kind), one.outcome, one.text],
   ResolutionClause: (one) => [one.label, one.text],
-  Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), one.text],
+  Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), BASES[one.basis], one.text],
   Vote: (one) => [
     ["ayes", "noes", "abstentions"].map((side) => one[side]?.count ?? "?").join(" - "),
     one.unanimous && "unanimous",
@@ -92,6 +94,13 @@ function label(name) {
 
 function personName(person) {
   return person && [person.office, person.name, ...person.post_nominals].filter(Boolean).join(" ");
+}
+
+// "non-pecuniary; items 5, 7; withdrew"
+function interestDetails({ kind, items, withdrew }) {
+  const numbers = items.length && `item${items.length > 1 ? "s" : ""} ${items.join(", ")}`;
+  const presence = withdrew !== null && (withdrew ? "withdrew" : "stayed");
+  return [kind?.replace("_", "-"), numbers, presence].filter(Boolean).join("; ");
 }
 
 // The schema of a value, with nulls and references resolved: { name, kind, fields or of, … }
@@ -195,7 +204,7 @@ function fieldViews(path) {
   const record = valueAt(path);
   const editing = canEdit(path);
   const fields = Object.entries(shapeAt(path).fields).filter(
-    ([name]) => name !== "where" && (editing || !(isEmpty(record[name]) || isRedundantRaw(record, name))),
+    ([name, node]) => name !== "where" && (editing || (isStated(record[name], node) && !isRedundant(record, name))),
   );
   const views = fields.map(([name, node]) => [rank(name, record[name]), fieldView([...path, name], node)]);
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
@@ -204,8 +213,14 @@ function fieldViews(path) {
   return editing && canDelete(path) ? [...shown, strikeButton(path)] : shown;
 }
 
-// Whether a `_raw` field only repeats its normalised value.
-function isRedundantRaw(record, name) {
+// Whether a field has a value. False is one if the field can also be null: "stayed" is not "not minuted".
+function isStated(value, node) {
+  return value === false ? Boolean(node.anyOf) : !isEmpty(value);
+}
+
+// Whether another field shows the same: rows show their colours, and a `_raw` field may repeat its normalised value.
+function isRedundant(record, name) {
+  if (name === "colours") return true;
   const usual = record[name.replace(/_raw$/, "")];
   return name.endsWith("_raw") && typeof usual === "string" && usual.toLowerCase() === record[name].toLowerCase();
 }
@@ -234,8 +249,9 @@ function fieldView(path, node) {
     "button",
     { className: "field", type: "button", title: node.description || "" },
     make("span", { className: "label" }, label(name)),
-    make("span", { className: "value" }, isEmpty(value) ? "" : valueView(value, kind)),
+    make("span", { className: "value" }, isStated(value, node) ? valueView(value, kind) : ""),
   );
+  showColours(button, path);
   showChange(button, path);
   button.dataset.path = formatPath(path);
   button.addEventListener("click", () => select(path));
@@ -269,7 +285,7 @@ function valueView(value, kind) {
   if (kind.name === "Person") return personName(value);
   if (kind.name === "PageRange")
     return value.first === value.last ? `${value.first}` : `${value.first} to ${value.last}`;
-  if (value === true) return "yes";
+  if (typeof value === "boolean") return value ? "yes" : "no";
   if (kind.kind === "map") {
     return grid(Object.entries(value).map(([key, text]) => [key, String(text)]));
   }
@@ -294,6 +310,18 @@ function formatDate(date) {
 
 function grid(rows) {
   return make("table", {}, ...rows.map((row) => make("tr", {}, ...row.map((cell) => make("td", {}, cell)))));
+}
+
+// Fills the cells of a table's rows, or of its colours. The style sheet names the colour of an empty cell.
+function showColours(field, path) {
+  const { colours } = valueAt(path.slice(0, -1));
+  if (!colours) return;
+  field.querySelectorAll("tr").forEach((row, at) => {
+    for (const cell of row.cells) {
+      cell.title = colours[at]?.[cell.cellIndex] || "";
+      cell.style.background = DATA.fills[cell.title] || "";
+    }
+  });
 }
 
 function showGroups() {

@@ -28,7 +28,7 @@ function collectRecords(value, path) {
 // The text values of a record, without nested records. A person counts as text.
 function ownTexts(record) {
   return Object.entries(record || {}).flatMap(([name, value]) =>
-    name === "where" ? [] : typeof value === "string" ? [value] : value?.name ? [personName(value)] : [],
+    name === "basis" ? [] : typeof value === "string" ? [value] : value?.name ? [personName(value)] : [],
   );
 }
 

@@ -22,6 +22,7 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.parts import describe_model, describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
+from agendaparse.display.status import CELL_FILLS
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
@@ -129,6 +130,7 @@ def _render_html(
         "pages": pages,
         "first": first,
         "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
+        "fills": CELL_FILLS,
         "schema": _cached_schema(),
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
         **_saved_changes(pack, corrections),
