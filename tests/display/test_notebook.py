@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import pickle
+
 import pytest
 
-from agendaparse.models import AgendaPack, Minutes, RagTable, Report, WorkPlan
+from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Table, WorkPlan
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.corpus import parsed
@@ -40,6 +42,32 @@ def test_a_part_on_its_own_is_expanded(pack: AgendaPack) -> None:
     assert len({type(part) for part in parts}) == 4
     for part in parts:
         assert '<details open="open">' in (shown(part) or "")
+
+
+def test_the_lists_of_a_pack_are_tables_however_it_was_made(pack: AgendaPack) -> None:
+    copied = pack.model_copy(update={"agenda": tuple(pack.agenda)})
+    for one in (pack, copied, AgendaPack.from_json(pack.to_json()), pickle.loads(pickle.dumps(pack))):
+        assert one == pack
+        for records in (one.agenda, one.agenda[:2], one.membership, one.sections, one.reports[0].recommendations):
+            assert (shown(records) or "").count("<tr>") == 1 + len(records)
+        assert (shown(one.reports) or "").count("<details") == len(one.reports)
+    assert shown(pack.agenda[:0]) is None
+
+
+def test_a_list_is_still_a_tuple(pack: AgendaPack) -> None:
+    plain = tuple(pack.agenda)
+    assert isinstance(pack.agenda, tuple)
+    assert (pack.agenda, hash(pack.agenda), repr(pack.agenda)) == (plain, hash(plain), repr(plain))
+    assert type(pack.model_dump()["agenda"]) is tuple
+
+
+def test_a_table_has_its_colours_and_names_those_of_cells_without_words() -> None:
+    rows = (("Pier", "", "Late", "●"), ("Hall",))
+    table = Table(columns=("Work", "Cost"), rows=rows, colours=((None, "green", "red", "blue"),))
+    assert "| Pier | (green) | Late | ● (blue) |\n| Hall |  |  |  |" in table.to_markdown()
+    for html in (shown(table) or "", shown(Report(tables=(table,))) or ""):
+        assert html.count('style="background: #') == 3
+        assert ">(green)<" in html
 
 
 def test_small_records_keep_their_repr(pack: AgendaPack) -> None:

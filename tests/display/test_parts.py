@@ -9,7 +9,7 @@ from rich.console import Console
 
 from agendaparse.display.parts import DisplayPart, StatusCell, part_of
 from agendaparse.display.summary import print_part
-from agendaparse.models import WorkPlan, WorkPlanEntry
+from agendaparse.models import MinuteItem, Minutes, WorkPlan, WorkPlanEntry
 from agendaparse.models.common import Model
 from tests.display.rag_tables import TABLES
 from tests.extractors.minutes.build import minutes_of
@@ -61,6 +61,24 @@ def test_minutes_show_attendance_and_decisions() -> None:
             "found.",
             "Action: Clerk to ask for prices. (Clerk)",
         ],
+    ]
+
+
+def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
+    item = MinuteItem(
+        declarations=[{"who": "Ash", "kind": "personal", "items": ["4", "5"], "withdrew": False}],
+        motions=[{"text": "to buy a boat", "outcome": "carried"}, {"text": "to sell it", "outcome": "lost"}],
+        resolutions=[
+            {"text": "to buy a boat", "basis": "motion", "motion_index": 0},
+            {"text": "The report was noted.", "basis": "narrative", "kind": "noted"},
+        ],
+    )
+    assert part(Minutes(items=(item,))).grids[1].rows[0][2] == [
+        "Declared by Ash (personal; items 4, 5; stayed): an interest",
+        "Motion: carried",
+        "Motion: lost: to sell it",
+        "Decided: to buy a boat",
+        "Noted: The report was noted.",
     ]
 
 

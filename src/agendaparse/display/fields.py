@@ -17,7 +17,7 @@ from agendaparse.models import AgendaPack, PageRange, Where
 MIN_PAIR_SHARE = 0.5  # of the shorter text's word pairs, which must occur in the other
 MAX_WORDS_WITH_NUMBER = 2  # "(Item 3)" says no more than "3"
 _NOT_PRINTED = frozenset(
-    {"schema_version", "source", "sections", "diagnostics", "corrections", "where", "level", "raw"}
+    {"schema_version", "source", "sections", "diagnostics", "corrections", "where", "level", "raw", "basis", "colours"}
 )
 
 Value = str | dt.date | dt.time

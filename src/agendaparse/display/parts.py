@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import singledispatch
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from agendaparse.checks.quality import warnings_in
 from agendaparse.display.status import ARROWS, ordered_counts, status_word
@@ -15,20 +15,26 @@ from agendaparse.models import (
     AgendaPack,
     Attendance,
     AttendanceStatus,
+    Declaration,
     Diagnostic,
+    Member,
     MinuteItem,
     Minutes,
     Motion,
     Person,
     Quality,
     RagTable,
+    Recommendation,
     Report,
+    Resolution,
     Section,
+    Table,
     Where,
     WorkPlan,
 )
 from agendaparse.models.common import Model
 from agendaparse.models.rag import RagStatus
+from agendaparse.text.cells import cells_of
 
 MAX_MOTION_CHARS = 240  # enough to identify a motion
 ATTENDED: dict[AttendanceStatus, str] = {
@@ -36,6 +42,8 @@ ATTENDED: dict[AttendanceStatus, str] = {
     "apologies": "Apologies", "absent": "Absent",
 }  # fmt: skip
 DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOTED"}
+_WITHOUT_CUE = {"resolved": "Decided", "recommended": "Recommended", "noted": "Noted"}
+_WITHDREW = {True: "withdrew", False: "stayed", None: None}
 _MOTIONS = {"original": "Motion", "amendment": "Amendment", "substantive": "Substantive motion"}
 
 
@@ -46,7 +54,14 @@ class StatusCell(NamedTuple):
     text: str
 
 
-Cell = str | StatusCell | list[str] | None
+class ColouredCell(NamedTuple):
+    """A cell of a printed table, with the name of its colour."""
+
+    colour: str
+    text: str
+
+
+Cell = str | StatusCell | ColouredCell | list[str] | None
 """The content of a cell. A list is shown one text per line."""
 
 
@@ -59,10 +74,11 @@ class DisplayTable(NamedTuple):
 
 
 class DisplayPart(NamedTuple):
-    """One part of a pack: a title and its tables."""
+    """One part of a pack: a title and its tables. Only a notebook shows its `inner` parts."""
 
     title: str
     grids: tuple[DisplayTable, ...]
+    inner: tuple[DisplayPart, ...] = ()
 
 
 def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
@@ -80,8 +96,7 @@ def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
 def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
     """The parts of a pack, in display order."""
     if pack.agenda:
-        rows = [(item.number, _agenda_title(item), str(item.pages or "")) for item in pack.agenda]
-        yield DisplayPart("Agenda", (DisplayTable(("", "item", "printed pages"), rows),))
+        yield DisplayPart("Agenda", (_agenda_table(pack.agenda),))
     for record in (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans):
         part = part_of(record)
         assert part is not None
@@ -158,12 +173,12 @@ def _minutes(minutes: Minutes) -> DisplayPart:
         if key in by_status
     ]
     details += [("Next meeting", _long_date(minutes.next_meeting))]
-    items = [(item.number, item.title, list(_outcome_lines(item)), cited(item.where)) for item in minutes.items]
     draft = "draft, not yet confirmed" if minutes.draft else None
     title = joined((f"Minutes of {minutes.date or 'an undated meeting'}", minutes.committee or minutes.council, draft))
     return DisplayPart(
         title,
-        (DisplayTable((), [row for row in details if row[1]]), DisplayTable(("", "minute", "decisions", ""), items)),
+        (DisplayTable((), [row for row in details if row[1]]), _items_table(minutes.items)),
+        tuple(_printed_table(table) for item in minutes.items for table in item.tables if table.colours),
     )
 
 
@@ -179,7 +194,16 @@ def _report(report: Report) -> DisplayPart:
             DisplayTable((), [row for row in [*header, *recommendations] if row[1]]),
             DisplayTable((), implications, details=True),
         ),
+        tuple(_printed_table(table) for table in report.tables if table.colours),
     )
+
+
+@part_of.register
+def _printed_table(table: Table) -> DisplayPart:
+    rows = [[ColouredCell(colour, text) if colour else text for text, colour in row] for row in cells_of(table)]
+    heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
+    notes = DisplayTable((), [[table.notes]] if table.notes else [])
+    return DisplayPart(joined((table.title or "Table", cited(table.where))), (DisplayTable(heading, rows), notes))
 
 
 @part_of.register
@@ -202,27 +226,103 @@ def _work_plan(plan: WorkPlan) -> DisplayPart:
     return DisplayPart(joined((plan.title or "Work plan", as_at)), (DisplayTable(("meeting", "items"), rows),))
 
 
+def table_of(records: Sequence[Model]) -> DisplayTable | None:
+    """A row for each of some records of one type; None if there are none, or if their type has no such table."""
+    build = _TABLES.get(type(records[0])) if records else None
+    return build(records) if build else None
+
+
+def _agenda_table(items: Sequence[AgendaItem]) -> DisplayTable:
+    rows = [(item.number, _agenda_title(item), str(item.pages or "")) for item in items]
+    return DisplayTable(("", "item", "printed pages"), rows)
+
+
+def _members_table(members: Sequence[Member]) -> DisplayTable:
+    rows = [(_person(one.person), one.role.replace("_", " "), one.party, cited(one.where)) for one in members]
+    return DisplayTable(("member", "role", "party", ""), rows)
+
+
+def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
+    return DisplayTable(("status", "person", ""), [(one.status, _attendee(one), cited(one.where)) for one in entries])
+
+
+def _items_table(items: Sequence[MinuteItem]) -> DisplayTable:
+    rows = [(item.number, item.title, list(_outcome_lines(item)), cited(item.where)) for item in items]
+    return DisplayTable(("", "minute", "decisions", ""), rows)
+
+
+def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
+    rows = [(one.kind, one.to, one.text, one.basis, cited(one.where)) for one in decisions]
+    return DisplayTable(("kind", "to", "decision", "basis", ""), rows)
+
+
+def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
+    rows = [(_declarer(one), *_interest_details(one), one.interest, cited(one.where)) for one in declarations]
+    return DisplayTable(("declared by", "kind", "in", "", "interest", ""), rows)
+
+
+def _recommendations_table(recommendations: Sequence[Recommendation]) -> DisplayTable:
+    return DisplayTable(("to", "recommendation", ""), [(one.to, one.text, cited(one.where)) for one in recommendations])
+
+
+def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
+    rows = [(one.severity, one.code, one.message, cited(one.where)) for one in diagnostics]
+    return DisplayTable(("severity", "code", "message", ""), rows)
+
+
+_TABLES: dict[type, Callable[[Any], DisplayTable]] = {
+    AgendaItem: _agenda_table,
+    Member: _members_table,
+    Attendance: _attendance_table,
+    MinuteItem: _items_table,
+    Resolution: _decisions_table,
+    Declaration: _declarations_table,
+    Recommendation: _recommendations_table,
+    Diagnostic: _diagnostics_table,
+    Section: lambda sections: sections_part(sections).grids[0],
+}
+
+
 def _outcome_lines(item: MinuteItem) -> Iterator[str]:
     """One line for each declaration, motion, resolution and action of a minute."""
     for declared in item.declarations:
-        who = _person(declared.person) if declared.person else declared.who or "Members"
-        yield f"Declared by {who}: {declared.interest or 'an interest'}"
-    yield from map(_motion_line, item.motions)
+        details = "; ".join(filter(None, _interest_details(declared)))
+        yield f"Declared by {_declarer(declared)}{details and f' ({details})'}: {declared.interest or 'an interest'}"
+    recorded = {one.motion_index: one.text.casefold() for one in item.resolutions}
+    for index, motion in enumerate(item.motions):
+        is_repeated = (motion.text or "").casefold().rstrip(".") in recorded.get(index, "")
+        yield _motion_line(motion, "" if is_repeated else motion.text or "")
     for decision in item.resolutions:
-        yield f"{DECISIONS[decision.kind]}{f' to {decision.to}' if decision.to else ''}: {decision.text}"
+        addressee = f" to {decision.to}" if decision.to else ""
+        yield f"{decision_label(decision.kind, decision.basis)}{addressee}: {decision.text}"
     for action in item.actions:
         owner = ", ".join(part for part in (action.owner, action.due) if part)
         yield f"Action: {action.text}{f' ({owner})' if owner else ''}"
 
 
-def _motion_line(motion: Motion) -> str:
+def decision_label(kind: str, basis: str | None) -> str:
+    """The word before a decision. Capitals are kept for one that the minutes set apart with a cue."""
+    return (_WITHOUT_CUE if basis in ("narrative", "motion") else DECISIONS)[kind]
+
+
+def _declarer(declaration: Declaration) -> str:
+    return _person(declaration.person) if declaration.person else declaration.who or "Members"
+
+
+def _interest_details(declaration: Declaration) -> tuple[str | None, str | None, str | None]:
+    """The class of an interest, its items and whether the member left."""
+    kind, items = declaration.kind, declaration.items
+    numbers = f"item{'s' * (len(items) > 1)} {', '.join(items)}" if items else None
+    return kind and kind.replace("_", "-"), numbers, _WITHDREW[declaration.withdrew]
+
+
+def _motion_line(motion: Motion, text: str) -> str:
     movers = " / ".join(_person(one) for one in (motion.proposer, motion.seconder) if one is not None)
     result: list[str] = [motion.outcome] if motion.outcome else []
     if motion.vote is not None:
         sides = (("for", motion.vote.ayes), ("against", motion.vote.noes), ("abstaining", motion.vote.abstentions))
         counted = [f"{side.count} {name}" for name, side in sides if side.count is not None]
         result += counted or ["unanimously"] * motion.vote.unanimous
-    text = motion.text or ""
     text = text if len(text) <= MAX_MOTION_CHARS else f"{text[:MAX_MOTION_CHARS].rsplit(' ', 1)[0]} …"
     head = f"{_MOTIONS.get(motion.kind, 'Procedural motion')}{f' ({movers})' if movers else ''}"
     return f"{head}: {', '.join(result) or 'no outcome recorded'}{f': {text}' if text else ''}"

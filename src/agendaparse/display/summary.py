@@ -9,6 +9,7 @@ from rich.text import Text
 
 from agendaparse.display.parts import (
     Cell,
+    ColouredCell,
     DisplayPart,
     DisplayTable,
     StatusCell,
@@ -62,4 +63,6 @@ def _table(grid: DisplayTable) -> Table:
 def _text(cell: Cell) -> Text:
     if isinstance(cell, StatusCell):
         return Text(cell.text, style=f"{'white' if cell.status in DARK else 'black'} on {COLOURS[cell.status]}")
+    if isinstance(cell, ColouredCell):
+        return Text(cell.text)
     return Text("\n".join(cell) if isinstance(cell, list) else cell or "")

@@ -10,8 +10,8 @@ from lxml.builder import ElementMaker
 from lxml.html import HtmlElement
 
 from agendaparse.display.console import escape_controls
-from agendaparse.display.parts import Cell, StatusCell
-from agendaparse.display.status import COLOURS, DARK
+from agendaparse.display.parts import Cell, ColouredCell, StatusCell
+from agendaparse.display.status import CELL_FILLS, COLOURS, DARK
 
 # Notebooks right-align table cells with rules that only `!important` overrides.
 STYLE = """
@@ -73,6 +73,9 @@ def _cell(value: Cell | HtmlElement) -> HtmlElement:
     if isinstance(value, StatusCell):
         style = f"background: {COLOURS[value.status]}; color: {'white' if value.status in DARK else 'black'}"
         return E.td(E.span({"class": "status", "style": style}, value.text))
+    if isinstance(value, ColouredCell):
+        fill = CELL_FILLS.get(value.colour)
+        return E.td({"title": value.colour, "style": f"background: {fill}; color: black" if fill else ""}, value.text)
     if isinstance(value, list):
         return E.td(*(E.div(text) for text in value))
     if isinstance(value, str) and len(value) <= MAX_UNWRAPPED_CHARS:

@@ -14,6 +14,7 @@ from agendaparse.models.chunk import MAX_CHARS, TextChunk
 from agendaparse.models.common import MarkdownMixin, Model, same_number
 from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
+from agendaparse.models.lists import WithRecordTuples
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.quality import Quality
@@ -62,7 +63,7 @@ class Source(Model):
     )
 
 
-class AgendaPack(MarkdownMixin, Model):
+class AgendaPack(MarkdownMixin, WithRecordTuples):
     """A parsed document: an agenda pack or any part of one. Parts that it does not contain are empty."""
 
     schema_version: SchemaVersion = Field(default=SCHEMA_VERSION, description="Version of this data model.")

@@ -21,6 +21,7 @@ from agendaparse.models.common import (
     TextMap,
     best_match,
 )
+from agendaparse.models.lists import WithRecordTuples
 from agendaparse.models.table import Table
 
 
@@ -87,7 +88,7 @@ class BackgroundPaper(Record):
     where: Evidence = ()
 
 
-class Report(MarkdownMixin, Record):
+class Report(MarkdownMixin, WithRecordTuples, Record):
     """One officer report."""
 
     title: str | None = Field(default=None, description="Title, verbatim, or null.")

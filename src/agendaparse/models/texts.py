@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from pydantic import BaseModel
 
-_NOT_TEXT = frozenset({"source", "diagnostics", "where", "sections"})
+_NOT_TEXT = frozenset({"source", "diagnostics", "where", "sections", "basis", "colours"})
 
 
 def texts_in(value: object) -> Iterator[str]:
-    """Yield every string in a record or tuple of records, except source, evidence, diagnostics and sections."""
+    """Yield every string in a record or tuple of records, except sections and what describes the parse."""
     stack = [value]
     while stack:  # a stack, because recursive generators are several times slower
         current = stack.pop()

@@ -167,5 +167,6 @@ def _part(block: SectionBlock, first: int, end: int | None) -> SectionBlock:
         return block.model_copy(update={"text": block.text[first:end].strip(), "label": None if first else block.label})
     where = pages_of_rows(block, first, end or len(block.table.rows))
     captions = {"title": None, "notes": None} if first else {}
-    table = block.table.model_copy(update={"rows": block.table.rows[first:end], "where": where, **captions})
+    rows = {"rows": block.table.rows[first:end], "colours": block.table.colours[first:end]}
+    table = block.table.model_copy(update={"where": where, **rows, **captions})
     return block.model_copy(update={"table": table, "row_pages": block.row_pages[first:end], "where": where})

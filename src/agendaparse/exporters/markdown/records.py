@@ -54,7 +54,7 @@ def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
     printed = md.comparable("".join(f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs))
     for table in item.tables:
         cells = md.comparable("".join(cell for row in table.rows for cell in row))
-        if not cells or cells not in printed:
+        if not cells or table.colours or cells not in printed:
             yield from md.table(table)
             printed += cells
     for resolution in item.resolutions:

@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Table
+from agendaparse.text.cells import cells_of
 
 MAX_HEADING_DEPTH = 6
 
@@ -90,7 +91,7 @@ def table(printed: Table) -> Iterator[str]:
     """A table between its title and its notes."""
     if printed.title:
         yield f"**{inline(printed.title)}**"
-    yield grid(printed.columns, printed.rows)
+    yield grid(printed.columns, [[cell.text for cell in row] for row in cells_of(printed)])
     if printed.notes:
         yield f"*{inline(printed.notes)}*"
 
