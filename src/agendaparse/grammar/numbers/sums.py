@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_float
 
@@ -9,27 +11,44 @@ _SCALES = {"k": 10**3, "thousand": 10**3, "m": 10**6, "mn": 10**6, "million": 10
 _SUM = regex.compile(
     r"""
     (?P<pound> £\s? | \bGBP\s? | (?<![\d,.]) )
-    (?P<whole> \d{1,3} (?: ,\d{3} | ,?\s000 ){1,4} | \d{1,12} ) (?P<fraction> \.\d{1,6} )?      # £1,250.50, £300 000
+    (?P<whole> \d{1,3} (?: ,\d{3} | ,?\s000 ){1,4}                                            # £1,250, £120, 000
+             | (?<=£\s?) \d{1,3} (?: \s\d{3} ){1,4}                                           # £12 500
+             | \d{1,12} )
+    (?P<fraction> \.\d{1,6} )?
     (?! [,.]?\d )                                                                             # but not £1,25
     (?: \s? (?P<scale> thousand | million | billion | k | mn? | bn ) \b )?                    # £1.2m, £3 million
     (?P<word> \spounds\b )?                                                                   # 500 pounds
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_RANGE = regex.compile(r"(?P<dash>[-–])|\s(?:[-–]|to|and)\s")
 
 
 def sums_in(text: str | None) -> list[float]:
-    """Return the amounts in pounds that a text mentions, in order, with thousands and millions multiplied out."""
-    return [
-        round(number * _SCALES.get(_scale(found), 1), 2)
-        for found in _SUM.finditer(text or "")
-        if found["pound"] or found["word"]
-        if (number := parse_float(_digits(found["whole"]) + (found["fraction"] or ""))) is not None
-    ]
+    """Return the amounts in pounds that a text mentions, in order, with thousands and millions multiplied out.
+
+    A range gives both its ends, which share the pound sign and the scale: "£1-2 million".
+    """
+    numbers = list(_SUM.finditer(text or ""))
+    scales = {found: _scale(found) for found in numbers if found["pound"] or found["word"]}
+    for low, high in pairwise(numbers):
+        if (low["pound"] or high["word"]) and _is_range(low, high):
+            scales |= {low: _scale(low) or _scale(high), high: _scale(high)}
+    return [round(_number(found) * _SCALES.get(scales[found], 1), 2) for found in numbers if found in scales]
 
 
-def _digits(number: str) -> str:
-    return "".join(filter(str.isdecimal, number))
+def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:
+    """Whether two numbers are the ends of a range, unlike those of "£40 to 60 clubs" or "£500 and £2m"."""
+    joint = _RANGE.fullmatch(low.string, low.end(), high.start())
+    if joint is None or _number(low) >= _number(high):
+        return False
+    if "and" in joint[0] and not low.string.endswith(("between ", "Between "), 0, low.start()):
+        return False
+    return bool(high["scale"] or (joint["dash"] and not low.string.startswith("/", high.end())))
+
+
+def _number(found: regex.Match[str]) -> float:
+    return parse_float("".join(filter(str.isdecimal, found["whole"])) + (found["fraction"] or "")) or 0.0
 
 
 def _scale(found: regex.Match[str]) -> str:
