@@ -45,6 +45,9 @@ def test_a_word_of_the_title_is_no_mark_in_a_name():
     [
         ("Cabinet - CANCELLED", 4, ("cancelled", 4, None)),
         ("The meeting on 4 June 2030 has been cancelled.", None, ("cancelled", 4, None)),
+        ("Cabinet - Tuesday 4 June 2030 6.30 pm, CANCELLED", 4, ("cancelled", 4, None)),
+        ("Cabinet, 4 June 2030 Postponed", 4, ("moved", 4, None)),
+        ("Item 4, postponed", 4, None),
         ("MEETING POSTPONED", 4, ("moved", 4, None)),
         ("This meeting has been cancelled and will now be held on Tuesday 11 June.", 4, ("moved", 4, 11)),
         ("POSTPONED TO 11 JUNE 2030\nTuesday 4 June 2030\nPublished 1 June 2030", 11, ("moved", 4, 11)),

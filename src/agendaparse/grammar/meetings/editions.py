@@ -77,6 +77,7 @@ _CHANGED = regex.compile(
     | \b meeting \s (?P<word> {_CHANGES} ) \b
     | (?: ^\W{{0,4}} | [(\[:–—-]\s? ) (?P<word> {_CHANGES} )
       (?= \W{{0,4}}$ | \s?[)\]:,–—-] | \s(?:to|until|meeting|{_BECAUSE})\b )
+    | (?: \d\s?[ap]m | (?:\s20|\d[.:])\d\d ) ,? \s (?P<word> {_CHANGES} ) (?= \W{{0,4}}$ )  # 6.30 pm, CANCELLED
     | (?: \bnotice\sof\s | ^meeting\s | ^(?=\w+\s(?:notice|of\s(?:the\s)?meeting)\b) )
       (?P<word> cancellation|postponement ) \b
     | \b meeting \b [^;]{{0,160}}? \b will \s (?P<word> now ) \s (?: be\sheld | take\splace ) \b
