@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping
+from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
@@ -13,11 +14,23 @@ from agendaparse.arguments import checks_types
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import reassessed
-from agendaparse.corrections.find import Json, path_of, records_like, split_path, steps_of, value_at
+from agendaparse.corrections.decisions import follow_motions
+from agendaparse.corrections.find import (
+    Json,
+    insert_in_order,
+    is_empty,
+    path_of,
+    records_like,
+    split_path,
+    steps_of,
+    value_at,
+)
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Correction, Diagnostic
+
+_INHERITED = ("basis", "motion_index", "where")  # by an added resolution, from the parsed one that it replaces
 
 
 @checks_types()
@@ -59,22 +72,32 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     """
     result = pack.model_dump(mode="json")
     verdicts = judge_all(result, changes)  # before any of them is applied
+    items = [item for minutes in result["minutes"] for item in minutes["items"]]
+    motions = [[(motion, dict(motion)) for motion in item["motions"]] for item in items]
     applied = _apply_all(result, [verdict for verdict in verdicts if verdict.state in ("wrong", "otherwise")])
     notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
+    _validated(result)  # before the corrected values are relied on
+    written = {id(record): verdict.change.action for verdict, record in applied}
+    for item, parsed in zip(items, motions, strict=True):
+        follow_motions(item, parsed, written)
+    corrected = _validated(result)
+    fixed = _record_diagnostics(pack) - _record_diagnostics(corrected) if applied else set()
+    update = {
+        "diagnostics": (*(one for one in pack.diagnostics if (one.code, one.message) not in fixed), *notes),
+        "corrections": (*pack.corrections, *(_correction_record(result, *one) for one in applied)),
+    }
+    return reassessed(corrected.model_copy(update=update))
+
+
+def _validated(result: Json) -> AgendaPack:
     try:
-        corrected = AgendaPack.model_validate(result)
+        return AgendaPack.model_validate(result)
     except ValidationError as error:
         first = error.errors()[0]
         raise UsageError(
             f"A correction has an invalid value: {path_of(first['loc'])}: {first['msg']}.",
             remedy="Fix the value in the corrections file. `agendaparse schema` gives the type of each field.",
         ) from error
-    fixed = _record_diagnostics(pack) - _record_diagnostics(corrected) if applied else set()
-    update = {
-        "diagnostics": (*(one for one in pack.diagnostics if (one.code, one.message) not in fixed), *notes),
-        "corrections": (*pack.corrections, *(_correction_record(result, verdict) for verdict in applied)),
-    }
-    return reassessed(corrected.model_copy(update=update))
 
 
 def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
@@ -82,34 +105,14 @@ def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
     return {(one.code, one.message) for one in (*check_completeness(pack), *check_minutes(pack.minutes, pack.sections))}
 
 
-def _apply_all(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
-    """Change the result in place, and return the verdicts that changed it."""
-    items = [(item, list(item["motions"])) for minutes in result["minutes"] for item in minutes["items"]]
+def _apply_all(result: Json, verdicts: list[Verdict]) -> list[tuple[Verdict, Json]]:
+    """Change the result in place, and return the verdicts that changed it, each with its record."""
     strikes = [one.found for one in verdicts if one.change.action == "strike" and one.found]
+    strikes += [found for one in verdicts for found in one.replaces]
     for found in sorted(strikes, key=lambda found: len(found.steps), reverse=True):  # inner lists first, so paths hold
         rows = value_at(result, found.steps[:-1])
         rows[:] = [row for row in rows if row is not found.record]
-    applied = []
-    for verdict in verdicts:
-        if not _is_added(result, verdict.change):
-            _apply_change(verdict)
-            applied.append(verdict)
-    for item, motions in items:
-        _renumber_motions(item, motions)
-    return applied
-
-
-def _renumber_motions(item: Json, before: list[Json]) -> None:
-    """Keep each resolution with its motion. The link is null if the motion was deleted, or is no longer carried."""
-    motions, resolutions = item["motions"], item["resolutions"]
-    if not (isinstance(motions, list) and isinstance(resolutions, list)):
-        return  # an invalid correction, which validation reports
-    now = {id(motion): index for index, motion in enumerate(motions)}
-    for resolution in resolutions:
-        index = resolution.get("motion_index") if isinstance(resolution, dict) else None
-        if isinstance(index, int) and index >= 0:
-            is_carried = index < len(before) and before[index]["outcome"] == "carried"
-            resolution["motion_index"] = now.get(id(before[index])) if is_carried else None
+    return [(verdict, _apply_change(verdict)) for verdict in verdicts if not _is_added(result, verdict.change)]
 
 
 def _is_added(result: Json, change: Change) -> bool:
@@ -117,33 +120,25 @@ def _is_added(result: Json, change: Change) -> bool:
     return change.action == "add" and judge(result, change).state == "right"
 
 
-def _apply_change(verdict: Verdict) -> None:
-    """Correct a field or add a record."""
+def _apply_change(verdict: Verdict) -> Json:
+    """Correct a field or add a record, and return the record."""
     assert verdict.found is not None
     record, change = verdict.found.record, verdict.change
+    value: Any = deepcopy(change.value)
     if change.action == "correct":
         field = split_path(change.path)[1]
         if (holder := value_at(record, field[:-1])) is not None:  # another correction may have deleted it
-            holder[field[-1]] = change.value
+            holder[field[-1]] = value
     elif change.action == "add":
-        rows = value_at(record, steps_of(change.path)[-1:])
-        rows.insert(_insertion_index(rows, change.value), change.value)
+        rows, record = value_at(record, steps_of(change.path)[-1:]), value
+        if len(verdict.replaces) == 1:
+            parsed = verdict.replaces[0].record
+            record |= {name: parsed[name] for name in _INHERITED if is_empty(record.get(name))}
+        insert_in_order(rows, record)
+    return record
 
 
-def _insertion_index(rows: list[Json], added: Any) -> int:
-    """The index at which a record belongs in printed order, or the end if positions are unknown."""
-    position = _start(added)
-    later = (at for at, row in enumerate(rows) if position and (start := _start(row)) and start > position)
-    return next(later, len(rows))
-
-
-def _start(record: Json) -> tuple[int, float] | None:
-    where = record.get("where") or [{}]
-    page, box = where[0].get("page"), where[0].get("bbox")
-    return (page, box[1]) if page and box else None
-
-
-def _correction_record(result: Json, verdict: Verdict) -> Correction:
+def _correction_record(result: Json, verdict: Verdict, target: Json) -> Correction:
     """The `Correction` that records an applied change, with its path after all changes."""
     assert verdict.found is not None
     change, found = verdict.change, verdict.found
@@ -151,7 +146,8 @@ def _correction_record(result: Json, verdict: Verdict) -> Correction:
     if change.action == "strike":
         read = found.record
     else:
-        target = found.record if change.action == "correct" else change.value
+        if change.action == "add":
+            read = [one.record for one in verdict.replaces] or None
         kind = found.steps if change.action == "correct" else (*steps_of(change.path), 0)
         now = next((one.steps for one in records_like(result, kind) if one.record is target), kind)  # else struck
         path = path_of((*now, *(split_path(change.path)[1] if change.action == "correct" else ())))

@@ -17,7 +17,7 @@ MIN_SIMILARITY = 0.8  # the share of words that two versions of one record have 
 MIN_OVERLAP = 0.8  # intersection over union of two boxes
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
-_PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$")  # where and how a value is printed, not the value
+_PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$")  # where and how a value is printed
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +87,7 @@ def with_field(record: Json, field: Steps, value: Any) -> Json:
 def find_same(known: list[Found], sought: Found) -> Found | None:
     """The record with the same content as another and, if both have a position, an overlapping one.
 
-    A tie goes to the record at the same path.
+    A tie goes to the record whose path is most like the other's.
 
     Args:
         known: The candidates.
@@ -97,7 +97,11 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
     best = max((share for share, _ in similar), default=0.0)
     if best < MIN_SIMILARITY:
         return None
-    return min((one for share, one in similar if share == best), key=lambda one: (one.steps != sought.steps, one.steps))
+    return min((one for share, one in similar if share == best), key=lambda one: _distance(one, sought))
+
+
+def _distance(one: Found, other: Found) -> tuple[list[bool], Steps]:
+    return [ours != theirs for ours, theirs in zip(one.steps, other.steps, strict=False)], one.steps
 
 
 def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> Found | None:
@@ -153,6 +157,26 @@ def words_of(value: Any, like: Any = None) -> Iterator[str]:
 def _may_overlap(one: Found, other: Found) -> bool:
     """Whether two records overlap, or one of them has no position."""
     return not (one.is_positioned and other.is_positioned) or overlap(one.where, other.where) > 0
+
+
+def is_nearby(one: Found, other: Found) -> bool:
+    """Whether two records overlap or, in a format without positions, are in the same list."""
+    if one.is_positioned and other.is_positioned:
+        return overlap(one.where, other.where) > 0
+    return one.steps[:-1] == other.steps[:-1]
+
+
+def insert_in_order(rows: list[Json], added: Json) -> None:
+    """Insert a record in printed order, or at the end if positions are unknown."""
+    position = _start(added)
+    later = (at for at, row in enumerate(rows) if position and (start := _start(row)) and start > position)
+    rows.insert(next(later, len(rows)), added)
+
+
+def _start(record: Json) -> tuple[int, float] | None:
+    where = record.get("where") or [{}]
+    page, box = where[0].get("page"), where[0].get("bbox")
+    return (page, box[1]) if page and box else None
 
 
 def overlap(where: list[Json], other: list[Json]) -> float:

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
+from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by
 from agendaparse.corrections.find import (
+    MIN_SIMILARITY,
     Found,
     Json,
+    Steps,
     find_record,
     find_same,
     is_empty,
@@ -17,6 +20,7 @@ from agendaparse.corrections.find import (
     split_path,
     steps_of,
     value_at,
+    words_of,
 )
 from agendaparse.corrections.saved import Change
 from agendaparse.corrections.struck import Match, find_struck
@@ -38,12 +42,14 @@ class Verdict:
         state: Whether the result has the corrected value.
         found: The record to change, or the one that already has the value.
         now: The value in the result.
+        replaces: The parsed decisions that the corrected or added one records too, and that are deleted for it.
     """
 
     change: Change
     state: State
     found: Found | None = None
     now: Any = None
+    replaces: tuple[Found, ...] = ()
 
 
 def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
@@ -57,9 +63,29 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     def is_struck(found: Found | None) -> bool:
         return found is not None and any(found.steps[: len(steps)] == steps for steps in struck)
 
-    return [
+    verdicts = [
         _missing(result, one.change) if one.change.action == "add" and is_struck(one.found) else one for one in verdicts
     ]
+    reviewed = {one.found.steps for one in verdicts if one.found}
+    return [
+        replace(verdict, replaces=tuple(one for one in _repeated(result, verdict) if one.steps not in reviewed))
+        for verdict in verdicts
+    ]
+
+
+def _repeated(result: Json, verdict: Verdict) -> tuple[Found, ...]:
+    """The parsed decisions that a correction repeats, by adding a resolution or by lengthening one."""
+    change, found = verdict.change, verdict.found
+    if found is None or verdict.state == "right":
+        return ()
+    steps = steps_of(change.path)
+    if change.action == "add" and is_resolution((*steps, 0)) and isinstance(change.value, dict):
+        return repeated_by(Found((*found.steps, steps[-1], 0), change.value), records_like(result, (*steps, 0)))
+    if change.action == "correct" and is_resolution(steps[:-1]) and steps[-1] == "text":
+        known = records_like(result, found.steps)
+        before, after = (repeated_by(Found(found.steps, {"text": text}), known) for text in (verdict.now, change.value))
+        return tuple(one for one in after if one not in before)
+    return ()
 
 
 def judge(result: Json, change: Change) -> Verdict:
@@ -72,7 +98,7 @@ def judge(result: Json, change: Change) -> Verdict:
     record = _saved_record(change)
     if change.action == "correct":
         steps, field = split_path(change.path)
-        found = find_record(records_like(result, steps), Found(steps, record), field, change.value) if field else None
+        found = find_record(*_candidates(result, steps, record), field, change.value) if field else None
         holder = value_at(found.record, field[:-1]) if found else None
         if found is None or not isinstance(holder, dict) or field[-1] not in holder:
             return Verdict(change, "lost")
@@ -80,12 +106,32 @@ def judge(result: Json, change: Change) -> Verdict:
         return Verdict(change, _state(now, change), found, now)
     steps = steps_of(change.path)
     if change.action == "strike":
-        match, found = find_struck(records_like(result, steps), Found(steps, record))
+        match, found = find_struck(*_candidates(result, steps, record))
         return Verdict(change, _STATE_OF_STRIKE[match], found)
     if not isinstance(change.value, dict):
         return Verdict(change, "lost")
-    found = find_same(records_like(result, (*steps, 0)), Found(steps, change.value))
-    return Verdict(change, "right", found) if found else _missing(result, change)
+    missing = _missing(result, change)
+    steps = (*missing.found.steps, *steps[-1:]) if missing.found else steps
+    known, added = _candidates(result, (*steps, 0), change.value)
+    found = find_same(known, added) or next((one for one in known if _is_same_interest(one, added)), None)
+    return Verdict(change, "right", found) if found else missing
+
+
+def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], Found]:
+    """The records that a saved one may be, and the saved one."""
+    known, sought = records_like(result, steps), Found(steps, record)
+    return narrow_to_basis(known, sought) if is_resolution(steps) else (known, sought)
+
+
+def _is_same_interest(one: Found, added: Found) -> bool:
+    """Whether a declaration that was added to a minute is one that the parser now quotes in more or fewer words."""
+    if one.steps[:-1] != added.steps[:-1] or "declarations" not in one.steps:
+        return False
+    names = [set(words_of(value_at(found.record, ("person", "name")))) for found in (one, added)]
+    shorter, longer = sorted((set(words_of(found.record.get("interest"))) for found in (one, added)), key=len)
+    stated = (name for name in ("kind", "items", "withdrew") if added.record.get(name) not in (None, []))
+    agrees = all(added.record[name] == one.record.get(name) for name in stated)
+    return agrees and all(names) and names[0] == names[1] and len(shorter & longer) >= MIN_SIMILARITY * len(shorter)
 
 
 def _missing(result: Json, change: Change) -> Verdict:

@@ -14,6 +14,7 @@ from agendaparse.corrections.find import (
     Found,
     Json,
     find_same,
+    is_nearby,
     overlap,
     similarity,
     words_of,
@@ -24,7 +25,7 @@ Match = Literal["same", "changed", "uncertain", "gone"]
 
 MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a related record has too
 
-_CLASSIFICATIONS: Final = frozenset({"kind", "outcome", "status", "previous_status", "role", "direction"})
+_CLASSIFICATIONS: Final = frozenset({"kind", "outcome", "status", "previous_status", "role", "direction", "withdrew"})
 
 
 def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]:
@@ -35,7 +36,7 @@ def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]
         sought: Its saved fields, `where` and path.
     """
     known = [one for one in known if not _names_another_person(one, sought)]
-    nearby = [one for one in known if _is_nearby(one, sought)]
+    nearby = [one for one in known if is_nearby(one, sought)]
     if same := find_same(nearby, sought):
         return "same", same
     changed = [one for one in nearby if _is_changed(one, sought)]
@@ -50,13 +51,6 @@ def _names_another_person(one: Found, sought: Found) -> bool:
     """Whether two records are about different people. The people of one list share a position and most fields."""
     ours, theirs = _name(one), _name(sought)
     return not (ours <= theirs or theirs <= ours)
-
-
-def _is_nearby(one: Found, sought: Found) -> bool:
-    """Whether the records overlap or, in a format without positions, are in the same list."""
-    if _are_positioned(one, sought):
-        return overlap(one.where, sought.where) > 0
-    return one.steps[:-1] == sought.steps[:-1]
 
 
 def _is_changed(one: Found, sought: Found) -> bool:

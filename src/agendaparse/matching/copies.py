@@ -382,6 +382,8 @@ def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -
     if other is None:
         lacking = _decision_not_in(part, own, None, others)
         return f"only one has {_quote(lacking)}" if lacking else None
+    if _differ_by_correction(part, own, other, others) or _differ_by_correction(other, others, part, own):
+        return None
     sums = set() if part.text == other.text else part.sums - other.sums
     if sums and (sums := sums - others.sums) and (other_sums := other.sums - own.sums):
         return f"{_pounds(max(other_sums))} in one and {_pounds(max(sums))} in the other"
@@ -393,6 +395,17 @@ def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -
     results = zip(part.results, other.results, strict=True) if len(part.results) == len(other.results) else ()
     values = (pair for first, second in results for pair in zip(first, second, strict=False))
     return "the result of a vote" if any(None not in pair and pair[0] != pair[1] for pair in values) else None
+
+
+def _differ_by_correction(part: _Part, own: _Content, other: _Part, others: _Content) -> bool:
+    """Whether only the first of two parts was corrected, and its paper prints what the second one says."""
+    if not own.edition.is_corrected(part.path) or others.edition.is_corrected(other.path):
+        return False
+    if own.section_letters and own.section_letters == others.section_letters:
+        return True
+    texts = [one.text for one in other.record.paragraphs] if isinstance(other.record, MinuteItem) else other.decisions
+    printed = own.section_letters + part.letters
+    return other.sums <= own.sums and all(_letters(text) in printed for text in texts or other.decisions)
 
 
 def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -91,6 +92,11 @@ class Edition:
         """Whether its file was saved over that of another."""
         return other.file.pack.source.sha256 in self.file.replaces
 
+    def is_corrected(self, path: str | None = None) -> bool:
+        """Whether a saved correction changed the record, or its part at a path such as "minutes/0/items/3"."""
+        steps = (path or self.path).split("/")
+        return any(re.findall(r"\w+", one.path)[: len(steps)] == steps for one in self.file.pack.corrections)
+
     @cached_property
     def section(self) -> Section | None:
         """The section that the record was read from."""
@@ -167,20 +173,20 @@ def _are_at_odds(a: EditionMarks, b: EditionMarks) -> bool:
 
 
 def in_order(editions: Sequence[Edition]) -> list[Edition]:
-    """Sort the editions of a paper, the current one first. Where nothing says which that is, the fuller comes first."""
+    """Sort the editions of a paper, the current one first. Failing that, a corrected or fuller one comes first."""
     if len(editions) < 2:
         return list(editions)
     newer = {one: sum(why_preferred(other, one) is not None for other in editions) for one in editions}
     return sorted(editions, key=lambda one: (newer[one], *fuller_first(one)))
 
 
-def fuller_first(edition: Edition) -> tuple[bool, bool, int, int, str, str, str, int]:
+def fuller_first(edition: Edition) -> tuple[bool, bool, bool, int, int, str, str, str, int]:
     """A sort key that does not depend on the order of the files. The hash orders only those with the same text."""
     pack = edition.file.pack
     items = pack.agenda if edition.kind == "agenda" else getattr(edition.record, "items", ())
     return (
-        edition.is_welsh, pack.source.text_layer != "native", -len(items), -len(edition.text), edition.file.name,
-        edition.text, pack.source.sha256, edition.index,
+        edition.is_welsh, pack.source.text_layer != "native", not edition.is_corrected(), -len(items),
+        -len(edition.text), edition.file.name, edition.text, pack.source.sha256, edition.index,
     )  # fmt: skip
 
 

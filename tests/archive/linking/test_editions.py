@@ -10,6 +10,7 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.writing.writer import rewrite_chunks, write_chunk
+from agendaparse.corrections import Change, correct
 from tests.archive import small
 from tests.archive.linking.test_ids import parsed
 from tests.batch.archives import assert_same
@@ -22,7 +23,7 @@ SECONDS = count()
 def add(folder, papers):
     store, rows = open_store(folder, create=True), []
     for source, text in papers.items():
-        pack = parsed(text)
+        pack = parsed(text) if isinstance(text, str) else text
         pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": source.rpartition("/")[2]})})
         recorded = dt.datetime.fromtimestamp(next(SECONDS), dt.UTC)
         rows.append(small.store_pack(store, pack, source) | {"recorded": recorded})
@@ -206,3 +207,18 @@ def test_a_notice_is_found_in_an_archive_that_did_not_store_it(tmp_path):
     assert rows_of(tmp_path, "select id from meetings") == [JUNE_4]
     update_links(store)
     assert rows_of(tmp_path, "select id from meetings") == []
+
+
+@pytest.mark.parametrize(
+    ("reprinted", "expected"), [("£40", ["that it be £4."]), ("£90", ["that it be £4.", "that it be £90."])]
+)
+def test_a_correction_does_not_make_a_reprint_a_rival(query, reprinted, expected):
+    read = "that it be £40."
+    path = "minutes[0].items[1].resolutions[0].text"
+    change = Change(action="correct", path=path, read=read, value="that it be £4.", record={"text": read})
+    rows = query({
+        "/a.md": minutes({"Rent": f"it be {reprinted}"}, top="Town Hall, Elmbury"),
+        "/b.md": correct(parsed(minutes({"Rent": "it be £40"})), [change]),
+    })  # fmt: skip
+    assert rows("select text from decisions") == expected
+    assert rows("select count(*) > 0 from diagnostics where code = 'editions-conflict'") == [len(expected) > 1]

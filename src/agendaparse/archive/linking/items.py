@@ -23,7 +23,7 @@ from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
-from agendaparse.models import AgendaPack, Report
+from agendaparse.models import AgendaPack, MinuteItem, Report
 
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
 _DEFERRED = regex.compile(r"\b(?:deferred|defer|postponed|adjourned|gohirio)\b", regex.IGNORECASE)
@@ -199,9 +199,14 @@ def _reference(item: Item, reports: Sequence[Report]) -> str | None:
 def _is_deferred(item: Item) -> bool:
     return any(
         "deferred" in (*(one.outcome for one in minute.motions), *(one.outcome for one in minute.applications))
-        or any(_DEFERRED.search(one.text) for one in minute.resolutions or minute.paragraphs[-1:])
+        or any(_DEFERRED.search(one.text) for one in minute.resolutions)
+        or any(_DEFERRED.search(one.text) for one in minute.paragraphs[-1:] if not _has_cue(minute))
         for minute in item.minutes
     )
+
+
+def _has_cue(minute: MinuteItem) -> bool:
+    return any(one.basis == "cue" for one in minute.resolutions)
 
 
 def _other_bodies(item: Item, committee: str | None) -> list[str]:
