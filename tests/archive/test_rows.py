@@ -157,3 +157,12 @@ def test_a_cell_that_has_only_a_colour_is_a_row():
     pack = m.AgendaPack(source=m.Source(sha256="0" * 64), reports=(m.Report(tables=(table,)),))
     cells = [(row["header"], row["text"], row["colour"]) for row in rows_of(pack)["table_cells"]]
     assert cells == [("Project", "Pier", None), ("Time", "", "red")]
+
+
+@pytest.mark.parametrize(("is_rag_table", "colours"), [(False, [None, "red"]), (True, [])])
+def test_colours_outside_reports_are_stored_once(is_rag_table, colours):
+    table = m.Table(columns=("Project", "Time"), rows=(("Pier", ""),), colours=((None, "red"),))
+    section = m.Section(kind="other", blocks=(m.SectionBlock(kind="table", table=table),))
+    rated = m.RagTable(rows=(m.RagRow(title="Pier", status="red", cells={"Project": "Pier"}),))
+    pack = m.AgendaPack(source=m.Source(sha256="0" * 64), sections=(section,), rag_tables=(rated,) * is_rag_table)
+    assert [row["colour"] for row in rows_of(pack)["table_cells"]] == colours

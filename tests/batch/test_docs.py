@@ -25,6 +25,8 @@ Present: Councillors Ann Reed (Chair) and Tom Hale
 
 ## 1. Pier
 
+Councillor Reed declared a pecuniary interest as a tenant of the pier, and left the room.
+
 It was moved by Councillor Hale that the pier be rebuilt. The motion was carried by 5 votes to 2.
 
 RESOLVED that the pier be rebuilt for £1.2m, with a grant of £250,000.

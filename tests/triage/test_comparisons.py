@@ -120,3 +120,36 @@ def test_minutes_under_another_name_may_be_the_councils(tmp_path, council, is_in
     with archive_of(tmp_path, [paper("March", 1, "4 February"), april, paper("May", 3, "4 April")]) as opened:
         assert council in [row["council"] for row in opened.tables.files.rows()]
         assert [one.code for paper in agendaparse.check(opened).needing_review for one in paper.findings] == codes
+
+
+def test_a_meeting_without_any_decision_is_listed(tmp_path):
+    text = MINUTES.format(month="June", first=3, second=4, approved="", present=ALL).partition("## ")[0]
+    talk = agendaparse.parse(f"{text}## 3. Stile\n\nIt is loose.\n\n## 4. Gate\n\nIt creaks.\n".encode())
+    talk = talk.model_copy(update={"source": m.Source(name="<June>.md", sha256=talk.source.sha256)})
+    with archive_of(tmp_path, [paper("May", 1, "4 April"), talk], "0.5.0.9") as opened:
+        report = opened.check()
+    assert [(one.source, one.reasons) for one in report.needing_review] == [("<June>.md", ("nothing-decided",))]
+    assert report.notes == [
+        "Flagged when parsed, which is what `batch` counts: 0; flagged only by comparing meetings: 1."
+    ]
+    assert "&lt;June&gt;.md</div>No decision was read in the minutes of 2030-06-04." in report._repr_html_()
+
+
+def test_minutes_without_narrative_decisions_are_to_be_parsed_again(archive):
+    assert "stored before JSON 1.5: 6." in str(archive.check())
+    assert "stored before JSON 1.5: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
+
+
+@pytest.mark.parametrize("status", ["also_present", "officer"])
+def test_visits_count_where_apologies_do(tmp_path, status):
+    listed = [(small.CABINET, status), (small.CABINET, status), (small.CABINET, "apologies"), (small.SCRUTINY, status)]
+    packs = []
+    for date, (committee, own) in zip(small.DAYS, listed, strict=True):
+        minutes = small.minutes(committee, date, ["Ann Ash"], "Text.")
+        visitor = m.Attendance(person=small.person("Di Fir", None), status=own)
+        minutes = minutes.model_copy(update={"attendance": (*minutes.attendance, visitor)})
+        packs.append(small.pack(f"{date}.pdf", committee, date, earlier_minutes=(minutes,)))
+    with archive_of(tmp_path, packs) as opened:
+        assert str(opened.person("Di Fir")[0].attendance) == "attended 2 of 3 meetings"
+        assert ("Di Fir", 2, 3) in [row[:3] for row in opened.sql(QUERIES["Attendance rates"]).fetchall()]
+        assert ("Di Fir", 3) in opened.sql(QUERIES["Who attended how often?"]).fetchall()

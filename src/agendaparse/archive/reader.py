@@ -35,6 +35,8 @@ from agendaparse.readers import Source, open_source
 if TYPE_CHECKING:
     import duckdb
 
+    from agendaparse.triage import CheckReport
+
 
 class Archive(NotebookDisplay):
     """A snapshot of an archive. Call `refresh` to see what was committed after it was opened.
@@ -203,7 +205,7 @@ class Archive(NotebookDisplay):
 
     @checks_types()
     def timeline(self, subject: Hit | str, *, council: str | None = None) -> Timeline | None:
-        """Follow a story from meeting to meeting: its reports, recommendations, votes and decisions.
+        """Follow a story from meeting to meeting: its reports, recommendations, interests, votes and decisions.
 
         Args:
             subject: Words to search for, which give every item that matches. Or a hit from `search`, an `item_id` or
@@ -247,6 +249,11 @@ class Archive(NotebookDisplay):
             UsageError: Neither a reference nor a title was given.
         """
         return find_histories(self.tables, ref, title=title, council=council, committee=committee)
+
+    def check(self) -> CheckReport:
+        """List the papers that need review and the records that appear to be lost, as `agendaparse.check` does."""
+        report: CheckReport = deferred("check")(self)
+        return report
 
     @checks_types()
     def pack(self, sha256: str) -> AgendaPack:

@@ -127,6 +127,8 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         )
     elif summary.parsed and not summary.conflicts:
         yield "None of the papers parsed needs review."
+    if summary.parsed and summary.skipped:
+        yield f"That leaves out the {_counted(summary.skipped, 'unchanged file')}; `check` covers the whole archive."
     if summary.empty and not summary.interrupted:
         yield f"Nothing could be read in {', '.join(map(repr, summary.empty))}."
 

@@ -32,7 +32,7 @@ def timeline(
     format: TextFormatOption = None,
     output: OutputOption = None,
 ) -> None:
-    """Follow a story from meeting to meeting: its reports, recommendations, votes and decisions.
+    """Follow a story from meeting to meeting: its reports, recommendations, interests, votes and decisions.
 
     Every item that matches is listed by date. Items that are one piece of business have the same matter number.
 

@@ -16,6 +16,12 @@ ENTRIES = (
         "Compare `attendance` with the list on the page, and save a correction. A letterhead may name an absent chair.",
     ),
     CatalogueEntry(
+        "nothing-decided",
+        "warning",
+        "No decision was read in the minutes of a meeting, so `decisions` and timelines have none for it.",
+        "Read the minutes; it may have decided nothing. Else give their wording in a profile, or save a correction.",
+    ),
+    CatalogueEntry(
         "minutes-missing",
         "warning",
         "A meeting approved earlier minutes that are not in the archive. Totals and timelines lack that meeting.",

@@ -6,19 +6,21 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import singledispatch
+from itertools import groupby
 from typing import cast
 
 from lxml.html import HtmlElement
 
 from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.history import RagHistory
+from agendaparse.archive.query.interests import describe_interest
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.people import ArchivedPerson
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.timeline import Timeline
 from agendaparse.archive.reader import Archive
-from agendaparse.display.parts import ATTENDED, DECISIONS, StatusCell, joined, page_name
+from agendaparse.display.parts import ATTENDED, StatusCell, decision_label, joined, page_name
 from agendaparse.display.status import status_word
 from agendaparse.display.tables import E, collapsible, markup, table
 from agendaparse.models.rag import RagStatus
@@ -109,7 +111,24 @@ def _person(person: ArchivedPerson) -> HtmlElement:
     )
     rate = [E.p(f"{str(person.attendance).capitalize()}.")] if person.attendance else []
     heading = E.h4(joined((person.name, person.council)))
-    return E.div(heading, *rate, table(("date", "body", "part", "page"), rows), *spellings)
+    return E.div(heading, *rate, table(("date", "body", "part", "page"), rows), *_interests(person), *spellings)
+
+
+def _interests(person: ArchivedPerson) -> list[HtmlElement]:
+    """A table in which only the first row of a declaration describes it."""
+    rows = []
+    for _, same in groupby(person.interests, key=lambda one: (one.declaration, one.number, one.title)):
+        for index, one in enumerate(same):
+            declared = (
+                str(one.date or ""), _shortened(one.interest or ""), describe_interest(one.kind, one.withdrew),
+                joined((one.number, one.title)),
+            )  # fmt: skip
+            motion = one.vote and joined((f"motion {one.motion_outcome or 'put'}", one.motion_text))
+            result = (_shortened(one.decision or motion or ""), one.vote, None if index else _linked(one.citation))
+            rows.append((*(None if index else text for text in declared), *result))
+    heading = ("date", "interest", "minuted as", "business", "decision", "their vote", "page")
+    title = f"Interests ({len({one.declaration for one in person.interests})})"
+    return [collapsible(title, table(heading, rows), opened=True)] if rows else []
 
 
 @_view.register
@@ -117,7 +136,8 @@ def _meeting(meeting: ArchivedMeeting) -> HtmlElement:
     papers = [(paper.kind, str(paper.published or ""), str(paper.citation)) for paper in meeting.documents]
     minutes = {row["id"]: (row["number"], row["title"]) for row in meeting.tables["minutes"].rows()}
     decided = [
-        (*minutes.get(row["minute"], ("", "")), f"{DECISIONS[row['kind']]} {_shortened(row['text'])}",
+        (*minutes.get(row["minute"], ("", "")),
+         f"{decision_label(row['kind'], row['basis'])} {_shortened(row['text'])}".strip(),
          page_name(row["page"], row["label"]))
         for row in meeting.tables["resolutions"].rows()
     ]  # fmt: skip

@@ -39,6 +39,7 @@ Parser = Callable[[str], AgendaPack]
 _STORED_RESULTS = (".json", ".jsonl")
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
 _BEFORE_VOTE_LINKS = re.compile(rb'"schema_version"\s*:\s*"1\.[0-3]"')
+_BEFORE_BASIS = re.compile(rb'"schema_version"\s*:\s*"1\.[0-4]"')
 _FILE_COLUMNS = (
     "pack", "source", "status", "reason", "form", "message", "council", "needs_review", "review_reasons", "coverage",
     "version",
@@ -190,15 +191,21 @@ def _on_disk(function: Callable[[str], T], file: FoundFile) -> T:
 
 
 def _from_archive(archive: Archive) -> Iterator[CheckedPaper]:
-    from agendaparse.archive.query.stored_files import has_vote_links  # these need pyarrow
+    from agendaparse.archive.query.stored_files import has_all_decisions, has_vote_links  # these need pyarrow
     from agendaparse.triage.comparisons import compare_meetings
 
     findings = compare_meetings(archive)
-    deciding = set(archive.tables["resolutions"].to_arrow("pack")["pack"].unique().to_pylist())
+    deciding, minuted = (
+        set(archive.tables[name].to_arrow("pack")["pack"].unique().to_pylist()) for name in ("resolutions", "minutes")
+    )
     for row in archive.tables["files"].rows(*_FILE_COLUMNS):
         if row["status"] == "parsed":
-            lacks_links = row["pack"] in deciding and not has_vote_links(row["version"])
-            yield with_findings(replace(_from_row(archive, row), lacks_vote_links=lacks_links), findings[row["pack"]])
+            paper = replace(
+                _from_row(archive, row),
+                lacks_vote_links=row["pack"] in deciding and not has_vote_links(row["version"]),
+                lacks_narrative=row["pack"] in minuted and not has_all_decisions(row["version"]),
+            )
+            yield with_findings(paper, findings[row["pack"]])
         elif row["status"] == "failed" and not (row["reason"] == "not-a-pdf" and row["form"]):
             yield CheckedPaper(row["source"], needs_review=True, reasons=(row["reason"],), error=row["message"] or "")
 
@@ -234,7 +241,11 @@ def _from_json(text: bytes, source: str) -> CheckedPaper | None:
         problems = error.errors()
     else:
         decides = any(item.resolutions for minutes in pack.minutes for item in minutes.items)
-        return replace(_from_stored(pack), lacks_vote_links=decides and bool(_BEFORE_VOTE_LINKS.search(text)))
+        return replace(
+            _from_stored(pack),
+            lacks_vote_links=decides and bool(_BEFORE_VOTE_LINKS.search(text)),
+            lacks_narrative=bool(pack.minutes and _BEFORE_BASIS.search(text)),
+        )
     if problems[0]["type"] != "json_invalid" and any(one["loc"] in _NOT_A_RESULT for one in problems):
         return None
     return _failed(source, DamagedError(f"The stored result is damaged: {problems[0]['msg']}."))

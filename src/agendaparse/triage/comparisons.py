@@ -70,7 +70,7 @@ def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
     meetings = _meetings(archive)
     councils = _grouped((one for one in meetings if one.row["meeting_key"]), "council")
     accounted_for = _accounted_for(archive)
-    findings = list(_nobody_present(meetings, archive))
+    findings = [*_nobody_present(meetings, archive), *_nothing_decided(meetings, archive)]
     for council in councils:
         findings += (*_unlisted_members(council, archive.pack), *_missing_minutes(council, accounted_for))
         findings += _number_gaps(council)
@@ -118,6 +118,15 @@ def _nobody_present(meetings: Sequence[_Meeting], archive: Archive) -> Iterator[
         for meeting in body:
             if not meeting.row["attendance_read"] and (has_lists or meeting.row["pack"] in incomplete):
                 yield _finding(meeting, "nobody-present", "Nobody was read as present.")
+
+
+def _nothing_decided(meetings: Sequence[_Meeting], archive: Archive) -> Iterator[_Finding]:
+    """Nearly every meeting decides something, if only to approve its last minutes."""
+    deciding = set(archive.tables["decisions"].to_arrow("minute")["minute"].to_pylist())
+    for meeting in meetings:
+        if deciding.isdisjoint(minute["id"] for minute in meeting.minutes):
+            date = meeting.row["meeting_date"] or "an unknown date"
+            yield _finding(meeting, "nothing-decided", f"No decision was read in the minutes of {date}.")
 
 
 def _unlisted_members(council: Sequence[_Meeting], load: Callable[[str], AgendaPack]) -> Iterator[_Finding]:

@@ -16,8 +16,8 @@ MAX_FINDINGS_SHOWN = 12  # of one group
 # These mean that records are lost. They come after errors, and before the other warnings.
 _LOST_RECORDS = (
     "nothing-recognised", "items-unreadable", "nobody-present", "member-unlisted", "editions-conflict",
-    "minutes-missing", "minute-series-gap", "attendance-unaccounted", "decision-unclaimed", "payments-unclaimed",
-    "heading-unclaimed", "minute-number-gap", "motion-unclaimed", "vote-unclaimed",
+    "minutes-missing", "minute-series-gap", "nothing-decided", "attendance-unaccounted", "decision-unclaimed",
+    "payments-unclaimed", "heading-unclaimed", "minute-number-gap", "motion-unclaimed", "vote-unclaimed",
 )  # fmt: skip
 
 
@@ -37,6 +37,7 @@ class CheckedPaper:
         findings: The warnings that are not in its result, such as those from comparing it with the other papers of its
             archive. Their codes are among the `reasons`.
         lacks_vote_links: Whether it has resolutions and was stored before JSON 1.4, which links them to their votes.
+        lacks_narrative: Whether it has minutes and was stored before JSON 1.5, which has the decisions without a cue.
     """
 
     source: str
@@ -50,6 +51,7 @@ class CheckedPaper:
     _warnings: tuple[Diagnostic, ...] | None = field(default=None, repr=False, compare=False)
     findings: tuple[Diagnostic, ...] = ()
     lacks_vote_links: bool = False
+    lacks_narrative: bool = False
 
     @cached_property
     def warnings(self) -> tuple[Diagnostic, ...]:
@@ -83,6 +85,17 @@ class ReviewGroup:
     def other_reasons(self) -> dict[str, int]:
         """The papers' other reasons, each with the number of papers that have it, most common first."""
         return dict(Counter(reason for paper in self.papers for reason in paper.reasons[1:]).most_common())
+
+    @property
+    def examples(self) -> list[tuple[str, str]]:
+        """The place and the message of its first findings, or else of its worst paper's main warning."""
+        worst = self.papers[0]
+        found = [(paper, one) for paper in sorted(self.papers, key=lambda one: one.source) for one in paper.findings]
+        shown = [_example(paper, one) for paper, one in found[:MAX_FINDINGS_SHOWN]]
+        if all(one.code != self.reason for _, one in found):
+            shown.insert(0, _example(worst, next(iter(worst.warnings), None)))
+        more = len(found) - MAX_FINDINGS_SHOWN
+        return shown + [("", f"{more:,} more; the csv and json formats list them all.")] * (more > 0)
 
 
 @dataclass(frozen=True)
@@ -124,21 +137,42 @@ class CheckReport:
         flagged, total = len(self.needing_review), len(self.papers) - len(self.not_assessed)
         return f"{flagged:,} of {total:,} paper{'s' * (total != 1)} need{'s' * (flagged == 1)} review."
 
-    def __str__(self) -> str:
-        """The headline, then one line for each group with an example under it."""
-        lines = [self.headline]
-        for group in self.groups:
-            lines += ["", *_describe(group)]
+    @property
+    def notes(self) -> list[str]:
+        """Sentences on what the headline counts, and on what was not checked."""
+        notes = _beyond_parsing(self.needing_review)
         if count := len(self.not_assessed):
-            lines += ["", f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again."]
+            notes.append(f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again.")
         if count := sum(paper.lacks_vote_links for paper in self.papers):
             advice = "`decisions` leaves out their votes where an item has several decisions. Parse them again."
-            lines += ["", f"Papers with resolutions that were stored before JSON 1.4: {count:,}.", advice]
+            notes.append(f"Papers with resolutions that were stored before JSON 1.4: {count:,}.\n{advice}")
+        if count := sum(paper.lacks_narrative for paper in self.papers):
+            advice = "They lack the decisions in narrative and the details of interests. Parse them again."
+            notes.append(f"Papers with minutes that were stored before JSON 1.5: {count:,}.\n{advice}")
         if self.skipped:
-            lines += ["", f"Skipped because they are not papers or results: {len(self.skipped):,}."]
+            notes.append(f"Skipped because they are not papers or results: {len(self.skipped):,}.")
         if self.unmatched_entries:
-            lines += ["", describe_unmatched(self.unmatched_entries)]
-        return "\n".join(lines)
+            notes.append(describe_unmatched(self.unmatched_entries))
+        return notes
+
+    def __str__(self) -> str:
+        """The headline, each group with its examples, and the notes."""
+        return "\n\n".join((self.headline, *map(_describe, self.groups), *self.notes))
+
+    def _repr_html_(self) -> str:
+        from agendaparse.display.checked import to_html  # only a notebook needs it
+
+        return to_html(self)
+
+
+def _beyond_parsing(flagged: Sequence[CheckedPaper]) -> list[str]:
+    """Say why more papers need review than `batch` counted, if they do."""
+    failed = sum(paper.error is not None for paper in flagged)
+    compared = sum(set(paper.reasons) <= {one.code for one in paper.findings} for paper in flagged)
+    others = {"could not be parsed": failed, "flagged only by comparing meetings": compared}
+    listed = "; ".join(f"{why}: {count:,}" for why, count in others.items() if count)
+    parsed = len(flagged) - failed - compared
+    return [f"Flagged when parsed, which is what `batch` counts: {parsed:,}; {listed}."] if listed else []
 
 
 def _rank(code: str) -> tuple[int, int]:
@@ -152,23 +186,13 @@ def _worst_first(paper: CheckedPaper) -> tuple[bool, tuple[int, int], int, float
     return paper.error is None, _rank(paper.reasons[0]), -len(paper.reasons), coverage
 
 
-def _describe(group: ReviewGroup) -> list[str]:
-    """The heading of a group, and its findings or else its worst example."""
-    worst = group.papers[0]
+def _describe(group: ReviewGroup) -> str:
     others = ", ".join(f"{reason} {count}" for reason, count in group.other_reasons.items())
     heading = f"{len(group.papers):>5}  {group.reason} · {group.council or 'council not known'}"
-    lines = [f"{heading} (also {others})" if others else heading]
-    found = [(paper, one) for paper in sorted(group.papers, key=lambda one: one.source) for one in paper.findings]
-    if all(one.code != group.reason for _, one in found):
-        lines += _example(worst, next(iter(worst.warnings), None))
-    lines += (line for paper, one in found[:MAX_FINDINGS_SHOWN] for line in _example(paper, one))
-    more = len(found) - MAX_FINDINGS_SHOWN
-    return lines + [f"{'':7}{more:,} more; the csv and json formats list them all."] * (more > 0)
+    examples = (f"{'':7}{line}" for example in group.examples for line in example if line)
+    return "\n".join((f"{heading} (also {others})" if others else heading, *examples))
 
 
-def _example(paper: CheckedPaper, warning: Diagnostic | None) -> list[str]:
+def _example(paper: CheckedPaper, warning: Diagnostic | None) -> tuple[str, str]:
     page = next((citation.page for citation in warning.where if citation.page), None) if warning else None
-    return [
-        f"{'':7}{paper.source}{f', PDF page {page}' if page else ''}",
-        f"{'':7}{warning.message if warning else paper.error}",
-    ]
+    return f"{paper.source}{f', PDF page {page}' if page else ''}", warning.message if warning else paper.error or ""

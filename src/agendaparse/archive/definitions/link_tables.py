@@ -1,4 +1,4 @@
-"""The tables that join papers: items of business, decisions and people."""
+"""The tables that join papers: items of business, decisions, interests and people."""
 
 from typing import Final
 
@@ -8,11 +8,14 @@ from agendaparse.archive.definitions.columns import (
     DATE,
     DECIMALS,
     INTEGER,
+    INTEREST_KIND,
     ITEM_ID,
     MATTER_ID,
     NOT_HELD,
+    PERSON_ID,
     TEXT,
     TEXTS,
+    WITHDREW,
     define_record_table,
     define_table,
 )
@@ -65,6 +68,33 @@ DECISIONS: Final = define_record_table(
         ("pounds", DECIMALS, "The sums of money in its text, in pounds and in printed order."),
         BASIS,
     ],
+)
+
+INTERESTS: Final = define_record_table(
+    "interests",
+    "A declaration with the business that it concerns. It has a row for each decision of that business, and for each "
+    "other motion on which the member's vote is named; without any, it has one row. This is a view.",
+    [
+        ("declaration", TEXT, "The declaration, whose page the row cites.", "declarations.id"),
+        ("name", TEXT, "Who declared it, as printed."),
+        PERSON_ID,
+        INTEREST_KIND,
+        ("interest", TEXT, "The interest, verbatim."),
+        WITHDREW,
+        ("minute", TEXT, "The minute of the business; null if that is uncertain.", "minutes.id"),
+        ("number", TEXT, "Number of that minute."),
+        ("title", TEXT, "Title of that minute."),
+        ("item_id", TEXT, "The item of that minute.", "items.id"),
+        MATTER_ID,
+        ("decision", TEXT, "A decision of that minute, verbatim."),
+        ("vote", TEXT, "The member's vote on `motion`: `aye`, `no` or `abstention`; null if they are not named in it."),
+        ("motion", TEXT, "The motion of the decision or, without a decision, the one voted on.", "motions.id"),
+        ("motion_text", TEXT, "Text of that motion."),
+        ("motion_outcome", TEXT, "Outcome of that motion."),
+        ("file", TEXT, "Name of the file that it was read from."),
+        ("url", TEXT, "Where that file is published, if known."),
+    ],
+    label="interest",
 )
 
 PERSONS: Final = define_table(

@@ -22,6 +22,8 @@ ATTENDING: Final = ("present", "virtual")
 """The values of `attendance.status` for a member who attended."""
 MEMBER_STATUSES: Final = (*ATTENDING, "apologies", "absent")
 """Those for a member who was expected."""
+IN_ATTENDANCE: Final = (*ATTENDING, "also_present", "officer")
+"""Those for anyone who was there."""
 
 MINUTES_TABLES: Final = (
     define_record_table(
@@ -76,6 +78,7 @@ MINUTES_TABLES: Final = (
             INTEREST_KIND,
             ("items", TEXTS, "Numbers of the items that it concerns, as printed."),
             WITHDREW,
+            ("concerns", TEXTS, "The `id` of each minute that it certainly concerns; `interests` joins them."),
         ],
     ),
     define_record_table(

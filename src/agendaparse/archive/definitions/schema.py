@@ -11,7 +11,7 @@ from typing import Final
 
 from agendaparse.archive.definitions.columns import ArchiveTable
 from agendaparse.archive.definitions.file_tables import COPIES, FILES, LINKS
-from agendaparse.archive.definitions.link_tables import DECISIONS, ITEMS, PERSONS
+from agendaparse.archive.definitions.link_tables import DECISIONS, INTERESTS, ITEMS, PERSONS
 from agendaparse.archive.definitions.meeting_tables import MEETING_TABLES
 from agendaparse.archive.definitions.minutes_tables import MINUTES_TABLES
 from agendaparse.archive.definitions.report_tables import REPORT_TABLES
@@ -20,7 +20,7 @@ from agendaparse.archive.definitions.text_tables import TEXT_TABLES
 _RECORDS = (*MEETING_TABLES, *MINUTES_TABLES, *REPORT_TABLES, *TEXT_TABLES)
 
 TABLES: Final[Mapping[str, ArchiveTable]] = MappingProxyType(
-    {table.name: table for table in (*_RECORDS, ITEMS, DECISIONS, PERSONS, FILES, LINKS, COPIES)}
+    {table.name: table for table in (*_RECORDS, ITEMS, DECISIONS, PERSONS, FILES, LINKS, COPIES, INTERESTS)}
 )
 """Every table of the archive by name."""
 

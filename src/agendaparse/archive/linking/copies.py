@@ -38,7 +38,7 @@ _TITLES: Final[dict[Kind, tuple[str, str]]] = {
     "work_plans": ("work_plan_entries", "plan_title"),
     "sections": ("table_cells", "table_title"),
 }
-"""Kind of record → its table, and the column with its title. Only sections with a table of money are compared."""
+"""Kind of record → its table, and the column with its title. Only sections with rows in `table_cells` are compared."""
 _FOLLOW_UPS: Final = {"minutes": "It holds minutes of this meeting.", "report": "It was written for this meeting."}
 """Kinds of document without an agenda, and the evidence for linking them to one."""
 _EDITIONS: Final = "/editions/"

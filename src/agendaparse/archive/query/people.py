@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import defaultdict
+from collections.abc import Mapping
 from dataclasses import replace
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.minutes_tables import ATTENDING, MEMBER_STATUSES
+from agendaparse.archive.definitions.minutes_tables import IN_ATTENDANCE, MEMBER_STATUSES
 from agendaparse.archive.definitions.schema import is_copy
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
 from agendaparse.archive.query.citations import cited_files, from_row
-from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, Mention, MergeEvidence
+from agendaparse.archive.query.interests import combine_interests
+from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest, Mention, MergeEvidence
 from agendaparse.archive.query.results import ResultList
+from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.parse import parse_person, same_person
@@ -53,6 +56,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
             person,
             doubts=tuple(dict.fromkeys((*person.doubts, *similar.get(person.id, ())))),
             attendance=_attendance(tables, person),
+            interests=_interests(tables, person, files),
         )
         for person in found
         if person.mentions
@@ -60,10 +64,21 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
     return ResultList(sorted(found, key=lambda person: (-len(person.mentions), person.name, person.council or "")))
 
 
+def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackFile]) -> tuple[DeclaredInterest, ...]:
+    records = [one.record for one in person.mentions if one.record_table == "declarations"]
+    if not records:
+        return ()
+    rows = combine_interests(tables["declarations"].filter(is_in("id", records)).rows(), tables, files).to_pylist()
+    rows.sort(key=lambda row: row["meeting_date"] or dt.date.min)
+    return tuple(from_row(DeclaredInterest, row, files) for row in rows)
+
+
 def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None:
+    """Where a visitor's apologies count, so do their visits. Visits to other committees do not raise the rate."""
     records = [one.record for one in person.mentions if one.record_table == "attendance" and one.part != "substituted"]
-    listed = is_in("id", records) & pc.field("status").isin(MEMBER_STATUSES)
-    rows = tables["attendance"].filter(listed).rows("meeting", "meeting_key", "status")
+    rows = tables["attendance"].filter(is_in("id", records)).rows("meeting", "meeting_key", "committee", "status")
+    expected_at = {row["committee"] for row in rows if row["status"] in MEMBER_STATUSES}
+    rows = [row for row in rows if row["committee"] in expected_at]
     if not rows:
         return None
     bodies = {row["meeting_key"].rpartition("|")[0] for row in rows if row["meeting_key"]}
@@ -73,7 +88,7 @@ def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None
         for row in tables["meetings"].where(attendance_read=False).rows("id", "meeting_date")
         if row["id"].rpartition("|")[0] in bodies and first <= row["meeting_date"] <= last
     }
-    attended = {row["meeting"] for row in rows if row["status"] in ATTENDING}
+    attended = {row["meeting"] for row in rows if row["status"] in IN_ATTENDANCE} - unread
     return AttendanceRate(len(attended), len({row["meeting"] for row in rows} - unread), len(unread))
 
 

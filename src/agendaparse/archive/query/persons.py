@@ -66,12 +66,49 @@ class MergeEvidence:
 
 
 @dataclass(frozen=True, slots=True)
-class AttendanceRate:
-    """How often a member attended.
+class DeclaredInterest:
+    """A row of the view `interests`: a declaration, with one decision or named vote of the business that it concerns.
 
     Attributes:
-        attended: Number of meetings at which they were present, in person or not.
-        expected: Number of meetings that list them as present or absent.
+        date: Date of the meeting.
+        committee: Body that met.
+        declaration: `id` of the declaration, which several rows may share.
+        kind: The printed class of interest.
+        interest: The interest, verbatim.
+        withdrew: True if the member left, False if they stayed, None if that is not minuted.
+        number: Number of the minute that it concerns; None if that is uncertain.
+        title: Title of that minute.
+        item_id: Its item, for `Archive.timeline`.
+        decision: A decision of that minute.
+        vote: The member's named vote: `aye`, `no` or `abstention`.
+        motion_text: The motion of the decision or, without a decision, the one that they voted on.
+        motion_outcome: Outcome of that motion.
+        citation: The page of the declaration.
+    """
+
+    date: dt.date | None
+    committee: str | None
+    declaration: str
+    kind: str | None
+    interest: str | None
+    withdrew: bool | None
+    number: str | None
+    title: str | None
+    item_id: str | None
+    decision: str | None
+    vote: str | None
+    motion_text: str | None
+    motion_outcome: str | None
+    citation: Citation
+
+
+@dataclass(frozen=True, slots=True)
+class AttendanceRate:
+    """How often a person attended the committees that have ever listed them as a member, or as absent.
+
+    Attributes:
+        attended: Number of meetings at which they were present or in attendance, in person or not.
+        expected: Number of meetings that list them as there or as absent.
         not_read: Number of meetings left out because nobody was read as present. These are the meetings of their
             committees, from their first mention to their last.
     """
@@ -98,7 +135,8 @@ class ArchivedPerson(NotebookDisplay):
         doubts: The original name of `warnings`.
         mentions: Every mention, in order of date.
         id: Their `person_id`; None for a spelling that may be any of several people.
-        attendance: Their attendance as a member; None if no minutes list them as one.
+        attendance: Their attendance; None if no minutes list them as a member, or as absent.
+        interests: The interests that they declared, by date.
     """
 
     name: str
@@ -109,6 +147,7 @@ class ArchivedPerson(NotebookDisplay):
     mentions: tuple[Mention, ...] = field(repr=False)
     id: str | None = None
     attendance: AttendanceRate | None = None
+    interests: tuple[DeclaredInterest, ...] = field(default=(), repr=False)
 
     @property
     def warnings(self) -> tuple[str, ...]:

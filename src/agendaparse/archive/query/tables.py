@@ -16,6 +16,7 @@ from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
+from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.storage.manifest import Catalogue
@@ -195,6 +196,7 @@ class Tables(Mapping[str, TableReader]):
         }
         readers["meetings"] = TableReader("meetings", self.catalogue, compute=cache(lambda: _meetings(documents)))
         readers["decisions"] = TableReader("decisions", self.catalogue, compute=cache(lambda: _decisions(readers)))
+        readers["interests"] = TableReader("interests", self.catalogue, compute=cache(lambda: _interests(readers)))
         persons = TableReader("persons", self.catalogue)
         readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
         return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
@@ -235,6 +237,10 @@ def _files(catalogue: Catalogue) -> dict[str, PackFile]:
 def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
     rows = {name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()}
     return combine_decisions(rows, _files(readers["files"].catalogue))
+
+
+def _interests(readers: Mapping[str, TableReader]) -> pa.Table:
+    return combine_interests(readers["declarations"].rows(), readers, _files(readers["files"].catalogue))
 
 
 def _persons(stored: TableReader) -> pa.Table:

@@ -15,6 +15,7 @@ from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
+from agendaparse.archive.query.interests import combine_interests, describe_interest
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.search import Hit, has_words
 from agendaparse.archive.query.tables import Tables
@@ -40,11 +41,11 @@ class TimelineEvent:
         date: Date of the meeting.
         committee: Body that met.
         item_id: The item at that meeting.
-        kind: `item` (its title), `report`, `recommendation`, `vote` (a motion that was put), `decision`, or
-            `mention` (the text around the words that were searched for).
+        kind: `item` (its title), `report`, `recommendation`, `interest` (one that was declared in it), `vote` (a motion
+            that was put), `decision`, or `mention` (the text around the words that were searched for).
         text: The title, or the wording as printed; None for a motion that is printed only by reference.
         outcome: For a vote, the kind of motion, its outcome and the counts. For a decision, its kind. For an item,
-            `cancelled` or `moved` if its meeting was not held.
+            `cancelled` or `moved` if its meeting was not held. For an interest, its kind and `withdrew` or `stayed`.
         citation: The page.
         matter_id: The matter of its item; None for a standing item.
         council: Council of the meeting.
@@ -200,9 +201,11 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
     """The rows of some items, by table and `item_id`."""
     wanted = is_in("item_id", items)
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
-    rows["decisions"] = combine_decisions(
-        rows, cited_files(tables.catalogue, {row["pack"] for row in rows["minutes"]})
-    ).to_pylist()
+    packs = {row["pack"] for row in rows["minutes"]}
+    files = cited_files(tables.catalogue, packs)
+    rows["decisions"] = combine_decisions(rows, files).to_pylist()
+    declarations = tables["declarations"].filter(is_in("pack", packs)).rows()
+    rows["interests"] = combine_interests(declarations, tables, files).to_pylist() if declarations else []
     votes = {row["motion"]: row for row in rows["votes"]}
     rows["motions"] = [row | {"vote": votes.get(row["id"])} for row in rows["motions"]]
     records: dict[tuple[str, str], list[Row]] = defaultdict(list)
@@ -228,11 +231,14 @@ def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[
             _Step("recommendation", one, one["text"]) for one in recommendations if one["report"] == report["id"]
         )
     minuted = item["taken_with"] or item["id"]
+    for row in {row["declaration"]: row for row in records["interests", minuted]}.values():
+        text = ": ".join(filter(None, (row["name"], row["interest"])))
+        yield _Step("interest", row, text, describe_interest(row["kind"], row["withdrew"]))
     for motion in records["motions", minuted]:
         if motion["outcome"] or motion["vote"]:
             yield _Step("vote", motion["vote"] or motion, motion["text"], _result(motion))
     for decision in records["decisions", minuted]:
-        if decision["kind"] != "procedural":
+        if decision["resolution"] or decision["kind"] != "procedural":
             yield _Step("decision", decision, decision["text"], decision["kind"])
 
 

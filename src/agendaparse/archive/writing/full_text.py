@@ -50,7 +50,7 @@ def add_full_text(paper: RowNode, pack: models.AgendaPack) -> None:
             rows = [row for page in (None, *pages) for row in by_page[page]]
             scopes[pages] = _Indexed(rows), _Indexed(row for row in rows if row["kind"] in _ROW_KINDS)
         _add_passage(_owner(paper, passage), passage, f"passages/{number}", *scopes[pages])
-    _add_money_tables(paper, pack)
+    _add_other_tables(paper, pack)
 
 
 def _owner(paper: RowNode, passage: Passage) -> RowNode:
@@ -84,15 +84,18 @@ def _table_pages(block: models.SectionBlock, indexed: _Indexed) -> Iterator[tupl
         first, head = first + count, []
 
 
-def _add_money_tables(paper: RowNode, pack: models.AgendaPack) -> None:
-    """Add the cells of tables of money that are in no report or minutes, such as payments listed on an agenda."""
+def _add_other_tables(paper: RowNode, pack: models.AgendaPack) -> None:
+    """Add the cells of tables of money or colours that are in no report or minutes, such as payments on an agenda."""
+    in_rag_rows = {"", *(text for table in pack.rag_tables for row in table.rows for text in row.cells.values())}
     in_reports = {id(section) for report in pack.reports for section in pack.appendices_of(report)}
     for index, section in enumerate(pack.sections):
         if section.kind in ("minutes", "report") or id(section) in in_reports:
             continue
         for number, block in enumerate(section.blocks):
             table = block.table
-            if table is not None and _has_money(table):
+            if table is None:
+                continue
+            if _has_money(table) or (table.colours and not any(map(in_rag_rows.issuperset, filter(any, table.rows)))):
                 owner = replace(paper.text_owners[f"{paper.id}/sections/{index}"], where=block.where)
                 owner.add_cells(table, f"blocks/{number}/table")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -17,6 +18,7 @@ from agendaparse.archive.writing.full_text import add_full_text
 from agendaparse.archive.writing.meeting_context import MeetingContext, context_of
 from agendaparse.archive.writing.rag_rows import add_rag_rows
 from agendaparse.matching.editions import notice_in
+from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
 
@@ -151,11 +153,15 @@ def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: mo
         )
         node.add_person(entry.person, entry.role or entry.status, position=entry.position)
         node.add_person(substituted, "substituted")
+    concerns: dict[tuple[int, int], list[str]] = defaultdict(list)
+    for link in link_declarations(minutes):
+        concerns[link.item, link.declaration].append(f"{meeting.id}/items/{link.business}")
     for index, item in enumerate(minutes.items):
-        _add_minute(meeting, item, index)
+        _add_minute(meeting, item, index, [concerns[index, at] for at in range(len(item.declarations))])
 
 
-def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int) -> None:
+def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int, concerns: Sequence[list[str]]) -> None:
+    """Add a minute. `concerns` has the ids of the minutes that each of its declarations concerns."""
     minute = meeting.under_item(item.agenda_item, item.title).add(
         "minutes", f"items/{position}", item, position=position, group_heading=item.group,
         text="\n".join(paragraph.text for paragraph in item.paragraphs) or None,
@@ -165,7 +171,7 @@ def _add_minute(meeting: RowNode, item: models.MinuteItem, position: int) -> Non
     if not item.paragraphs:
         minute.add_text("minute", None)
     for index, declaration in enumerate(item.declarations):
-        declaration_node = minute.add("declarations", f"declarations/{index}", declaration)
+        declaration_node = minute.add("declarations", f"declarations/{index}", declaration, concerns=concerns[index])
         declaration_node.add_person(declaration.person, "declarant")
         declaration_node.add_text("declaration", declaration.interest)
     for index, motion in enumerate(item.motions):

@@ -1,0 +1,86 @@
+"""The view `interests`: each declaration with the business that it concerns, its decisions and the member's votes."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Final
+
+import pyarrow as pa
+
+from agendaparse.archive.definitions.link_tables import INTERESTS
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions
+from agendaparse.archive.query.stored_files import PackFile
+
+if TYPE_CHECKING:
+    from agendaparse.archive.query.tables import TableReader
+
+Row = dict[str, Any]
+
+_WITHDRAWAL: Final = {True: "withdrew", False: "stayed", None: None}
+
+
+def combine_interests(
+    declarations: Sequence[Row], tables: Mapping[str, TableReader], files: Mapping[str, PackFile]
+) -> pa.Table:
+    """Build the rows of the view for some rows of `declarations`."""
+    business = _Business(tables, {key for row in declarations for key in row["concerns"] or ()}, files)
+    rows = []
+    for declaration in declarations:
+        file = files.get(declaration["pack"], PackFile())
+        own = declaration | {"declaration": declaration["id"], "file": file.name, "url": file.url}
+        own |= {"name": declaration["name"] or declaration["who"], "minute": None, "item_id": None}
+        found = [row for key in declaration["concerns"] or () for row in business.rows(key, declaration["person_id"])]
+        rows += [own | row | {"id": f"{declaration['id']}/{index}"} for index, row in enumerate(found or [{}])]
+    return pa.Table.from_pylist(rows, INTERESTS.schema)
+
+
+def describe_interest(kind: str | None, withdrew: bool | None) -> str | None:
+    """Describe what is minuted of a declaration: "non-pecuniary, stayed"."""
+    return ", ".join(filter(None, (kind and kind.replace("_", "-"), _WITHDRAWAL[withdrew]))) or None
+
+
+class _Business:
+    """Some minutes, with their decisions, motions and named votes."""
+
+    def __init__(self, tables: Mapping[str, TableReader], keys: set[str], files: Mapping[str, PackFile]) -> None:
+        # Where two editions are kept, a minute of the second may be hidden as a copy.
+        self._same_as = {row["id"]: row["same_as"] for row in tables["copies"].filter(is_in("id", keys)).rows()}
+        wanted = is_in("id", {*keys, *self._same_as.values()})
+        minutes = tables["minutes"].filter(wanted).rows("id", "pack", "number", "title", "item_id", "matter_id")
+        in_packs = is_in("pack", {row["pack"] for row in minutes})
+        rows = {name: tables[name].filter(in_packs).rows(*columns) for name, columns in DECISION_SOURCES.items()}
+        decisions = combine_decisions(rows | {"minutes": minutes}, files).to_pylist()
+        voters = tables["people"].filter(in_packs).where(record_table="votes").rows("record", "person_id", "part")
+        self._minutes = {row["id"]: row for row in minutes}
+        self._decisions = _by_minute(row for row in decisions if row["resolution"] or row["kind"] != "procedural")
+        self._motions = _by_minute(rows["motions"])
+        self._votes = {(row["record"], row["person_id"]): row["part"] for row in voters if row["person_id"]}
+
+    def rows(self, key: str, person: str | None) -> list[Row]:
+        """The columns about a minute, once for each of its decisions and of a person's other named votes."""
+        if (minute := self._minutes.get(self._same_as.get(key, key))) is None:
+            return []
+        about = {"minute": minute["id"], **{name: minute[name] for name in ("number", "title", "item_id", "matter_id")}}
+        return [about | row for row in self._questions(minute["id"], person)] or [about]
+
+    def _questions(self, minute: str, person: str | None) -> Iterator[Row]:
+        motions = {
+            row["id"]: {
+                "motion": row["id"], "motion_text": row["text"], "motion_outcome": row["outcome"],
+                "vote": self._votes.get((f"{row['id']}/vote", person)),
+            }
+            for row in self._motions[minute]
+        }  # fmt: skip
+        decisions = self._decisions[minute]
+        deciding = {row["motion"] for row in decisions}
+        yield from (row for key, row in motions.items() if row["vote"] and key not in deciding)
+        yield from ({"decision": row["text"], **motions.get(row["motion"], {})} for row in decisions)
+
+
+def _by_minute(rows: Iterable[Row]) -> dict[str, list[Row]]:
+    grouped: dict[str, list[Row]] = defaultdict(list)
+    for row in rows:
+        grouped[row["minute"]].append(row)
+    return grouped
