@@ -83,10 +83,9 @@ def test_a_date_that_wraps_to_the_next_line_is_not_reported() -> None:
         ([("report", 150, 120)], ["info"]),
         ([("report", 100, 120)], ["warning"]),
         ([("work_plan", 10, 40)], ["warning"]),
-        ([("front_sheet", 20, 80), ("report", 900, 10)], ["warning", "info"]),
-        ([("front_sheet", 120, 180), ("report", 900, 10)], ["info", "info"]),  # notes for the public
+        ([("front_sheet", 20, 80), ("report", 900, 10)], ["info", "info"]),  # notes for the public
         ([("supplement_letter", 40, 60)], ["info"]),  # its greetings
-        ([("front_sheet", 40, 60), ("report", 40, 60)], ["warning", "warning"]),  # only the pack's is low
+        ([("work_plan", 40, 60), ("report", 40, 60)], ["warning", "warning"]),  # only the pack's is low
         ([("other", 0, 500)], ["info"]),  # it has no records
     ],
 )
@@ -100,3 +99,19 @@ def test_low_coverage_is_a_warning(papers, severities) -> None:
     pack = AgendaPack(source=SOURCE, agenda=(AgendaItem(title="pier"),))
     check_coverage(pack, [paper(*one) for one in papers], SourceRoles(), ctx)
     assert [one.severity for one in ctx.diagnostics] == severities
+
+
+@pytest.mark.parametrize(
+    ("label", "text", "severity"),
+    [
+        (None, "Fire exits are at the rear", "info"),
+        ("1.", "Fire exits are at the rear", "info"),
+        ("4.", "Allotment rents for next year", "warning"),
+        ("1.", "Any other business", "warning"),
+    ],
+)
+def test_the_lost_text_of_a_front_sheet_is_a_warning_if_it_has_items(label, text, severity) -> None:
+    ctx = Context()
+    paper = Paper("front_sheet", None, None, [PageLayout(1, 595, 842)], [Block(text=text, label=label)])
+    check_coverage(AgendaPack(source=SOURCE), [paper], SourceRoles(), ctx)
+    assert [one.severity for one in ctx.diagnostics] == [severity]

@@ -87,3 +87,18 @@ def test_vote_count_mismatch():
     side = VoteSide(count=3, people=(Person(name="Ash"), Person(name="Elm")))
     minutes = Minutes(items=(MinuteItem(number="1", motions=(Motion(vote=Vote(ayes=side, noes=VoteSide(count=4))),)),))
     assert codes(minutes) == ["vote-count-mismatch"]
+
+
+@pytest.mark.parametrize(("kind", "severity"), [("heading", "info"), ("list_item", "warning")])
+def test_a_number_out_of_order_is_a_slip_if_it_is_printed_as_a_heading(kind, severity):
+    printed = [("heading", "7", "Planning"), (kind, "2", "The Maltings"), ("heading", "8", "Finance")]
+    blocks = tuple(SectionBlock(kind=kind, label=number, text=title) for kind, number, title in printed)
+    minutes = Minutes(items=tuple(MinuteItem(number=number, title=title) for _, number, title in printed))
+    assert check_minutes([minutes], [Section(kind="minutes", blocks=blocks)])[0].severity == severity
+
+
+@pytest.mark.parametrize(("absent", "severity"), [("Ash Yew Fir", "info"), ("Ash Elm Oak", "warning")])
+def test_a_conflict_is_a_warning_only_for_most_of_a_list(absent, severity):
+    lists = {"present": ["Ash", "Elm", "Oak"], "apologies": absent.split()}
+    entries = (Attendance(person=Person(name=name), status=status) for status in lists for name in lists[status])
+    assert {one.severity for one in check_minutes([Minutes(attendance=tuple(entries))])} == {severity}

@@ -2,8 +2,8 @@
 
     python -m tests.gate.review_flag [WORD ...]
 
-`make accuracy` prints the same two rates, but few of its papers are parsed badly. This command parses each PDF
-without its tags, bookmarks, bold, borders and fills, which gives more bad results. It prints the rates for each reason.
+`make accuracy` prints the same counts, but few of its papers are parsed badly. This command parses each PDF
+without its tags, bookmarks, bold, borders and fills, which gives more bad results.
 """
 
 from __future__ import annotations
@@ -41,16 +41,15 @@ def reasons(result: Evaluation) -> list[str]:
     return result.found["quality"]["reasons"] if result.found else ["not-parsed"]
 
 
-def print_flag_rates(results: Iterable[Evaluation], *, by_reason: bool = False) -> None:
-    """Print the share of bad results that are flagged, and the share of error-free ones."""
+def print_flag_rates(results: Iterable[Evaluation]) -> None:
+    """Print how many bad and how many error-free results are flagged, by each code and by any."""
     graded = [(grade(result), reasons(result)) for result in results]
     total = Counter(kind for kind, _ in graded)
     flagged = Counter(kind for kind, codes in graded if codes)
-    if by_reason:
-        raised = Counter((code, kind) for kind, codes in graded for code in codes)
-        print(f"{'reason':28}{'badly parsed':>14}{'error-free':>12}")
-        for code in sorted({code for code, _ in raised}):
-            print(f"{code:28}{raised[code, 'bad']:>14}{raised[code, 'exact']:>12}")
+    raised = Counter((code, kind) for kind, codes in graded for code in codes)
+    print(f"\n{'papers flagged by':28}{'badly parsed':>14}{'error-free':>12}{'other':>7}")
+    for code in sorted({code for code, _ in raised}):
+        print(f"{code:28}{raised[code, 'bad']:>14}{raised[code, 'exact']:>12}{raised[code, None]:>7}")
     print(
         f"\nneeds_review: raised on {flagged['bad']} of {total['bad']} badly parsed papers "
         f"and on {flagged['exact']} of {total['exact']} error-free ones"
@@ -81,7 +80,7 @@ def main(words: list[str]) -> None:
         if not paper.wide and paper.suite != "not-papers" and paper.path.suffix == ".pdf" and has_text(paper.path)
     ]
     with ProcessPoolExecutor() as pool:
-        print_flag_rates(pool.map(evaluate_degraded, chosen), by_reason=True)
+        print_flag_rates(pool.map(evaluate_degraded, chosen))
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.text import words_in
-from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
@@ -29,7 +29,8 @@ MAX_LABEL_WORDS = 2  # a longer label may include names
 # Coverage below these shares is low. A front sheet has notes for the public, and a letter its greetings, that are no
 # records. The same allowance is made wherever few words are lost.
 MIN_COVERAGE, MIN_COVERAGE_WITH_NOTES = 0.5, 0.3
-MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(("front_sheet", "supplement_letter"), MIN_COVERAGE_WITH_NOTES)}
+_FRONT_KINDS = ("front_sheet", "supplement_letter")
+MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(_FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
 QUOTED_WORDS = 8
 
@@ -47,6 +48,13 @@ _LEAD_INS = regex.compile(
         |you|are|hereby|summoned|attend                           # You are hereby summoned to attend
         |was|were|be|at|on|as|of|the|and|to|from|for|a|in
     )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_USUAL_ITEM = regex.compile(
+    r"""(?:to\ \w{3,12}\ (?:the\ |any\ )?)?(?:
+        (?:any\ other|urgent)\ business|matters\ arising          # Any other business
+        |minutes(?:\ of\ the\ (?:last|previous)\b|$)              # Minutes of the last meeting
+    )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ORDINAL = regex.compile(r"\d+(?:st|nd|rd|th)")  # the day of a date that continues on the next line
@@ -83,7 +91,8 @@ def total_coverage(coverages: Sequence[Coverage]) -> Coverage:
 def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles, ctx: Context) -> list[Coverage]:
     """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds.
 
-    It is a warning if the coverage of the paper, or of the whole pack, is low.
+    It is a warning if the coverage of the paper, or of the whole pack, is low. A front sheet may be mostly notices for
+    the public, so there the lost text must also look like agenda items.
     """
     index = RecordIndex(pack)
     measured = [(paper, *_measure(paper, index, roles)) for paper in papers]
@@ -96,11 +105,18 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
         name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
         message = f"{coverage.unclaimed} words of the {name} are in no typed record: “{start} …”"
         counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
-        ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts)
         lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words
-        if lowers_pack or counted.is_low(paper.kind):
-            ctx.diagnostics[-1] = ctx.diagnostics[-1].model_copy(update={"severity": "warning"})
+        is_serious = (lowers_pack or counted.is_low(paper.kind)) and (
+            paper.kind not in _FRONT_KINDS or _has_items(lost)
+        )
+        ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts, severity="warning" if is_serious else "info")
     return coverages
+
+
+def _has_items(blocks: Sequence[Block]) -> bool:
+    """Whether blocks continue a numbered list, or have a title that nearly every agenda has."""
+    numbers = (number for block in blocks if (number := parse_int((block.label or "").rstrip(".)"))))
+    return next(numbers, 1) > 1 or any(_USUAL_ITEM.match(block.text) for block in blocks)
 
 
 def _measure(paper: Paper, index: RecordIndex, roles: SourceRoles) -> tuple[Coverage, list[Block]]:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
-from agendaparse.checks.completeness.printed import Blocks, lines_of, with_blocks
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, with_blocks
 from agendaparse.checks.votes import check_votes
 from agendaparse.diagnostics import Severity
 from agendaparse.grammar import lazy_regex as regex
@@ -27,6 +27,7 @@ _POSSIBLE_ITEM_NUMBER = regex.compile(
     """
 )
 MAX_MISSING = 20  # a longer jump is a new series
+MAX_SLIPS = 2  # people whom the writer may list as both present and absent
 MIN_ITEMS_AROUND_REPEAT = 8  # in so long a sequence, one repeated number is the writer's slip
 
 
@@ -75,7 +76,8 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
                 or (are_references and one.serial != before.serial)
                 or _has_misprint(numbered[max(0, at - 1) : at + 3])
                 or _is_reordered(before, one, times)
-                or _is_skipped(before, one, blocks)
+                or (one.serial <= before.serial and _are_emphasised((before.item, one.item), blocks))
+                or _is_skipped(before, one, times, blocks)
             )
             severity: Severity = "info" if is_misnumbered else "warning"
             yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=one.item.where)
@@ -93,11 +95,19 @@ def _is_reordered(before: _Numbered, after: _Numbered, times: Counter[tuple[str,
     return all(times[before.stem, serial] == 1 for serial in range(low, high + 1))
 
 
-def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
-    """Whether the numbers between two items are printed nowhere in a way that could start an item."""
-    missing = range(before.serial + 1, after.serial)
-    if not blocks or not missing:
+def _are_emphasised(items: Iterable[MinuteItem], blocks: Blocks) -> bool:
+    """Whether items are printed as headings, unlike a line of an address or of a list that was taken for one."""
+    emphasised = (block for block in blocks if block.kind == "heading" or block.text.isupper())
+    headings = [key_of(f"{block.label or ''} {block.text}") for block in emphasised]
+    keys = (item.title and key_of(f"{item.number} {item.title}") for item in items)
+    return all(key and any(heading.startswith(key) for heading in headings) for key in keys)
+
+
+def _is_skipped(before: _Numbered, after: _Numbered, times: Counter[tuple[str, int]], blocks: Blocks) -> bool:
+    """Whether the unused numbers between two items are printed nowhere in a way that could start an item."""
+    if not blocks or after.serial <= before.serial:
         return False
+    missing = {serial for serial in range(before.serial + 1, after.serial) if not times[before.stem, serial]}
     text = "\n".join(f"{block.label or ''} {line}" for block in blocks for line in lines_of([block]))
     counts = (digits for digits in _POSSIBLE_ITEM_NUMBER.findall(text) if parse_int(digits) in missing)
     # The other digits of a number such as "31/08" must be printed too, with any punctuation.
@@ -107,21 +117,29 @@ def _is_skipped(before: _Numbered, after: _Numbered, blocks: Blocks) -> bool:
 
 
 def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
-    """Report people who are recorded as both present and absent."""
+    """Report people who are recorded as both present and absent.
+
+    For a few people that is the writer's slip, and `info`. For most of those absent, a list was probably misread.
+    """
     namesakes: dict[str, list[Attendance]] = {}
     for entry in minutes.attendance:
         namesakes.setdefault(surname(entry.person.name), []).append(entry)
-    for entry, other in (pair for entries in namesakes.values() for pair in combinations(entries, 2)):
-        statuses = {entry.status, other.status}
-        if statuses & _PRESENT and statuses & _ABSENT and _same(entry, other):
-            yield Diagnostic(
-                code="attendance-conflict",
-                message=(
-                    f"{_name(entry)} is printed as {_status(entry)} and {_name(other)} as {_status(other)}; "
-                    "both are kept."
-                ),
-                where=(*entry.where, *other.where),
-            )
+    pairs = (pair for entries in namesakes.values() for pair in combinations(entries, 2))
+    conflicts = [
+        (entry, other)
+        for entry, other in pairs
+        if (statuses := {entry.status, other.status}) & _PRESENT and statuses & _ABSENT and _same(entry, other)
+    ]
+    absent = sum(entry.status in _ABSENT for entry in minutes.attendance)
+    is_misread = len(conflicts) > max(MAX_SLIPS, absent / 2)
+    for entry, other in conflicts:
+        yield Diagnostic(
+            code="attendance-conflict",
+            severity="warning" if is_misread else "info",
+            message=f"{_name(entry)} is printed as {_status(entry)} and {_name(other)} as {_status(other)}; "
+            "both are kept.",
+            where=(*entry.where, *other.where),
+        )
 
 
 def stems_and_counts(numbers: Sequence[str | None]) -> list[tuple[str, int] | None]:

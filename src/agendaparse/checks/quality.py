@@ -15,7 +15,7 @@ _MOST_SERIOUS = (
     "section-uncertain", "decision-unclaimed", "heading-unclaimed",
     "outline-uncertain", "attendance-conflict", "motion-unclaimed", "vote-unclaimed", "vote-count-mismatch",
     "attendance-unaccounted", "unclaimed-text", "table-unclaimed", "value-implausible", "agenda-number-gap",
-    "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed", "attendance-uncertain",
+    "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed",
     "rag-summary-mismatch",
 )  # fmt: skip
 

@@ -114,7 +114,8 @@ def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) ->
 def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
     """Report names in the attendance lists that belong to no attendee, and lists and statuses that are uncertain."""
     roster = outline.attendance
-    unaccounted = [name for name in roster.unaccounted if name not in roster.rejected]
+    listed = tuple(f" {one.person.name}" for one in roster.entries if " " in one.person.name)
+    unaccounted = [name for name in roster.unaccounted if name not in roster.rejected and not name.endswith(listed)]
     findings = (
         ("attendance-unaccounted", "These words in the attendance list belong to no attendee", "words", unaccounted),
         ("attendance-uncertain", "A list does not appear to be of people and was left out", "words", roster.rejected),

@@ -33,7 +33,8 @@ ENTRIES = (
         "section-uncertain",
         "warning",
         "The kind of a paper, or where it starts or ends, was decided on weak evidence. A paper with none of the "
-        "structure of its likeliest kind is `other` and gives no record.",
+        "structure of its likeliest kind is `other` and gives no record. It is only `info` if the choice is between "
+        "a report, an appendix and `other`.",
         "Check the section's `kind` and first page against the document.",
         parts=("start", "kind"),
     ),
@@ -116,7 +117,8 @@ ENTRIES = (
     CatalogueEntry(
         "attendance-conflict",
         "warning",
-        "One person is recorded as both present and absent. Both entries are returned.",
+        "One person is recorded as both present and absent. Both entries are returned. It is only `info` for a few "
+        "people, because that is usually what the minutes print.",
         "Read the minutes to decide which is right. Each entry's `where` gives its source.",
         parts=("attendance",),
     ),

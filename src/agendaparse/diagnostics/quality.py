@@ -7,8 +7,8 @@ ENTRIES = (
         "unclaimed-text",
         "info",
         "Some text is in no typed record, such as an agenda item, a minute or a report. It is a `warning` if that is "
-        "over 30 % of a set of minutes, over 70 % of a front sheet, or over half of another paper or of the whole "
-        "pack (70 % if it is under 100 words).",
+        "over 30 % of a set of minutes, or most of another paper or of the pack. A front sheet's notices are "
+        "only `info`.",
         "Read it in `Section.blocks` or on the page given in `where`. Report it as a bug if it should be a record.",
     ),
     CatalogueEntry(
@@ -26,7 +26,8 @@ ENTRIES = (
     CatalogueEntry(
         "field-missing",
         "warning",
-        "A record lacks a field that appears to be printed, or that such papers nearly always print.",
+        "A record lacks a field that appears to be printed, or one without which it is of little use: a meeting's date "
+        "or items, or a report's title. It is only `info` for a report that prints none of the usual fields.",
         "Look for the value on the page. If it is printed, save a correction.",
     ),
     CatalogueEntry(
@@ -54,7 +55,7 @@ ENTRIES = (
     ),
     CatalogueEntry(
         "attendance-uncertain",
-        "warning",
+        "info",
         "Two readings of the attendance list give somebody different statuses, or a list was left out as implausible.",
         "Compare `attendance` with the list on the page. Its text is in `Section.blocks`.",
         parts=("attendance",),
@@ -97,7 +98,7 @@ ENTRIES = (
         "heading-unclaimed",
         "warning",
         "A line is printed like the heading of an agenda item or minute, but did not become an item; or an "
-        "unnumbered minute holds most of the text or of the decisions.",
+        "unnumbered minute holds most of the text or of the decisions. It is only `info` for likely sub-headings.",
         "Compare the items with the headings on the page. If some are missed, give an example in a profile.",
         parts=("agenda", "items"),
     ),

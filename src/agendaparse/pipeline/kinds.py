@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from agendaparse.diagnostics import Severity
 from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.common.context import Context
@@ -31,6 +32,7 @@ if TYPE_CHECKING:
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
 MIN_LIST_LENGTH = 2  # people or items
+ENCLOSURE_KINDS = frozenset({"report", "appendix", "other"})  # a briefing or a strategy is rightly any of these
 
 BY_CLASSIFIER, BY_STRUCTURE, BY_DEFAULT = "classifier", "structure", "default"  # what proposes a kind
 
@@ -169,13 +171,14 @@ def resolve_kinds(
     def resolve(paper: Paper) -> Paper:
         evidence = front if front is not None and _is_same_paper(front.paper, paper) else KindEvidence(paper, ctx)
         kind = evidence.likeliest_kind
-        message = None
+        message, kinds = None, {kind}
         if not evidence.is_plausible(kind):
             kind, message = "other", f"No {kind} could be read from this paper, so it gives no record."
         elif (other := evidence.close_runner_up) is not None:
-            message = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " ")
+            message, kinds = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " "), {kind, other}
         if message is not None:
-            ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1])
+            severity: Severity = "info" if kinds <= ENCLOSURE_KINDS else "warning"
+            ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1], severity=severity)
         kind = _standalone_kind(kind, evidence, has_agenda=has_agenda) if standalone else kind
         choice = evidence.choice if _is_uncertain(paper) else None
         return replace(paper, kind=kind, kind_probabilities={kind: 1.0}, kind_choice=choice)

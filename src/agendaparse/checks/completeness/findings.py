@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from agendaparse.diagnostics import Severity
 from agendaparse.models import Diagnostic, Evidence, MinuteItem
 
 QUOTED_CHARS = 60
@@ -15,16 +16,27 @@ def quoted(text: str) -> str:
     return f"“{line}”" if len(line) <= QUOTED_CHARS else f"“{line[:QUOTED_CHARS]}…”"
 
 
-def missing_fields(record: str, values: Mapping[str, object], where: Evidence) -> Iterator[Diagnostic]:
+def missing_fields(
+    record: str, values: Mapping[str, object], where: Evidence, severity: Severity = "warning"
+) -> Iterator[Diagnostic]:
     """Report `field-missing` for the values that are empty or false."""
     if names := [name for name, value in values.items() if not value]:
-        message = f"Not found in the {record}: {', '.join(names)}."
-        yield Diagnostic(code="field-missing", message=message, where=where[:1], counts={"fields": len(names)})
+        message, counts = f"Not found in the {record}: {', '.join(names)}.", {"fields": len(names)}
+        yield Diagnostic(code="field-missing", severity=severity, message=message, where=where[:1], counts=counts)
 
 
-def implausible(field: str, value: str, why: str, where: Evidence) -> Diagnostic:
+def lost_fields(record: str, printed: Mapping[str, str | None], where: Evidence) -> Iterator[Diagnostic]:
+    """Report `field-missing` for each empty field that is given with the line that appears to print it."""
+    for name, line in printed.items():
+        if line:
+            message = f"Not found in the {record}: {name}. The paper prints {quoted(line)}."
+            yield Diagnostic(code="field-missing", message=message, where=where[:1], counts={"fields": 1})
+
+
+def implausible(field: str, value: str, why: str, where: Evidence, severity: Severity = "warning") -> Diagnostic:
     """A `value-implausible` diagnostic. `why` continues the sentence: "is too long"."""
-    return Diagnostic(code="value-implausible", message=f"The {field} {quoted(value)} {why}.", where=where[:1])
+    message = f"The {field} {quoted(value)} {why}."
+    return Diagnostic(code="value-implausible", severity=severity, message=message, where=where[:1])
 
 
 def unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int) -> Diagnostic:

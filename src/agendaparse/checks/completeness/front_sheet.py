@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections.abc import Iterator
 from itertools import pairwise
 
-from agendaparse.checks.completeness.findings import implausible, missing_fields
+from agendaparse.checks.completeness.findings import implausible, lost_fields, missing_fields
 from agendaparse.checks.completeness.headings import check_headings
-from agendaparse.checks.completeness.printed import is_open_meeting, lines_of
+from agendaparse.checks.completeness.printed import TITLE_BLOCKS, committee_line, first_line_with, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names, check_titles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.meetings.editions import date_change
 from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.text import words_in
 from agendaparse.models import AgendaPack, Diagnostic
 
 _CHAIR = regex.compile(r"\((?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
@@ -34,14 +37,28 @@ _NOT_IN_TITLE = regex.compile(
 )
 
 
-def _lists_members(text: str) -> bool:
-    """Whether a text has the heading of a membership list, with something like a name beside or below it."""
+def _membership_heading(text: str) -> str | None:
+    """The heading of a membership list that has something like a name beside or below it."""
     for line, below in pairwise(text.splitlines()):
         label = read_list_label(line) if _MEMBERS.match(line) else None
         first = (label.rest or below).partition(",")[0] if label is not None and label.is_heading else ""
         if name_shaped(" ".join(first.split()[:2])):
-            return True
-    return False
+            return line
+    return None
+
+
+def _is_called_off(heading: list[str], date: dt.date | None) -> bool:
+    """Whether a front sheet is the notice of a cancellation, which has no items."""
+    change = date_change("\n".join(heading), date)
+    return change is not None and change.kind == "cancelled"
+
+
+def _unused_range(pack: AgendaPack, text: str) -> str | None:
+    """A printed page range that no item has, if more are printed than were read."""
+    starts = [str(item.pages.first) for item in pack.agenda if item.pages]
+    printed: list[str] = _PAGE_RANGE.findall(text)
+    unused = (one for one in printed if set(starts).isdisjoint(words_in(one)))
+    return next(unused, None) if len(printed) > len(starts) else None
 
 
 def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
@@ -50,17 +67,18 @@ def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
     if sheet is None:
         return
     meeting, text = pack.meeting, "\n".join(lines_of(sheet.blocks))
-    ranges = sum(item.pages is not None for item in pack.agenda)
-    values = {
-        "date": meeting and meeting.date,
-        "committee": (meeting and meeting.committee) or is_open_meeting(sheet.blocks),
-        "items": pack.agenda,
-        "chair": any(member.role == "chair" for member in pack.membership) or not _CHAIR.search(text),
-        "vice-chair": any(member.role == "vice_chair" for member in pack.membership) or not _VICE_CHAIR.search(text),
-        "membership": pack.membership or not _lists_members(text),
-        "page ranges": len(_PAGE_RANGE.findall(text)) <= ranges,
+    lines, roles = text.splitlines(), {member.role for member in pack.membership}
+    date = meeting.date if meeting else None
+    items = pack.agenda or _is_called_off([sheet.watermark or "", *lines[:TITLE_BLOCKS]], date)
+    yield from missing_fields("front sheet", {"date": date, "items": items}, sheet.where)
+    printed = {
+        "committee": None if meeting and meeting.committee else committee_line(sheet.blocks),
+        "chair": None if "chair" in roles else first_line_with(_CHAIR, lines),
+        "vice-chair": None if "vice_chair" in roles else first_line_with(_VICE_CHAIR, lines),
+        "membership": None if pack.membership else _membership_heading(text),
+        "page ranges": _unused_range(pack, text),
     }
-    yield from missing_fields("front sheet", values, sheet.where)
+    yield from lost_fields("front sheet", printed, sheet.where)
     if meeting is not None:
         yield from check_bodies(meeting.committee, meeting.council, sheet.where)
     yield from check_names(member.person for member in pack.membership)

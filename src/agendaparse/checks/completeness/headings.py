@@ -65,12 +65,17 @@ class _HeadingStyle(NamedTuple):
 
 
 def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, paper: str) -> Iterator[Diagnostic]:
-    """Report `heading-unclaimed` for likely item headings that are not the title or group of any item."""
+    """Report `heading-unclaimed` for likely item headings that are not the title or group of any item.
+
+    In minutes, a line without a number or upper case is more often a sub-heading, so it is only `info`.
+    """
     if missed := _missed_headings(items, blocks):
         first = quoted(f"{missed[0].label or ''} {missed[0].text}")
         more = f" There are {len(missed)} such lines." if len(missed) > 1 else ""
+        is_likely = paper != "minutes" or any(block.label or block.text.isupper() for block in missed)
         yield Diagnostic(
             code="heading-unclaimed",
+            severity="warning" if is_likely else "info",
             message=f"In the {paper}, {first} looks like the heading of an item but is not one.{more}",
             where=missed[0].where,
             counts={"headings": len(missed)},

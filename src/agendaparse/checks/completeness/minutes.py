@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
+from agendaparse.checks.completeness.findings import implausible, lost_fields, missing_fields, quoted
 from agendaparse.checks.completeness.headings import check_headings
-from agendaparse.checks.completeness.printed import Blocks, is_open_meeting
+from agendaparse.checks.completeness.printed import Blocks, committee_line
 from agendaparse.checks.completeness.values import check_bodies, check_titles
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Diagnostic, Minutes
 
 MIN_EMPTY_ITEMS = 3
@@ -16,12 +17,22 @@ EMPTY_ITEM_SHARE = 0.5  # a heading over sub-items is empty too, so a few are no
 MAX_TITLE_WORDS = 60
 MANY_DECISIONS = 3  # under one heading
 MIN_WORDS = 300  # shorter minutes may well have one main item
+MIN_POSSIBLE_TITLES = 2
+
+_POSSIBLE_TITLE = regex.compile(
+    r"""
+    \p{Lu}[\p{L}’'&/]{2,20} (?:\ [\p{L}’'&/]{1,20}){0,4}
+    (?= $ | :\ | :$ | \ [-–]\  )                             # "Play Area", "Play area: the swing is mended"
+    """,
+    regex.VERBOSE,
+)
 
 
 def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report missing fields, empty items, implausible titles and headings that did not become items."""
-    values = {"date": minutes.date, "committee": minutes.committee or is_open_meeting(blocks), "items": minutes.items}
-    yield from missing_fields("minutes", values, minutes.where)
+    yield from missing_fields("minutes", {"date": minutes.date, "items": minutes.items}, minutes.where)
+    if not minutes.committee:
+        yield from lost_fields("minutes", {"committee": committee_line(blocks)}, minutes.where)
     yield from check_bodies(minutes.committee, minutes.council, minutes.where)
     yield from _check_empty_items(minutes)
     yield from _check_overfull_items(minutes)
@@ -58,8 +69,15 @@ def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
         has_most = decisions >= MANY_DECISIONS and 2 * decisions > sum(counts)
         if has_most or 2 * words > total > MIN_WORDS:
             holds = f"{decisions} decisions" if has_most else "most of the text"
-            message = f"The minute {quoted(item.title or '')} holds {holds}, so headings in it may have been missed."
-            yield Diagnostic(code="heading-unclaimed", message=message, where=item.where[:1])
+            titles = [match[0] for one in item.paragraphs if (match := _POSSIBLE_TITLE.match(one.text))]
+            example = f", such as {quoted(titles[0])}" if titles else ""
+            yield Diagnostic(
+                code="heading-unclaimed",
+                severity="warning" if has_most or len(titles) >= MIN_POSSIBLE_TITLES else "info",
+                message=f"The minute {quoted(item.title or '')} holds {holds}, "
+                f"so headings in it may have been missed{example}.",
+                where=item.where[:1],
+            )
             return
 
 

@@ -15,12 +15,27 @@ Blocks = Sequence[SectionBlock]
 
 TITLE_BLOCKS = 6  # at the start of a paper
 _OPEN_MEETING = regex.compile(r"\b(?:(?:parish|town|general|public)\s+(?:meeting|assembly)|AGM)\b", regex.IGNORECASE)
+_NAMES_MEETING = regex.compile(
+    r"""
+      \b(?:committee|cabinet|panel|board|forum|commission)\b    # Audit Committee
+    | \bmeeting\ of\b | \w\ meeting$                            # Meeting of the Council, Trustees Meeting
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 
 
-def is_open_meeting(blocks: Blocks) -> bool:
-    """Whether a paper is titled as a meeting of electors or members of the public, which has no committee."""
-    title = " ".join(block.text for block in blocks[:TITLE_BLOCKS])
-    return _OPEN_MEETING.search(title) is not None and "committee" not in title.lower()
+def committee_line(blocks: Blocks) -> str | None:
+    """The line of a paper's title that appears to name who meets. A meeting of electors has no committee."""
+    lines = list(lines_of(blocks[:TITLE_BLOCKS]))
+    title = " ".join(lines)
+    if _OPEN_MEETING.search(title) and "committee" not in title.lower():
+        return None
+    return first_line_with(_NAMES_MEETING, lines)
+
+
+def first_line_with(pattern: regex.Pattern[str], lines: Iterable[str]) -> str | None:
+    """The first line in which a pattern is found."""
+    return next(filter(pattern.search, lines), None)
 
 
 def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: str) -> Iterator[tuple[Record, Blocks]]:

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 from itertools import pairwise
 from string import ascii_lowercase
 
-from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
-from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
+from agendaparse.checks.completeness.findings import implausible, lost_fields, missing_fields, quoted
+from agendaparse.checks.completeness.printed import Blocks, first_line_with, key_of, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import Diagnostic, Report, SectionBlock
 
@@ -20,22 +21,23 @@ NAME_STEM_CHARS = 3  # "Tim" in "timothy.ash@"
 TITLE_BLOCK_LINES = 25  # from the start of a report
 MIN_STATEMENT_NUMBERS = 10  # cells
 STATEMENT_NUMBER_SHARE = 0.3  # of the cells
+MAX_WORDS_BESIDE_DATE = 4  # a longer line is a sentence, whose date need not be that of the meeting
 MAX_LABEL_CHARS = 80  # at the start of a line
 
 _NEXT_LABELS = {*pairwise(ascii_lowercase), *pairwise("i ii iii iv v vi vii viii ix x".split())}
 _RECOMMENDATIONS = regex.compile(
-    r"""
+    r"""^(?:
       (?:\w+\ ){0,2}recommend(?:ation|ed)(?:s|\(s\))?                           # Officer recommendation:
         (?:\ (?:to|for)\ |\W*$|\ ?[:\t])
     | (?:proposed\ decision|decisions?\ (?:required|sought|requested)|action\ required)s?\b   # Decision required
     | [\w -]{2,44}\ (?:is|are)\ (?:recommended|asked|requested|invited)\ (?:to|that)\b        # Cabinet is asked to
-    """,
+    )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _KEY_DECISION = regex.compile(
     r"""
-      \bkey\ decision\b[^\n.]{0,30}?\b(?:yes|no)\b(?!\.?\ ?\d)      # Key decision? No
-    | ^.{0,28}\bkey\ decision\b(?!s)                               # Is this a key decision
+      \bkey\ decision\b[^\n./]{0,30}?\b(?:yes|no)\b(?!\.?\ ?[\d/])  # Key decision? No
+    | ^(?:this\ is\ )?(?:not\ )?a\ key\ decision\b                  # This is not a key decision
     | \bnon[ -]key\b
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -49,14 +51,29 @@ _CONTACT_LABEL = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _EMAIL = regex.compile(r"\w\.\w+@[\w.-]+\.(?:uk|wales|scot|cymru)\b")
-_PERSONAL_EMAIL = regex.compile(r"(\p{L}{2,30})\.(\p{L}{3,30})\d*@")
-_TELEPHONE = regex.compile(r"\btel(?:ephone)?\b.{0,12}\d{3}", regex.IGNORECASE)
+_TWO_CAPITALISED_WORDS = regex.compile(r"\b\p{Lu}[\p{L}.]{0,20} \p{Lu}[\p{L}’'-]{1,30}")
+_PERSONAL_EMAIL = regex.compile(r"\b(\p{L}{2,30})\.(\p{L}{3,30})\d*@")
 _LEAD_IN = regex.compile(
     r".{0,90}\b(?:recommends|(?:is|are) (?:recommended|asked|requested|invited)) (?:to|that)\b.{0,30}:"
 )
-_NOT_TITLE_LINE = regex.compile(r"(?i:report|part \w{1,3}\b|.*recommend)|\p{Ll}|.*:")
+_NOT_TITLE_LINE = regex.compile(
+    r"""
+      (?i:report|part\ \w{1,3}\b|.*recommend) | \p{Ll} | .*:                # a heading, a sentence or a label
+    | \W?(?i:paper|(?:agenda\ )?item|ref|reference|no|appendix|annex|enclosure|version)\b  # Paper No. 31-204
+    | \S{0,20}\p{L}\S{0,20}\d\S{0,20}$                                      # CAB/31/12
+    """,
+    regex.VERBOSE,
+)
 _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
-_COMMITTEE = regex.compile(r"\b(?:committee|cabinet|panel|board|executive|report\ to)\b", regex.IGNORECASE)
+_DATE_LABEL = regex.compile(r"(?:^|\t)(?:meeting |decision )?date(?: of (?:meeting|decision))?\b", regex.IGNORECASE)
+_COMMITTEE = regex.compile(
+    r"""
+      (?:^|\t)(?:committee|meeting|report\ to)\ ?[:\t]\s*\p{L}                  # Report to: Audit
+    | (?:^|\t)(?:to:\s)?(?:[\p{L}&,’'-]{1,20}\ ){0,7}
+        (?:committee|cabinet|panel|board)(?:$|\t|\W{1,3}\d)                     # Audit Committee - 4 June
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _ONE_DECISION_TAKER = regex.compile(r"\b(?:delegated decision|decision (?:to be )?taken by)\b", regex.IGNORECASE)
 _AMOUNT = regex.compile(r"[-(£$€ ]{0,4}\d[\d,. ]{2,18}[)km]?")
 _NOT_A_TITLE = regex.compile(
@@ -93,8 +110,13 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report fields that are printed but were not extracted, and implausible values."""
     lines = list(lines_of(blocks))
     is_statement = _is_statement(report, blocks)
-    expected = {"title": report.title} if is_statement else _expected_fields(report, lines)
-    yield from missing_fields("report", expected, report.where)
+    yield from missing_fields("report", {"title": report.title}, report.where)
+    if not is_statement:
+        printed = _printed_fields(report, lines)
+        yield from lost_fields("report", printed, report.where)
+        usual = {"date": report.date, "committee": report.committee, "recommendations": report.recommendations}
+        if not any((*usual.values(), *printed.values())):
+            yield from missing_fields("report", usual, report.where, "info")
     yield from _check_title(report, () if is_statement else blocks)  # a statement's second line is its period
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
@@ -120,28 +142,41 @@ def _is_statement(report: Report, blocks: Blocks) -> bool:
     )
 
 
-def _expected_fields(report: Report, lines: list[str]) -> dict[str, object]:
-    """For each field, whether it has a value or does not appear to be printed."""
-    top = "\n".join(lines[:TITLE_BLOCK_LINES])
-    starts = [line[:MAX_LABEL_CHARS] for line in lines]
-    sparse = not (report.date or report.committee or report.recommendations)  # the layout was not understood at all
-    has_contact = any(contact.name for contact in report.contact_officers)
+def _printed_fields(report: Report, lines: list[str]) -> dict[str, str | None]:
+    """For each empty field, the line that appears to print it."""
+    top = lines[:TITLE_BLOCK_LINES]
+    starts = (line[:MAX_LABEL_CHARS] for line in lines)
+    fields = [line for line in top if key_of(line) not in key_of(report.title)]
+    has_committee = report.committee or first_line_with(_ONE_DECISION_TAKER, top)
+    on_key = (f"{line} {below}" for line, below in pairwise([*lines, ""]) if "key" in line.lower())
     return {
-        "title": report.title,
-        "date": report.date or not (sparse or _DATE.search(top)),
-        "committee": report.committee or _ONE_DECISION_TAKER.search(top) or not (sparse or _COMMITTEE.search(top)),
-        "recommendations": report.recommendations or not (sparse or any(map(_RECOMMENDATIONS.match, starts))),
-        "key decision": report.key_decision is not None or not _prints(_KEY_DECISION, lines, "key"),
-        "contact officer": has_contact or not _prints_contact(lines, starts),
+        "date": None if report.date else next(filter(_is_date_field, fields), None),
+        "committee": None if has_committee else first_line_with(_COMMITTEE, fields),
+        "recommendations": None if report.recommendations else first_line_with(_RECOMMENDATIONS, starts),
+        "key decision": first_line_with(_KEY_DECISION, on_key) if report.key_decision is None else None,
+        "contact officer": None if any(one.name for one in report.contact_officers) else _contact_line(lines),
     }
 
 
-def _prints_contact(lines: list[str], starts: list[str]) -> bool:
-    return any(map(_CONTACT_LABEL.search, starts)) or _prints(_EMAIL, lines, "@") or _prints(_TELEPHONE, lines, "tel")
+def _is_date_field(line: str) -> bool:
+    """Whether a line has a date with a label, beside a committee or nearly alone."""
+    rest, dates = _DATE.subn("", line)
+    is_short = len(rest.split()) <= MAX_WORDS_BESIDE_DATE
+    return bool(dates and (is_short or _DATE_LABEL.search(line) or _COMMITTEE.search(line)))
 
 
-def _prints(pattern: regex.Pattern[str], lines: list[str], word: str) -> bool:
-    return any(word in line.lower() and pattern.search(line) for line in lines)
+def _contact_line(lines: list[str]) -> str | None:
+    """A contact label that is followed by a name, or a person's address. Many reports give only a post or a team."""
+    for line, below in pairwise([*lines, ""]):
+        if label := _CONTACT_LABEL.search(line[:MAX_LABEL_CHARS]):
+            value = line[label.end() :].strip(": \t") or below
+            if any(map(name_shaped, _TWO_CAPITALISED_WORDS.findall(value[:MAX_LABEL_CHARS]))):
+                return f"{line} {below}" if value == below else line[label.start() :]
+        if "@" in line and _EMAIL.search(line):
+            address = _PERSONAL_EMAIL.search(line)
+            if address and name_shaped(" ".join(address.groups()).title()):
+                return line[address.start() :]
+    return None
 
 
 def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:

@@ -32,6 +32,7 @@ _BODY_WORD = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_SUBJECTS = regex.compile(r"\s(?:and|&)\s", regex.IGNORECASE)  # "Finance and General Purposes"
 _NOT_A_TITLE = regex.compile(
     r"""
       \p{Ll}+\b                                 # the rest of a sentence
@@ -66,7 +67,8 @@ def check_bodies(committee: str | None, council: str | None, where: Evidence) ->
         if name and (len(name.split()) > MAX_BODY_WORDS or _NOT_IN_BODY_NAME.search(name)):
             yield implausible(field, name, "contains words that are not part of a name", where)
     if committee and committee != council and not _BODY_WORD.search(committee):
-        yield implausible("committee", committee, "does not look like the name of a committee", where)
+        why = "does not look like the name of a committee"  # but some are named by their subjects alone
+        yield implausible("committee", committee, why, where, "info" if _SUBJECTS.search(committee) else "warning")
 
 
 def is_cut_short(text: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any, TypeVar
 
+from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.document import Block, Box, Cell, Line, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
 from agendaparse.models.common import Where
@@ -117,14 +118,20 @@ class Context:
         return known
 
     def add_diagnostic(
-        self, code: str, message: str, *things: Citable | Iterable[Citable], counts: Mapping[str, int] | None = None
+        self,
+        code: str,
+        message: str,
+        *things: Citable | Iterable[Citable],
+        counts: Mapping[str, int] | None = None,
+        severity: Severity | None = None,
     ) -> None:
         """Add a diagnostic that cites the given things, with the numbers that its message mentions."""
         locations: list[Location] = []
         for thing in _flatten(things):  # not cached: this can be half a paper that no record cites
             _collect(thing, None, locations)
+        severity, where = severity or CATALOGUE[code].severity, self.cite_each(_by_page(locations))
         self.diagnostics.append(
-            Diagnostic(code=code, message=message, where=self.cite_each(_by_page(locations)), counts=counts or {})
+            Diagnostic(code=code, severity=severity, message=message, where=where, counts=counts or {})
         )
 
 

@@ -1,0 +1,60 @@
+"""A warning needs printed text that was probably lost. Each case is beside a similar one that must still warn."""
+
+import pytest
+
+import agendaparse
+from agendaparse.checks.completeness.minutes import check_minutes_outline
+from agendaparse.checks.completeness.reports import check_report
+from agendaparse.models import Minutes, Report, SectionBlock
+
+
+def warnings(diagnostics):
+    return [one.message for one in diagnostics if one.severity != "info"]
+
+
+def report_warnings(*lines):
+    return warnings(
+        check_report(Report(title="Street Trees"), [SectionBlock(kind="paragraph", text=one) for one in lines])
+    )
+
+
+@pytest.mark.parametrize(
+    ("lost", "harmless"),
+    [
+        ("Date of meeting: 4 June 2031", "The storm of 4 June 2031 felled many of the limes."),
+        ("Parks Committee", "The committee has asked for a survey."),
+        ("Report author: Ida Voss", "Report author: Head of Democratic Services"),
+        ("ida.voss@alderwick.gov.uk", "democratic.services@alderwick.gov.uk"),
+        ("Key decision: No", "Key decision: N/A"),
+        ("This is not a key decision", "Key decision: Yes/No"),
+    ],
+)
+def test_a_missing_field_of_a_report_quotes_the_line_that_prints_it(lost, harmless):
+    (message,) = report_warnings(lost)
+    assert lost in message
+    assert report_warnings(harmless) == []
+
+
+@pytest.mark.parametrize(("line", "count"), [("Paper No. 31-204", 0), ("CAB/31/12", 0), ("Programme 2031/32", 1)])
+def test_a_title_does_not_continue_with_the_number_of_its_paper(line, count):
+    assert len(report_warnings("Street Trees", line)) == count
+
+
+@pytest.mark.parametrize(("notice", "flagged"), [("This meeting has been cancelled.", False), ("", True)])
+def test_a_cancelled_meeting_needs_no_items(notice, flagged):
+    text = f"""# Alderwick District Council
+## Parks Committee
+
+{notice}
+
+You are summoned to a meeting on Wednesday 4 June 2031 at 7.00 pm in the Town Hall.
+"""
+    assert ("field-missing" in agendaparse.parse(text.encode(), form="markdown").quality.reasons) == flagged
+
+
+@pytest.mark.parametrize(("start", "count"), [("Play area: the", 1), ("The", 0)])
+def test_a_long_minute_is_a_warning_if_lines_in_it_may_be_headings(start, count):
+    paragraphs = [{"text": f"{start} swing by the pond was mended again last week."}] * 40
+    items = [{"title": "Reports", "paragraphs": paragraphs}]
+    minutes = Minutes.model_validate({"date": "2031-06-04", "committee": "Parks and Leisure", "items": items})
+    assert len(warnings(check_minutes_outline(minutes, ()))) == count
