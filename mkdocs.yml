@@ -27,6 +27,7 @@ nav:
       - archives.md
       - queries.md
       - search.md
+      - archive-linking.md
       - export.md
   - Reference:
       - known-limits.md
@@ -37,7 +38,6 @@ nav:
       - input-sizes.md
       - diagnostics.md
       - archive-tables.md
-      - archive-linking.md
   - Python API:
       - api.md
       - reference/functions.md
@@ -46,7 +46,11 @@ nav:
       - reference/checking.md
       - reference/plots.md
       - reference/errors.md
-  - design.md
+  - For contributors:
+      - design.md
+      - gate.md
+      - benchmarks.md
+      - archive-internals.md
 hooks:
   - docs/site_hooks.py
 theme:
