@@ -21,6 +21,7 @@ QUERY_CLASSES = (
     "search.SearchResults", "search.ItemHits", "search.Hit",
     "citations.Citation", "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
     "tables.TableReader", "people.ArchivedPerson", "people.Mention", "history.RagHistory", "history.RagPoint",
+    "persons.AttendanceRate", "persons.DeclaredInterest", "timeline.Timeline", "timeline.TimelineEvent",
 )  # fmt: skip
 LINK = re.compile(r"(!?\[([^\]]*)\])\(([^)#:]+)(#[^)]*)?\)")  # a link to another file of the repository
 

@@ -119,7 +119,7 @@ def _pair(item: Json, new_motions: Container[int], written: Mapping[int, str]) -
     printed = [one for one in item["resolutions"] if not _is_derived(one, written)]
     free = [one for one in printed if one.get("motion_index") is None]
     taken = {one.get("motion_index") for one in printed}
-    motions = [{} if at in taken else one for at, one in enumerate(item["motions"])]
+    motions: list[Json] = [{} if at in taken else one for at, one in enumerate(item["motions"])]
     for resolution, index in zip(free, _recorded_motions(free, motions), strict=True):
         is_new = index in new_motions or written.get(id(resolution)) == "add"
         was_seen = index in derived and "basis" in resolution  # so the user meant another decision
