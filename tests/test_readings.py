@@ -24,7 +24,6 @@ def readings(**scores):
 def test_the_best_reading_wins_if_it_leads_the_default_by_enough(scores, lead, expected):
     choice = choose(readings(**scores), lead=lead)
     assert (choice.best.name, choice.runner_up and choice.runner_up.name, choice.margin) == expected
-    assert choice.default_won == (expected[0] == "a")
     assert [one.name for one in choice.readings] == list(scores)
 
 

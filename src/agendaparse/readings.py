@@ -56,11 +56,6 @@ class Choice(Generic[T_co]):
         """The lead of `best` over `runner_up`. It is negative if the default was kept against a higher score."""
         return None if self.runner_up is None else self.best.score - self.runner_up.score
 
-    @property
-    def default_won(self) -> bool:
-        """Whether the first reading proposed is the one used."""
-        return self.best is self.readings[0]
-
 
 def choose(
     readings: Iterable[Reading[T]],

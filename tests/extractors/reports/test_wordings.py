@@ -6,7 +6,7 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.extractors.reports.outline import compare_outlines
+from agendaparse.extractors.reports.outline import numbered_main_headings
 from tests.extractors.reports.build import items, report
 
 BODY = "\n# 1. Purpose\n1.1 To agree the routes."
@@ -236,8 +236,8 @@ def test_a_councillors_written_report(lines, author, committee):
     assert (found.author, found.committee, found.date) == (author, committee, MAY_4)
 
 
-def test_the_outline_is_compared_with_those_of_the_styles():
+def test_the_main_headings_are_those_with_a_number_of_one_level():
     text = "# 1. Summary\nText.\n# Bins\nText.\n# Salt\nText.\n# 2. Recommendations\nText.\n# 3. Background\nText."
-    choice = compare_outlines(items(text))
-    assert choice.best.name == "rules"
-    assert choice.margin > 0
+    flow = items(text)
+    main = numbered_main_headings(flow)
+    assert [block.text for block in flow if id(block) in main] == ["Summary", "Recommendations", "Background"]

@@ -13,7 +13,7 @@ from agendaparse.extractors.reports.flow import flow_of
 from agendaparse.extractors.reports.flow_blocks import Flow
 from agendaparse.extractors.reports.grids import is_data_table, lists_implications
 from agendaparse.extractors.reports.implications import equality_rows, find_implications, is_equality_form
-from agendaparse.extractors.reports.outline import choose_main_headings
+from agendaparse.extractors.reports.outline import numbered_main_headings
 from agendaparse.extractors.reports.paper_lists import find_appendices, find_background_papers
 from agendaparse.extractors.reports.paragraphs import running_text_of
 from agendaparse.extractors.reports.people import closing_lines, contact_lines
@@ -44,7 +44,7 @@ def label_report(
     signatures = take_signatures(flow)
     explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
     text = [item for item in flow if id(item) not in explicit]
-    main_headings = choose_main_headings(text)
+    main_headings = numbered_main_headings(text)
     segments = segment(text, main_headings)
     sections = segments.sections
     title_block = read_fields(segments, running_heads, listed_title)
