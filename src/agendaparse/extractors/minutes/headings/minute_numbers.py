@@ -107,7 +107,7 @@ def _numbers_subdivisions(series: RunningSeries, blocks: Sequence[Block]) -> boo
 def number_titles(blocks: Sequence[Block]) -> None:
     """Give titles the numbers of the paragraphs under them, as many Scottish councils print them.
 
-    The titles must share a style and the numbers must count up one by one.
+    The titles must share a style. This is done before the headings are chosen, so that the numbers count as evidence.
     """
     by_style: dict[BlockStyle, list[HeadingCandidate]] = defaultdict(list)
     serials = serial_numbers(blocks)
@@ -122,24 +122,15 @@ def number_titles(blocks: Sequence[Block]) -> None:
         if not _is_subdivision(below) and (not below.emphasised or states_decision(below.text)):
             by_style[style_of(title)].append(HeadingCandidate(index, number, title.text, style_of(title), title.indent))
     for sequence, _ in (find_series(titles, ascending=True) for titles in by_style.values()):
-        steps = [continuity(before.number, after.number) for before, after in pairwise(sequence)]
-        if (
-            len(sequence) >= MIN_PLAIN_NUMBERS
-            and steps.count(1) >= MIN_CONSECUTIVE * len(steps)
-            and _are_unnumbered(sequence, blocks)
-        ):
-            for one in sequence:
-                _move_number_up(blocks[one.index], blocks[one.index + 1], one.number)
+        if len(sequence) >= MIN_PLAIN_NUMBERS and _are_unnumbered(sequence, blocks):
+            _move_numbers_up([(blocks[one.index], blocks[one.index + 1], one.number) for one in sequence])
 
 
 def number_items_from_text(blocks: Sequence[Block]) -> None:
     """Give unnumbered items the numbers that are printed further down, beside their text or their resolution.
 
-    Nearly every item must have such a number, and the numbers must count up one by one. If only resolutions or motions
-    have them, they number those.
-
-    Args:
-        blocks: The blocks of minutes, with their item headings marked.
+    Nearly every item must have such a number, so the headings must already be chosen. If only resolutions or motions
+    have numbers, they number those.
     """
     starts = [index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)]
     if any(blocks[index].number is not None for index in starts):
@@ -149,12 +140,9 @@ def number_items_from_text(blocks: Sequence[Block]) -> None:
         for start, end in pairwise([*starts, len(blocks)])
         if (first := _first_numbered(blocks[start + 1 : end])) is not None
     ]
-    steps = [continuity(before[2], after[2]) for before, after in pairwise(found)]
-    if not steps or len(found) < MIN_CONSECUTIVE * len(starts) or steps.count(1) < MIN_CONSECUTIVE * len(steps):
-        return
-    if not all(states_decision(paragraph.text) or names_movers(paragraph) for _, paragraph, _ in found):
-        for title, paragraph, number in found:
-            _move_number_up(title, paragraph, number)
+    only_decisions = all(states_decision(paragraph.text) or names_movers(paragraph) for _, paragraph, _ in found)
+    if len(found) >= MIN_CONSECUTIVE * len(starts) and not only_decisions:
+        _move_numbers_up(found)
 
 
 def _first_numbered(body: Sequence[Block]) -> tuple[Block, Label] | None:
@@ -172,11 +160,16 @@ def _are_unnumbered(titles: Sequence[HeadingCandidate], blocks: Sequence[Block])
     return 2 * sum(blocks[one.index].label is None for one in titles) > len(titles)
 
 
-def _move_number_up(title: Block, paragraph: Block, number: Label | None) -> None:
-    if paragraph.number is None and number is not None:
-        _set_number(paragraph, number)
-    unlabel_title(title)
-    title.label, title.number, paragraph.label, paragraph.number = paragraph.label, paragraph.number, None, None
+def _move_numbers_up(found: Sequence[tuple[Block, Block, Label | None]]) -> None:
+    """Give each title the number of its paragraph, if the numbers count up one by one."""
+    steps = [continuity(before, after) for before, after in pairwise(number for _, _, number in found)]
+    if not steps or steps.count(1) < MIN_CONSECUTIVE * len(steps):
+        return
+    for title, paragraph, number in found:
+        if paragraph.number is None and number is not None:
+            _set_number(paragraph, number)
+        unlabel_title(title)
+        title.label, title.number, paragraph.label, paragraph.number = paragraph.label, paragraph.number, None, None
 
 
 def _counted(block: Block, number: Label | None, series: RunningSeries) -> Label | None:
