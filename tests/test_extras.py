@@ -1,11 +1,13 @@
+import ast
 import re
+import shlex
 import tomllib
-
-import pytest
+from importlib import metadata
 
 import agendaparse
-from agendaparse.extras import EXTRAS, install_command
+from agendaparse.extras import install_command
 from tests.conftest import ROOT
+from tests.source_files import source_nodes
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf8"))["project"]
 
@@ -18,9 +20,16 @@ def requirements(extra):
             yield requirement
 
 
-@pytest.mark.parametrize("extra", EXTRAS)
-def test_an_extra_lists_what_pyproject_does(extra):
-    assert EXTRAS[extra] == tuple(requirements(extra))
+def test_each_command_in_a_message_installs_what_pyproject_lists():
+    calls = [node for _, node in source_nodes(ast.Call) if getattr(node.func, "id", "") == "install_command"]
+    assert calls
+    for extra in {call.args[0].value for call in calls}:
+        assert sorted(shlex.split(install_command(extra))[2:]) == sorted(requirements(extra))
+
+
+def test_a_clone_that_is_not_installed_names_the_extra(monkeypatch):
+    monkeypatch.setattr(metadata.Distribution, "discover", lambda **_: iter(()))
+    assert install_command.__wrapped__("ocr") == 'pip install ".[ocr]"'
 
 
 def test_the_command_is_quoted_for_any_shell():
