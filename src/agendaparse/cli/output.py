@@ -120,7 +120,7 @@ class Output:
         if target is None:
             yield sys.stdout
             return
-        from agendaparse.exporters.atomic import atomic_write
+        from agendaparse.atomic import atomic_write
 
         with atomic_write(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
             yield file

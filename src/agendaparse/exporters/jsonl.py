@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from agendaparse.exporters.atomic import atomic_write
+from agendaparse.atomic import atomic_write
 from agendaparse.exporters.rowsets import Rowset
 from agendaparse.models.chunk import MAX_CHARS
 

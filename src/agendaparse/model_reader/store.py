@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import tempfile
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -13,6 +12,7 @@ from typing import Any, Protocol
 
 from pydantic import BaseModel
 
+from agendaparse.atomic import write_bytes
 from agendaparse.errors import SourceError
 from agendaparse.model_reader.answer import pointers_in, read_answer
 from agendaparse.model_reader.pointers import Selector, anchor
@@ -92,19 +92,7 @@ class LocalFiles:
 
     def write(self, name: str, data: bytes) -> None:
         """Write a file atomically. Only its owner can read it, because it quotes the paper."""
-        draft = None
-        try:
-            self.folder.mkdir(parents=True, exist_ok=True)
-            handle, draft = tempfile.mkstemp(dir=self.folder, prefix=".draft-")
-            with open(handle, "wb") as file:
-                file.write(data)
-            os.replace(draft, self.folder / name)
-        except OSError as error:
-            raise SourceError.for_writing(self.path(name), error) from error
-        finally:
-            if draft is not None:
-                with suppress(OSError):
-                    os.remove(draft)
+        write_bytes(self.folder / name, data, private=True)
 
     def names(self, prefix: str) -> list[str]:
         """The names of the files that start with a prefix."""

@@ -16,7 +16,6 @@ from __future__ import annotations
 
 import json
 import os
-import secrets
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
@@ -28,11 +27,11 @@ import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
+from agendaparse.atomic import TEMPORARY_PREFIX, temporary_name, write_bytes
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.extras import install_command
 
 FORMAT: Final = "agendaparse-archive"
-_TEMPORARY_PREFIX: Final = ".draft-"
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
 
@@ -111,7 +110,7 @@ class Store:
 
     def names(self, folder: str) -> Iterator[str]:
         """Yield the sorted names of the files in a folder and its subfolders, except temporary files."""
-        yield from (name for name in self._list_files(folder) if _TEMPORARY_PREFIX not in name)
+        yield from (name for name in self._list_files(folder) if TEMPORARY_PREFIX not in name)
 
     def write(self, name: str, data: bytes | pa.Buffer, *, flush: bool = False) -> None:
         """Write a file atomically.
@@ -121,29 +120,18 @@ class Store:
             data: Its content.
             flush: Sync it to disk, so that it survives a power failure.
         """
-        target = self.path(name)
-        folder, _, last = target.rpartition("/")
-        temporary = f"{folder}/{_TEMPORARY_PREFIX}{last}-{os.getpid()}-{secrets.token_hex(4)}"
         if self.local is None:
-            self._write_remote(temporary, target, bytes(data))
-            return
-        try:
-            with _open_for_writing(temporary) as file:
-                file.write(data)
-                if flush:
-                    file.flush()
-                    os.fsync(file.fileno())
-            os.replace(temporary, target)
-        except OSError as error:
-            with suppress(OSError):
-                os.unlink(temporary)
-            raise SourceError.for_writing(target, error) from error
+            self._write_remote(self.path(name), bytes(data))
+        else:
+            write_bytes(Path(self.path(name)), data, flush=flush)
 
-    def _write_remote(self, temporary: str, target: str, data: bytes) -> None:
+    def _write_remote(self, target: str, data: bytes) -> None:
+        folder = target.rpartition("/")[0]
+        temporary = f"{folder}/{temporary_name()}"
         try:
             with self._remote_errors():
                 if not self._protocols & _BUCKET_PROTOCOLS:  # a bucket has no folders, and this would create the bucket
-                    self.filesystem.makedirs(target.rpartition("/")[0], exist_ok=True)
+                    self.filesystem.makedirs(folder, exist_ok=True)
                 self.filesystem.pipe_file(temporary, data)
                 self.filesystem.cp_file(temporary, target)  # `mv` often treats "[" in a name as a glob
                 self.filesystem.rm_file(temporary)
@@ -166,21 +154,13 @@ class Store:
 
     def drafts(self) -> list[str]:
         """Return the names of the temporary files that killed processes left behind."""
-        return [name for name in self._list_files("") if _TEMPORARY_PREFIX in name]
+        return [name for name in self._list_files("") if TEMPORARY_PREFIX in name]
 
     def _list_files(self, folder: str) -> list[str]:
         root = self.path("")
         with suppress(FileNotFoundError), self._remote_errors():
             return [path[path.index(root) + len(root) :] for path in sorted(self.filesystem.find(self.path(folder)))]
         return []
-
-
-def _open_for_writing(path: str) -> Any:
-    try:
-        return open(path, "wb")
-    except FileNotFoundError:
-        os.makedirs(os.path.dirname(path), exist_ok=True)
-        return open(path, "wb")
 
 
 def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: Any) -> Store:
