@@ -17,6 +17,20 @@ def source_trees() -> dict[str, ast.Module]:
     return {path.relative_to(PACKAGE).as_posix(): ast.parse(path.read_text("utf-8")) for path in paths}
 
 
+@cache
+def module_names() -> set[str]:
+    """The dotted name of every module and package."""
+    paths = (f"agendaparse/{path}".removesuffix(".py").removesuffix("/__init__") for path in source_trees())
+    return {path.replace("/", ".") for path in paths}
+
+
+def existing_modules(*names: str) -> set[str]:
+    """The full names of some of the library's modules. A stale name fails here, as it would pass a negative test."""
+    modules = {f"agendaparse.{name}" for name in names}
+    assert modules <= module_names(), f"no such modules: {modules - module_names()}"
+    return modules
+
+
 def source_nodes(kind: type[ast.AST]) -> list[tuple[str, ast.AST]]:
     """Every node of one type, with the path of its module."""
     return _nodes_by_type()[kind]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import re
 from dataclasses import fields
 from graphlib import TopologicalSorter
 from pathlib import Path
@@ -13,17 +14,18 @@ from agendaparse.api import gather
 from agendaparse.document.texts import blocks_in
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from tests.source_files import source_nodes, source_trees
+from tests.source_files import existing_modules, module_names, source_nodes, source_trees
 
 
-def imported(node: ast.AST) -> set[str]:
-    """The packages that code imports anywhere, except for type checking only."""
+def imported(node: ast.AST, within: str = "agendaparse") -> set[str]:
+    """The parts of a package that code imports anywhere, except for type checking only."""
     if isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING":
         return set()
-    if isinstance(node, ast.ImportFrom) and (node.module or "").startswith("agendaparse"):
-        return {f"{node.module}.{alias.name}".split(".")[1] for alias in node.names} - {"__version__"}
+    if isinstance(node, ast.ImportFrom) and (node.module or "").startswith(within):
+        names = (f"{node.module}.{alias.name}".removeprefix(f"{within}.") for alias in node.names)
+        return {name.partition(".")[0] for name in names} - {"__version__"}
     children = (child for child in ast.iter_child_nodes(node) if not isinstance(child, ast.expr))
-    return {package for child in children for package in imported(child)}
+    return {package for child in children for package in imported(child, within)}
 
 
 def test_there_is_no_import_cycle() -> None:
@@ -35,7 +37,12 @@ def test_there_is_no_import_cycle() -> None:
     assert list(TopologicalSorter(packages).static_order())  # raises CycleError naming the cycle
 
 
-STAGES = ["grammar", "document", "readers", "layout", "split", "roles", "extractors", "checks"]
+STAGES = ["grammar", "document", "readers", "layout", "split", "extractors", "checks"]
+EXTRACTORS_USE = {  # besides `common`
+    "meeting": {"agenda", "membership"},
+    "minutes": {"meeting", "applications"},
+    "reports": {"applications"},
+}
 STYLE_ATTRIBUTES = {
     "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "bold_spans", "emphasis", "emphasised",
     "size", "number_left", "left", "top", "first_line_box", "drawings", "fill",
@@ -62,7 +69,25 @@ def trees(package: str) -> dict[str, ast.Module]:
 @pytest.mark.parametrize("package", STAGES[STAGES.index("layout") :])
 def test_data_flows_one_way(package: str) -> None:
     found = {name for tree in trees(package).values() for name in imported(tree)}
+    assert existing_modules(*STAGES)
     assert not found & {"readers", *STAGES[STAGES.index(package) + 1 :]}
+
+
+def test_extractors_import_each_other_in_one_order() -> None:
+    found: dict[str, set[str]] = {}
+    for path, tree in trees("extractors").items():
+        folder, _, module = path.partition("/")
+        if module and (others := imported(tree, "agendaparse.extractors") - {folder, "common"}):
+            found.setdefault(folder, set()).update(others)
+    assert found == EXTRACTORS_USE
+
+
+def test_modules_that_are_named_in_strings_exist() -> None:
+    """These are the lazy imports and the workers' preloads, which no linter follows."""
+    texts = (node.value for _, node in source_nodes(ast.Constant) if isinstance(node.value, str))
+    named = {match[1] for text in texts if (match := re.fullmatch(r"(agendaparse(?:\.\w+)+)(?::\w+)?", text))}
+    assert "agendaparse.batch.work" in named
+    assert named - module_names() == set()
 
 
 def test_layout_knows_nothing_about_meetings() -> None:
@@ -71,7 +96,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
         "dates", "lazy_regex", "line_breaks", "numbers.examples", "numbers.labels", "numbers.pages", "sentences",
         "tables.periods", "text", "text_widths", "values", "vocabulary",
     )  # fmt: skip
-    allowed = tuple(f"agendaparse.grammar.{name}." for name in general)
+    allowed = tuple(f"{module}." for module in existing_modules(*(f"grammar.{name}" for name in general)))
     found = [
         f"{name}: {path}"
         for name, tree in trees("layout").items()
@@ -85,14 +110,18 @@ def test_layout_knows_nothing_about_meetings() -> None:
 
 def test_the_model_reader_is_independent_of_the_rules() -> None:
     found = {name for tree in trees("model_reader").values() for name in imported(tree)}
-    assert found == {"document", "errors", "extras", "grammar", "model_reader", "models", "proxies"}
+    assert found == {"atomic", "document", "errors", "extras", "grammar", "model_reader", "models", "proxies"}
 
 
-def test_extractors_do_not_read_styles() -> None:
+def test_records_are_built_without_reading_styles() -> None:
+    extractors = trees("extractors")
+    records = [path for path in extractors if "/records" in path]
+    folders = {path.partition("/")[0] for path in extractors if "/" in path}
+    assert {path.partition("/")[0] for path in records} == folders - {"common"}
     found = [
         f"{name}:{node.lineno} .{node.attr}"
-        for name, tree in trees("extractors").items()
-        for node in ast.walk(tree)
+        for name in (*records, "resolve.py", "section_text.py")
+        for node in ast.walk(extractors[name])
         if isinstance(node, ast.Attribute) and node.attr in STYLE_ATTRIBUTES
     ]
     assert found == []

@@ -8,6 +8,7 @@ import sys
 import pytest
 
 from tests.conftest import FIXTURES
+from tests.source_files import existing_modules
 
 PDF_ENGINES = {"pypdfium2", "pypdfium2_raw", "pikepdf", "pdfminer", "pdfplumber"}
 RUN_COMMAND = """
@@ -30,13 +31,12 @@ def modules_after(*arguments: str) -> set[str]:
 def test_help_loads_no_pdf_engine(arguments: list[str]) -> None:
     modules = modules_after(*arguments)
     assert "agendaparse.cli" in modules
-    assert modules.isdisjoint({*PDF_ENGINES, "agendaparse.api"})
+    assert modules.isdisjoint(PDF_ENGINES | existing_modules("api"))
 
 
 def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     modules = modules_after("parse", str(FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf"))
     assert "agendaparse.extractors.meeting" in modules
-    unused = {"roles.minutes", "roles.report", "extractors.minutes", "extractors.reports", "archive", "batch"}
-    unused |= {"merge", "matching", "roles.rag.tables"}
-    assert modules.isdisjoint({"openai", "agendaparse.model_reader", "agendaparse.pipeline.model"})
-    assert modules.isdisjoint({"pdfplumber", "numpy", "duckdb", *(f"agendaparse.{name}" for name in unused)})
+    assert not modules & existing_modules("extractors.minutes", "extractors.reports", "extractors.rag_tables.tables")
+    assert not modules & existing_modules("archive", "batch", "merge", "matching", "model_reader", "pipeline.model")
+    assert not modules & {"openai", "pdfplumber", "numpy", "duckdb"}

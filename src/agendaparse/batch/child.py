@@ -83,7 +83,7 @@ def main() -> None:
     if os.name == "posix":
         _exit_with_parent()
     for module in sys.argv[1:]:
-        with contextlib.suppress(ImportError):
+        with contextlib.suppress(ImportError):  # the call that needs the module reports the error
             import_module(module)
     gc.collect()
     gc.freeze()  # scanning the imported modules after every file would take as long as parsing a page

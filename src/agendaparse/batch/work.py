@@ -40,8 +40,6 @@ _PRELOADED_MODULES = {
         "agendaparse.readers.pdf",
         "agendaparse.extractors.minutes.records",
         "agendaparse.extractors.reports.records",
-        "agendaparse.extractors.minutes",
-        "agendaparse.extractors.reports",
     )
 }
 _UNBOUNDED = FileLimits(seconds=86_400.0, memory_mb=1 << 20)
