@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.extractors.typeset_sheets import FOLDER, NAMES, facts, parse_pdf, typeset
+from tests.extractors.meeting.typeset_sheets import FOLDER, NAMES, facts, parse_pdf, typeset
 
 
 @pytest.mark.parametrize("borders", [False, True], ids=["plain", "borders"])
