@@ -1,9 +1,12 @@
 """Patterns that are compiled on first use or loaded from the precompiled file."""
 
+from importlib import metadata
+
 import pytest
 import regex
 
 from agendaparse.grammar import lazy_regex, precompiled
+from tests.cli.commands import run
 
 
 def test_a_pattern_is_compiled_on_first_use() -> None:
@@ -67,8 +70,20 @@ def test_a_damaged_file_is_ignored_and_not_rewritten(stored, damage):
 
 
 def test_programs_of_another_regex_version_are_ignored(stored, monkeypatch):
-    monkeypatch.setattr(regex, "__version__", "0")
+    monkeypatch.setattr(metadata, "version", lambda _: "0")  # `regex.__version__` stays the same
     assert not is_loaded()
+
+
+def test_patterns_work_without_the_metadata_of_regex(stored, monkeypatch):
+    monkeypatch.setattr(metadata.Distribution, "discover", lambda **_: iter(()))
+    assert not is_loaded()
+
+
+@pytest.mark.parametrize("is_missing", [False, True])
+def test_the_version_says_when_the_file_is_not_in_use(stored, is_missing):
+    if is_missing:
+        stored.unlink()
+    assert ("python -m agendaparse.grammar.build_patterns" in run("--version").stdout) == is_missing
 
 
 def test_the_file_may_be_missing(stored):

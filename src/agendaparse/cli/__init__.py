@@ -39,8 +39,15 @@ def _has_c_reader() -> bool:
 
 def _version(requested: bool) -> None:
     if requested:
+        from agendaparse.grammar import precompiled
+
         reader = "C" if _has_c_reader() else "Python; install with a C compiler for the faster one"
         typer.echo(f"agendaparse {__version__} (parser {PARSER_VERSION}, PDF page reader: {reader})")
+        if not precompiled.is_in_use():
+            typer.echo(
+                "The cache of compiled patterns is not in use, so a first parse takes twice as long. "
+                "To rebuild it, run: python -m agendaparse.grammar.build_patterns"
+            )
         raise typer.Exit
 
 

@@ -14,6 +14,7 @@ import sys
 import zlib
 from collections.abc import Callable, Iterable
 from functools import cache
+from importlib import metadata
 from pathlib import Path
 from typing import Any, cast
 
@@ -32,6 +33,11 @@ def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
     if program is None:
         return regex.compile(*key)
     return _constructor()(*program)
+
+
+def is_in_use() -> bool:
+    """Whether the stored programs exist and suit the installed `regex`."""
+    return bool(_stored_programs())
 
 
 def write(keys: Iterable[PatternKey], path: Path) -> None:
@@ -54,8 +60,16 @@ def _stored_programs() -> dict[PatternKey, tuple[Any, ...]]:
 
 def _checksum(data: bytes) -> bytes:
     """Cover the data and the versions it depends on: a program is only valid for the engine that made it."""
-    versions = f"{regex.__version__} {marshal.version} {sys.byteorder}".encode()
+    versions = f"{_regex_version()} {marshal.version} {sys.byteorder}".encode()
     return zlib.crc32(data, zlib.crc32(versions)).to_bytes(_CHECKSUM_BYTES)
+
+
+def _regex_version() -> str:
+    """The distribution's version. The module's may be out of date: in release 2026.12.25 it is 2026.12.23."""
+    try:
+        return metadata.version("regex")
+    except metadata.PackageNotFoundError:  # a bundled application may have no metadata
+        return f"module {regex.__version__}"
 
 
 @cache
