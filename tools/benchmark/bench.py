@@ -33,13 +33,23 @@ from typing import Any
 
 from tests.conftest import ROOT
 from tools.benchmark import measure
-from tools.benchmark.workloads import ASSEMBLED, LONG_PACK_PAGES, SHORT_PAPER, WARM_UP, Workload, find_workloads
+from tools.benchmark.workloads import (
+    ASSEMBLED,
+    CROWDED_PAGE_OBJECTS,
+    LONG_PACK_PAGES,
+    SHORT_PAPER,
+    SPREAD_PAGES,
+    WARM_UP,
+    Workload,
+    crowded_pages,
+    find_workloads,
+)
 
 BUILD = ROOT / "build" / "bench"
 DOC = ROOT / "docs" / "performance.md"
 DOC_START, DOC_END = "<!-- bench -->\n", "<!-- /bench -->\n"
 PEERS_START, PEERS_END = "<!-- peers -->\n", "<!-- /peers -->\n"
-COMMAND = "commands"  # the word that selects start-up, the folder of short papers and memory
+COMMAND = "commands"  # the word that selects start-up, the folder of short papers, memory and crowded pages
 START_UP_RUNS = 3  # for each run of the rest: it is short, and so noisier
 
 Costs = dict[str, float]
@@ -161,6 +171,17 @@ def measure_commands(trees: Sequence[Tree], short: Workload, long_pack: Path, fo
             tree.runs["folder"].append({"cost": cost})
 
 
+def measure_crowded_pages(trees: Sequence[Tree], folder: Path, runs: int) -> None:
+    for kind in ("words", "strokes"):
+        groups = {
+            name: {"files": crowded_pages(folder, kind, pages), "tasks": ["reader"]}
+            for name, pages in (("spread", SPREAD_PAGES), ("crowded", 1))
+        }
+        for tree in [*trees] * runs:
+            results = tree.measure(warm_up=[str(SHORT_PAPER)], groups=groups)
+            tree.runs[kind].append({"cost": results["crowded"]["reader"] / results["spread"]["reader"]})
+
+
 def table(header: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
     return "".join(f"| {' | '.join(map(str, row))} |\n" for row in (header, ["---"] * len(header), *rows))
 
@@ -234,6 +255,9 @@ def command_table(trees: Sequence[Tree], short: Workload) -> str:
         (f"peak memory for each page of the {long} (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
         (f'`parts=["agenda"]` on the {long} ÷ its full parse', ASSEMBLED, lambda c: c["agenda"] / c["parse"]),
     ]
+    for kind in ("words", "strokes"):
+        title = f"reading {CROWDED_PAGE_OBJECTS:,} {kind} on one page ÷ on {SPREAD_PAGES} pages (should be under 4)"
+        rows.append((title, kind, lambda c: c["cost"]))
     figures = (
         [title, *(_two_decimals(tree.median(name, figure)) for tree in trees)]
         for title, name, figure in rows
@@ -280,9 +304,11 @@ def main() -> None:
     runs = 1 if options.instructions else options.runs
     sources = {"this version": ROOT / "src"} | {version: source_of(version) for version in options.against}
     trees = [Tree(name, source, options.instructions) for name, source in sources.items()]
-    subprocess.run([sys.executable, "-m", "agendaparse.grammar.build_patterns"], check=True)
     for name, source in sources.items():  # writes the bytecode and any caches that an installed package would have
-        Tree(name, source, instructions=False).run("-m", "agendaparse", "parse", SHORT_PAPER, *WARM_UP)
+        tree = Tree(name, source, instructions=False)
+        if (source / "agendaparse/grammar/build_patterns.py").exists():  # its build may have had another `regex`
+            tree.run("-m", "agendaparse.grammar.build_patterns")
+        tree.run("-m", "agendaparse", "parse", SHORT_PAPER, *WARM_UP)
 
     with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings(action="ignore"):
         everything, short = find_workloads(Path(folder))
@@ -298,6 +324,7 @@ def main() -> None:
                 measure_parsing(tree, workloads, pdfplumber=run == 0 and tree is trees[0] and not options.no_pdfplumber)
         if not options.words or COMMAND in options.words:
             measure_commands(trees, short, everything[0].files[0], Path(folder), runs)
+            measure_crowded_pages(trees, Path(folder), runs)
         text = "\n".join([*(parsing_tables(trees, workloads) if workloads else ()), command_table(trees, short)])
     report(text, DOC_START, DOC_END, write=options.write)
 

@@ -80,6 +80,12 @@ def text_and_tables(path: str) -> None:
             page.close()
 
 
+def read_only(path: str) -> None:
+    from agendaparse.readers import read
+
+    read(path, ocr=False)
+
+
 def parse(path: str) -> None:
     import agendaparse
 
@@ -127,6 +133,7 @@ PEERS = {"markitdown": markitdown_markdown, "pymupdf4llm": pymupdf4llm_markdown,
 
 TASKS = {
     "pdfium": raw_text,
+    "reader": read_only,
     "agenda": parse_agenda,
     "parse": parse,
     "pdfplumber": text_and_tables,

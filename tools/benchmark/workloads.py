@@ -1,4 +1,4 @@
-"""The files that the benchmark reads: real papers if they are beside the repository, and otherwise the fixtures."""
+"""The files that the benchmark reads: real papers if they are present, and otherwise the fixtures."""
 
 from __future__ import annotations
 
@@ -12,8 +12,10 @@ import pypdfium2
 
 from tests.conftest import FIXTURES
 from tests.gate.papers import papers
+from tests.readers.pdf.build import pdf_of, small_objects
 
 LONG_PACK_PAGES = 300
+CROWDED_PAGE_OBJECTS, SPREAD_PAGES = 30_000, 30
 MAX_SHORT_PAGES, SHORT_PAPERS = 5, 30
 ROUNDS = ("round 7", "round 9")
 REAL_PACKS = {
@@ -80,3 +82,13 @@ def assemble(paths: list[Path], target: Path) -> Path:
                 break
         pack.save(target)
     return target
+
+
+def crowded_pages(folder: Path, kind: str, pages: int) -> list[str]:
+    """Divide many small "words" or "strokes" among one-page files. Their cost should not depend on the division."""
+    objects = small_objects(CROWDED_PAGE_OBJECTS, words=kind == "words")
+    size = len(objects) // pages
+    paths = [folder / f"{kind}-{page}-of-{pages}.pdf" for page in range(pages)]
+    for page, path in enumerate(paths):
+        path.write_bytes(pdf_of("".join(objects[page * size : (page + 1) * size])))
+    return list(map(str, paths))

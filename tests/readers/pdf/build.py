@@ -69,3 +69,10 @@ def segments_of(content: str, **options) -> list[str]:
 def text(words: str, x: float = 100, y: float = 700, more: str = "") -> str:
     """A content stream that shows text in 10-point Helvetica."""
     return f"BT /F1 10 Tf {more} 1 0 0 1 {x} {y} Tm ({words}) Tj ET\n"
+
+
+def small_objects(count: int, *, words: bool) -> list[str]:
+    """The content of many tiny words or strokes, as on a map."""
+    if words:
+        return [text(f"w{i % 10}", (i % 100) * 5.9, 790 - i // 100 * 2.6, "/F1 2.5 Tf") for i in range(count)]
+    return [f"{i % 600} {i // 600} m {i % 600 + 3} {i // 600 + 5} l S\n" for i in range(count)]

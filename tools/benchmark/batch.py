@@ -1,4 +1,4 @@
-"""Measure batch: `python -m tests.batch.rates FILE... [--times 12] [--workers 1 2 1 2]`.
+"""Measure batch: `python -m tools.benchmark.batch FILE... [--times 12] [--workers 1 2 1 2]`.
 
 Every file is copied several times, each copy with a different trailing comment, so that none is a duplicate.
 """
@@ -18,7 +18,7 @@ from agendaparse.batch.progress import Progress
 
 def main() -> None:
     """Run with each number of workers and print the rates."""
-    parser = argparse.ArgumentParser(prog="python -m tests.batch.rates", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m tools.benchmark.batch", description=__doc__)
     parser.add_argument("files", nargs="+", type=Path)
     parser.add_argument("--times", type=int, default=12)
     parser.add_argument("--workers", type=int, nargs="+", default=[1, 2, 1, 2])
