@@ -1,32 +1,52 @@
-# `make demo` parses a pack on a fresh machine, `make test` checks everything. Both need only Python 3.11 or later.
+# `make demo` parses a pack and `make test` checks the code. Both need only Python 3.11 or later.
 PYTHON ?= python3
 VENV ?= .venv
 BIN = $(VENV)/bin
 BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
+# The folder of real papers. Tests that need them are skipped if it is absent.
+AGENDAPARSE_PAPERS ?= ../shared
+export AGENDAPARSE_PAPERS
+PYTEST = $(BIN)/pytest -n auto --dist worksteal
+NEEDS_MORE = real_papers or cluster or s3 or browser
+# The build is pinned too, because the patterns that it compiles suit only one version of `regex`.
+INSTALL_PINNED = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet
 
-.PHONY: demo docs test test-model quick lint types tests wheel lowest accuracy archives floors train schema bench tables
+.PHONY: demo docs test test-more test-model quick lint types tests constraints wheel lowest
+.PHONY: accuracy archives floors train schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
 
+# ARGS goes to pytest: `ARGS=--explore` gives the property tests new random examples.
 test: lint types tests
 
-# Lint, types and the tests that need no browser, cluster, OCR or real papers.
-quick: lint types
-	$(BIN)/pytest -n auto --dist worksteal --quick
+# The tests that `make test` leaves out.
+test-more: $(VENV)/installed-dev
+	$(PYTEST) -m "$(NEEDS_MORE)" $(ARGS)
 
-lint: $(VENV)/installed-dev
+# The fast part of `make test`.
+quick: lint types
+	$(PYTEST) --quick $(ARGS)
+
+lint: $(VENV)/installed-test
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 
-types: $(VENV)/installed-dev
+types: $(VENV)/installed-test
 	$(BIN)/mypy
 
-tests: $(VENV)/installed-dev
-	$(BIN)/pytest -n auto --dist worksteal
+tests: $(VENV)/installed-test
+	$(PYTEST) -m "not ($(NEEDS_MORE))" $(ARGS)
+
+# Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
+constraints:
+	$(PYTHON) -m venv --clear build/uv
+	build/uv/bin/pip install --quiet uv
+	printf 'hatchling\neditables\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
+		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
 
 # The model reader against a real server with a tiny model, which tests the protocol and that every value is printed.
-test-model: $(VENV)/installed-dev build/model/installed
+test-model: $(VENV)/installed-test build/model/installed
 	$(BIN)/python -m tests.model_reader.real_server build/model/bin/transformers
 
 build/model/installed:
@@ -38,17 +58,17 @@ build/model/installed:
 docs: $(VENV)/installed-docs
 	$(BIN)/mkdocs build --strict
 
-# The wheel, installed alone in a clean environment, parses a fixture.
-wheel: $(VENV)/installed-dev
-	rm -rf build dist
-	$(BIN)/python -m build --wheel
+# The wheel, installed alone in a clean environment with the newest dependencies, parses a fixture.
+wheel:
+	rm -rf dist
 	$(PYTHON) -m venv --clear build/clean
+	build/clean/bin/pip wheel --quiet --no-deps --wheel-dir dist .
 	build/clean/bin/pip install --quiet dist/*.whl
 	cd build && clean/bin/agendaparse parse ../fixtures/packs/wickmere-parish/agenda.pdf > /dev/null
 	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
 
 # Precision and recall for each kind of fact, and the facts gained and lost since the last run.
-accuracy: $(VENV)/installed-dev
+accuracy: $(VENV)/installed-test
 	$(BIN)/python -m tests.gate.accuracy
 
 # The core tests with the lowest versions that pyproject.toml allows, in an environment of their own.
@@ -61,26 +81,26 @@ lowest:
 		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
 
 # Whole runs of real minutes, checked against themselves and their printed text. It takes a few minutes.
-archives: $(VENV)/installed-dev
-	$(BIN)/python ../shared/score/archives.py ../shared/archives --cache build/archives $(ARGS)
+archives: $(VENV)/installed-test
+	$(BIN)/python "$(AGENDAPARSE_PAPERS)/score/archives.py" "$(AGENDAPARSE_PAPERS)/archives" --cache build/archives $(ARGS)
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
-floors: $(VENV)/installed-dev
+floors: $(VENV)/installed-test
 	$(BIN)/python -m tests.gate.floors
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
-train: $(VENV)/installed-dev
+train: $(VENV)/installed-test
 	$(BIN)/python -m tools.training $(ARGS)
 
-schema: $(VENV)/installed-dev
+schema: $(VENV)/installed-test
 	$(BIN)/python -m agendaparse.schema
 
 # Speed and memory. `make bench ARGS=--help` lists the options.
-bench: $(VENV)/installed-dev
+bench: $(VENV)/installed-test
 	$(BIN)/python -m tools.benchmark.bench $(ARGS)
 
 # Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
-tables: $(VENV)/installed-dev
+tables: $(VENV)/installed-test
 	$(BIN)/python -m tools.benchmark.tables --record
 
 $(VENV)/bin/python:
@@ -90,10 +110,7 @@ $(VENV)/installed: $(BUILT_FROM) | $(VENV)/bin/python
 	$(BIN)/pip install --quiet --editable .
 	touch $@
 
-$(VENV)/installed-docs: $(BUILT_FROM) | $(VENV)/bin/python
-	$(BIN)/pip install --quiet --editable '.[docs]'
+# An extra of pyproject.toml, with pinned versions: installed-test, installed-dev or installed-docs.
+$(VENV)/installed-%: $(BUILT_FROM) constraints.txt | $(VENV)/bin/python
+	$(INSTALL_PINNED) --editable '.[$*]'
 	touch $@ $(VENV)/installed
-
-$(VENV)/installed-dev: $(BUILT_FROM) | $(VENV)/bin/python
-	$(BIN)/pip install --quiet --editable '.[dev]'
-	touch $@ $(VENV)/installed $(VENV)/installed-docs

@@ -1,4 +1,4 @@
-"""What all tests share: the folders of papers, the `--quick` option and the budget of OCR pages."""
+"""What all tests share: the folders of papers, markers, seeds, the `--quick` option and the budget of OCR pages."""
 
 from __future__ import annotations
 
@@ -10,13 +10,15 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from tests import run_cache
+from tests.folders import REAL_PAPERS
+from tests.markers import NO_REAL_PAPERS, add_markers
 
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "fixtures"
-SHARED = ROOT.parent / "shared" / "packs"
-# What `--quick` leaves out: tests that need a browser, a cluster, OCR, LibreOffice, real papers or many processes.
+SHARED = REAL_PAPERS / "packs"
+# What `--quick` leaves out: tests that need OCR, LibreOffice, whole packs or many processes.
 NOT_QUICK = (
-    "archive", "batch", "benchmark", "display", "docs", "fixtures", "gate", "invariance", "robustness", "training",
+    "archive", "batch", "display", "docs", "fixtures", "gate", "invariance", "robustness", "tools",
     "cli/test_output.py", "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/scan",
     "readers/pdf/test_compiled.py", "readers/pdf/test_engines.py", "readers/pdf/test_text_pictures.py",
     "readers/test_libreoffice.py", "readers/word/test_against_libreoffice.py", "test_evidence.py",
@@ -25,21 +27,26 @@ MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
 GC_THRESHOLD = 100_000  # allocations between collections; the default is 700
 
 # The time an example takes depends on the machine's load, so it is not checked.
-settings.register_profile("agendaparse", deadline=None, suppress_health_check=[HealthCheck.too_slow])
-settings.load_profile("agendaparse")
+settings.register_profile("explore", derandomize=False, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+settings.register_profile("seeded", settings.get_profile("explore"), derandomize=True)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="only tests that need no other program and no real papers")
+    parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     return True if config.option.quick and collection_path in {ROOT / "tests" / name for name in NOT_QUICK} else None
 
 
+def pytest_itemcollected(item: pytest.Item) -> None:
+    add_markers(item)
+
+
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if config.option.quick:
-        items[:] = [item for item in items if not item.get_closest_marker("slow") and not _needs_real_papers(item)]
+        items[:] = [item for item in items if not any(map(item.get_closest_marker, ("slow", "real_papers")))]
 
 
 def pytest_collection_finish() -> None:
@@ -47,13 +54,8 @@ def pytest_collection_finish() -> None:
     gc.freeze()
 
 
-def _needs_real_papers(item: pytest.Item) -> bool:
-    arguments = item.callspec.params.values() if hasattr(item, "callspec") else ()
-    from_shared = any(isinstance(one, Path) and one.is_relative_to(SHARED.parent) for one in arguments)
-    return from_shared or "shared_packs" in getattr(item, "fixturenames", ())
-
-
 def pytest_configure(config: pytest.Config) -> None:
+    settings.load_profile("explore" if config.option.explore else "seeded")
     gc.set_threshold(GC_THRESHOLD)
     if run_cache.folder() is None:  # the first process of the run; workers and subprocesses inherit its environment
         folder = tempfile.TemporaryDirectory(prefix="agendaparse-tests-")
@@ -90,13 +92,16 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Report the number of pages recognised, and the suites of real papers that were not found."""
+    """Report the number of pages recognised, and why tests were skipped. `-rs` lists those tests."""
     from tests.gate.papers import missing_suites
 
     if pages := _ocr_pages():
         terminalreporter.write_line(f"OCR: {pages} pages recognised, fewer than {MAX_OCR_PAGES} are allowed")
-    if missing := missing_suites():
-        terminalreporter.write_line(f"Not found in {SHARED.parent}, and so not tested: {', '.join(missing)}")
+    reasons = {report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", ())}
+    if REAL_PAPERS.is_dir() and (missing := missing_suites()):
+        reasons.add(f"{REAL_PAPERS} lacks {', '.join(missing)}")
+    if reasons:
+        terminalreporter.write_line(f"Skipped: {'; '.join(sorted(reasons))}")
 
 
 def _ocr_counter() -> Path:
@@ -115,7 +120,7 @@ def fixtures_dir() -> Path:
 
 @pytest.fixture(scope="session")
 def shared_packs() -> Path:
-    """The folder of real packs beside the repository. The test is skipped if it is absent."""
+    """The folder of real packs. The test is skipped if it is absent."""
     if not SHARED.is_dir():
-        pytest.skip(f"the shared packs are not at {SHARED}")
+        pytest.skip(NO_REAL_PAPERS)
     return SHARED

@@ -176,8 +176,6 @@ def test_parsing_twice_gives_the_same_answer() -> None:
     assert agendaparse.parse(path).to_json() == agendaparse.parse(path).to_json()
 
 
-def test_no_extractor_fails_anywhere() -> None:
-    messages = [
-        f"{name_of(p)}: {d.message}" for p in all_pdfs() for d in parsed(p).diagnostics if d.code == "extractor-failed"
-    ]
-    assert not messages, "\n".join(messages)
+@pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
+def test_no_extractor_fails(path: Path) -> None:
+    assert [one.message for one in parsed(path).diagnostics if one.code == "extractor-failed"] == []

@@ -15,13 +15,14 @@ import pytest
 
 import agendaparse
 from agendaparse.batch import run_batch
-from tests.conftest import ROOT, SHARED
+from tests.conftest import ROOT
+from tests.folders import REAL_PAPERS
 
-COLLECTION = SHARED.parent / "meetings" / "kent"
+COLLECTION = REAL_PAPERS / "meetings" / "kent"
 QUERY = re.compile(r'^##+ ([^\n]+)\n(?:(?!^#).)*?^\$ agendaparse query ashcombe-archive "(.*?)"', re.M | re.S)
 QUERIES = dict(QUERY.findall((ROOT / "docs/queries.md").read_text("utf8")))
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(not COLLECTION.is_dir(), reason="the shared papers are missing")]
+pytestmark = [pytest.mark.slow, pytest.mark.real_papers]
 
 
 @pytest.fixture(scope="module")

@@ -12,13 +12,14 @@ import pytest
 
 import agendaparse
 from agendaparse.batch import run_batch
-from tests.conftest import ROOT, SHARED
+from tests.conftest import ROOT
+from tests.folders import REAL_PAPERS
 
-PAPERS = SHARED.parent / "archives" / "steep"
+PAPERS = REAL_PAPERS / "archives" / "steep"
 RECIPE = re.compile(r'^##+ ([^\n]+)\n(?:(?!^#).)*?^\$ agendaparse query [\w-]+ "(.*?)"', re.M | re.S)
 RECIPES = dict(RECIPE.findall((ROOT / "docs/queries.md").read_text("utf8")))
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(not PAPERS.is_dir(), reason="the shared papers are missing")]
+pytestmark = [pytest.mark.slow, pytest.mark.real_papers]
 
 
 def test_the_answers_are_those_of_the_printed_pages(tmp_path):

@@ -123,7 +123,7 @@ def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
         yield opened
 
 
-@pytest.mark.skipif(not PAPERS, reason="the shared papers are not beside the repository")
+@pytest.mark.real_papers
 def test_each_fact_counts_once_and_none_is_lost(archive: Archive) -> None:
     bodies = dict(archive.sql("select council, split_part(source, '/', -3) from files").fetchall())
     truth = true_answers((paper.body, paper.gold) for paper in PAPERS if not is_translation(paper))

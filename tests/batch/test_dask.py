@@ -15,11 +15,6 @@ from tests.batch.archives import assert_same, table, wait_for_packs
 from tests.batch.samples import LIMITS, archive_of, few_samples
 from tests.profiles.test_isolation import MINUTES
 
-dask = pytest.importorskip("dask")
-distributed = pytest.importorskip("distributed")
-
-pytestmark = pytest.mark.slow
-
 QUICK_START = {
     "distributed.worker.multiprocessing-method": "forkserver",  # Dask is imported once, not by each worker
     "distributed.worker.profile.enabled": False,
@@ -28,6 +23,7 @@ QUICK_START = {
 
 @pytest.fixture(scope="module")
 def cluster():
+    dask, distributed = pytest.importorskip("dask"), pytest.importorskip("distributed")
     with (
         dask.config.set(QUICK_START),
         distributed.LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as local,

@@ -18,8 +18,6 @@ from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress
 from tests.archive import small
 
-pytest.importorskip("s3fs", reason="needs agendaparse[s3]")
-moto = pytest.importorskip("moto.server", reason="needs moto's S3 server")
 QUICK = "tests.batch.parsers:quick"
 KEPT_WITHOUT_CREDENTIALS = ("AWS_ENDPOINT_URL", "AWS_DEFAULT_REGION", "AWS_EC2_METADATA_DISABLED")
 
@@ -27,8 +25,8 @@ KEPT_WITHOUT_CREDENTIALS = ("AWS_ENDPOINT_URL", "AWS_DEFAULT_REGION", "AWS_EC2_M
 @pytest.fixture(scope="module")
 def bucket() -> Iterator[str]:
     """The URL of a bucket on the mock server. No other server is contacted."""
-    import s3fs
-
+    s3fs = pytest.importorskip("s3fs", reason="needs agendaparse[s3]")
+    moto = pytest.importorskip("moto.server", reason="needs moto's S3 server")
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
     server = moto.ThreadedMotoServer(ip_address="127.0.0.1", port=0, verbose=False)
     server.start()

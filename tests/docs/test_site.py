@@ -13,10 +13,6 @@ import pytest
 from tests.conftest import ROOT
 from tests.display.browser import chromium
 
-pytest.importorskip("mkdocs")
-ui = pytest.importorskip("selenium.webdriver.support.ui")
-pytestmark = pytest.mark.slow
-
 TABLES_OFF_SCREEN = """return [...document.querySelectorAll("table")]
     .filter(table => table.getBoundingClientRect().right > document.documentElement.clientWidth).length"""
 
@@ -30,6 +26,7 @@ def browser(tmp_path_factory):
 @pytest.fixture(scope="module")
 def site(browser, tmp_path_factory):
     """The address of the site on a local server. Its search does not work from disk."""
+    pytest.importorskip("mkdocs")
     folder = tmp_path_factory.mktemp("site")
     subprocess.run([sys.executable, "-m", "mkdocs", "build", "--no-strict", "-qd", folder], cwd=ROOT, check=True)
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=folder)) as server:
@@ -40,6 +37,8 @@ def site(browser, tmp_path_factory):
 
 def test_the_site_can_be_searched_and_its_tables_fit_the_screen(browser, site):
     """This is one test so that parallel workers do not each build the site."""
+    from selenium.webdriver.support import ui
+
     browser.get(f"{site}/index.html")
     browser.find_element("css selector", "#rtd-search-form [name=q]").send_keys("tesseract\n")
     results = ui.WebDriverWait(browser, 120).until(lambda _: browser.find_elements("css selector", "article h3 a"))

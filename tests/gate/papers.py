@@ -6,14 +6,14 @@ import csv
 import json
 import subprocess
 import sys
-import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
-from tests.conftest import ROOT, SHARED
+from tests.conftest import ROOT
+from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
 SUITES = (
@@ -56,7 +56,7 @@ class Paper:
 
 def papers() -> list[Paper]:
     """Return every available paper, opened rounds last. The list is empty without the shared folder."""
-    found = [paper for suite in SUITES for paper in _cases(SHARED.parent / suite, suite)]
+    found = [paper for suite in SUITES for paper in _cases(REAL_PAPERS / suite, suite)]
     for number in opened_rounds():
         folder = unpacked(number)
         found.extend(_cases(folder / "cases", f"round {number}"))
@@ -74,25 +74,25 @@ def fixture_papers() -> list[Paper]:
 
 
 def missing_suites() -> list[str]:
-    """The suites that are not beside the repository."""
-    return [suite for suite in (*SUITES, "unseen") if not (SHARED.parent / suite).is_dir()]
+    """The suites that the folder of real papers lacks."""
+    return [suite for suite in (*SUITES, "unseen") if not (REAL_PAPERS / suite).is_dir()]
 
 
 def opened_rounds() -> list[int]:
     """Rounds whose first score is recorded; none where the shared folder is absent."""
-    if not (SHARED.parent / "unseen").is_dir():
+    if not (REAL_PAPERS / "unseen").is_dir():
         return []
     return sorted(int(number) for number in json.loads(FIRST_SCORES.read_text("utf8")))
 
 
 def unpacked(number: int) -> Path:
     """The folder of an opened round, unpacked once for all processes."""
-    tool = SHARED.parent / "unseen" / "next"
-    to = Path(tempfile.gettempdir()) / "unseen"
-    if not (to / str(number)).is_dir():  # the tool creates the folder atomically
-        command = [sys.executable, str(tool), "--unpack", str(number), "--to", str(to)]
+    tool = REAL_PAPERS / "unseen" / "next"
+    folder = UNPACKED_ROUNDS / str(number)
+    if not folder.is_dir():  # the tool creates the folder atomically
+        command = [sys.executable, str(tool), "--unpack", str(number), "--to", str(UNPACKED_ROUNDS)]
         subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
-    return to / str(number)
+    return folder
 
 
 def _cases(folder: Path, suite: str) -> Iterator[Paper]:

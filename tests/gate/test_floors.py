@@ -29,6 +29,7 @@ def test_a_paper_stays_near_its_floor(paper):
     assert shortfalls({paper.name: points_of(paper).total()}, {paper.name: floor}, allowance) == []
 
 
+@pytest.mark.real_papers
 @pytest.mark.parametrize("suite", SUITES)
 def test_each_kind_of_fact_stays_near_its_floor(suite):
     skip_without_ocr(*SUITES[suite])
@@ -37,7 +38,7 @@ def test_each_kind_of_fact_stays_near_its_floor(suite):
     assert shortfalls(floors.total(map(points_of, SUITES[suite])), recorded["kinds"], FOR_A_KIND) == []
 
 
-@pytest.mark.skipif(not PAPERS, reason="the shared papers are not beside the repository")
+@pytest.mark.real_papers
 def test_every_floor_has_a_suite():
     assert set(read_floors()) == set(SUITES)
 

@@ -47,7 +47,7 @@ def test_a_word_file_scores_the_same_as_its_pdf(paper: Paper, pdf: Paper) -> Non
     assert scores_of(paper) == pytest.approx(scores_of(pdf), abs=TOLERANCE)
 
 
-@pytest.mark.skipif(not PAIRS, reason="the shared papers are not beside the repository")
+@pytest.mark.real_papers
 @pytest.mark.parametrize("form", FORMS[1:])
 def test_a_converted_word_file_scores_the_same_as_its_pdf(form: str, tmp_path: Path) -> None:
     paper, pdf = next(pair for pair in PAIRS if pair[0].path.suffix == ".docx")

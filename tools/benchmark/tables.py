@@ -25,6 +25,7 @@ from typing import Any
 import pypdfium2
 
 from agendaparse.readers import read
+from tests.folders import REAL_PAPERS
 from tools.benchmark.icdar import report
 from tools.benchmark.icdar_relations import Score, compare, relations
 from tools.benchmark.table_finders import FINDERS, OTHER_FINDERS, Finding, find
@@ -32,8 +33,8 @@ from tools.benchmark.table_finders import FINDERS, OTHER_FINDERS, Finding, find
 ROOT = Path(__file__).resolve().parents[2]
 FOLDERS = (
     ROOT / "fixtures" / "packs",
-    ROOT.parent / "shared" / "packs",
-    ROOT.parent / "shared" / "tables",
+    REAL_PAPERS / "packs",
+    REAL_PAPERS / "tables",
 )
 JUDGED_PAGES = ROOT / "tests" / "layout" / "tables" / "judged.json"
 RECORD = ROOT / "tests" / "layout" / "tables" / "record.json"

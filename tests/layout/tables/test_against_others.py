@@ -12,6 +12,7 @@ import json
 import pytest
 
 from agendaparse.readers import read
+from tests.conftest import FIXTURES
 from tools.benchmark.table_finders import Finding, find, top_to_bottom, untagged_tables
 from tools.benchmark.tables import JUDGED, RECORD, is_right, load_judged, located
 
@@ -28,10 +29,15 @@ def sample() -> list[tuple[str, str]]:
     return [*chosen.values(), ("bristol-report-wpl-2024-09-12/report.pdf", "1")]
 
 
+def case(name: str, *more: str):
+    is_fixture = (FIXTURES / "packs" / name).parent.is_dir()
+    return pytest.param(name, *more, marks=() if is_fixture else pytest.mark.real_papers)
+
+
 def pdf(name: str):
     path = located(name)
     if path is None:
-        pytest.skip(f"{name} is not in ../shared")
+        pytest.skip(f"{name} is not among the real papers")
     return path
 
 
@@ -41,7 +47,7 @@ def test_the_record_covers_the_labelled_pages():
     assert all(set(right) <= set(JUDGED) for pages in CORRECT_FINDERS.values() for right in pages.values())
 
 
-@pytest.mark.parametrize("name", JUDGED_PAGES)
+@pytest.mark.parametrize("name", [case(name) for name in JUDGED_PAGES])
 def test_our_results_match_the_record(name):
     document = read(pdf(name), ocr=False)
     for number in range(1, document.page_count + 1):
@@ -51,7 +57,7 @@ def test_our_results_match_the_record(name):
         assert right is ("ours" in CORRECT_FINDERS[name][str(number)] if judged else True), (number, finding.shapes)
 
 
-@pytest.mark.parametrize(("name", "number"), sample())
+@pytest.mark.parametrize(("name", "number"), [case(*page) for page in sample()])
 def test_other_finders_match_the_record(name, number):
     path = pdf(name)
     tables = JUDGED_PAGES[name][number]["tables"] if number in JUDGED_PAGES[name] else []

@@ -56,9 +56,9 @@ def read_pages(scanner: PageScanner, count: int) -> list[Page | str]:
     return found
 
 
-@pytest.mark.parametrize("suite", SUITES)
-def test_c_and_python_read_the_same_pages(suite: str) -> None:
-    for path in SUITES[suite]:
+@pytest.mark.parametrize("paths", SUITES.values(), ids=list(SUITES))
+def test_c_and_python_read_the_same_pages(paths: list[Path]) -> None:
+    for path in paths:
         try:
             document = pypdfium2.PdfDocument(path)
         except pypdfium2.PdfiumError:  # another format, or damaged

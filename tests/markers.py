@@ -1,0 +1,39 @@
+"""Which tests need more than Python packages. `make test` leaves them to `make test-more`.
+
+A test gets its marker from its fixtures and parameters. One that finds real papers in another way needs
+`@pytest.mark.real_papers`, which also skips it where they are absent.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
+
+MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
+NO_REAL_PAPERS = f"no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)"
+
+
+def add_markers(item: pytest.Item) -> None:
+    for fixture in MARKER_OF_FIXTURE.keys() & set(getattr(item, "fixturenames", ())):
+        item.add_marker(MARKER_OF_FIXTURE[fixture])
+    parameters = list(item.callspec.params.values()) if hasattr(item, "callspec") else []
+    if is_real_paper(parameters) or _has_no_cases(item):
+        item.add_marker("real_papers")
+    if item.get_closest_marker("real_papers") and not REAL_PAPERS.is_dir():
+        item.add_marker(pytest.mark.skipif(True, reason=NO_REAL_PAPERS), append=False)
+
+
+def is_real_paper(value: object) -> bool:
+    """Whether a parameter is the path of a real paper, has one as its `path`, or is a list with one."""
+    if isinstance(value, list | tuple) and any(map(is_real_paper, value)):
+        return True
+    path = getattr(value, "path", value)
+    return isinstance(path, Path) and (path.is_relative_to(REAL_PAPERS) or path.is_relative_to(UNPACKED_ROUNDS))
+
+
+def _has_no_cases(item: pytest.Item) -> bool:
+    """Whether a test is parametrised over an empty list, as a list of real papers is where they are absent."""
+    return any("empty parameter set" in mark.kwargs.get("reason", "") for mark in item.iter_markers("skip"))

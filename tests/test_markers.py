@@ -1,0 +1,35 @@
+"""Tests are divided between `make test` and `make test-more` without being marked by hand."""
+
+import os
+import subprocess
+import sys
+
+from tests.conftest import ROOT
+
+TESTS = """
+import types
+import pytest
+from tests.folders import REAL_PAPERS
+
+@pytest.fixture
+def browser(): ...
+def test_page(browser): ...
+def test_pack(shared_packs): ...
+
+REAL = REAL_PAPERS / "a.pdf"
+@pytest.mark.parametrize("paper", ["invented", REAL, [types.SimpleNamespace(path=REAL)]])
+def test_paper(paper): ...
+
+@pytest.mark.parametrize("paper", sorted(REAL_PAPERS.glob("*.pdf")))
+def test_found(paper): ...
+"""
+
+
+def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(tmp_path):
+    (tmp_path / "test_some.py").write_text(TESTS)
+    papers = tmp_path / "absent"
+    command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", tmp_path]
+    environment = os.environ | {"AGENDAPARSE_PAPERS": str(papers)}
+    output = subprocess.check_output([*command, "-m", "real_papers or browser"], cwd=ROOT, env=environment, text=True)
+    assert "1 passed, 4 skipped, 1 deselected" in output
+    assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
