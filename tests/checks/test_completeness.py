@@ -160,7 +160,7 @@ def assert_reported(pack, code, words):
         ("items", [{"title": "Trees", "resolutions": [{"text": "To plant."}] * 3}], "heading-unclaimed", "3 decisions"),
         ("items", [{"title": "Trees", "paragraphs": [{"text": "A lime fell."}] * 101}], "heading-unclaimed", "most of"),
         ("items", [{"title": "Trees"}] * 3, "minute-items-empty", "3 of 3"),
-        ("items", [{"paragraphs": [{"text": "Agreed to plant."}]}] * 2, "decision-unclaimed", "No resolution"),
+        ("items", [{"paragraphs": [{"text": "Agreed to plant."}]}] * 2, "decision-unclaimed", "to plant"),
     ],
 )
 def test_a_fault_in_minutes_is_reported(path, value, code, words):

@@ -145,7 +145,7 @@ class KindEvidence:
             return 0.0
         dated = any(find_dates(block.text) for block in outline.preamble)
         present = sum(one.status in ("present", "virtual") for one in outline.attendance.entries)
-        decided = any(item.decisions for item in outline.items)
+        decided = any(one.basis == "cue" for item in outline.items for one in item.decisions)
         return (dated + 2 * (present >= MIN_LIST_LENGTH) + decided + (len(outline.items) >= MIN_LIST_LENGTH)) / 5
 
     def _front_sheet_support(self) -> float:

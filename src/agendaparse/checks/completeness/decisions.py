@@ -4,20 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
+from textwrap import shorten
 
 from agendaparse.checks.completeness.findings import implausible, quoted, unclaimed
 from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
 from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.debates.decision_sentences import MeetingBody, find_decision_sentences
+from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
-MIN_NARRATED_DECISIONS = 2
+QUOTED_SENTENCE_CHARS = 200
 MIN_HEADING_CHARS = 8  # a shorter one may occur in a sentence by chance
 REFERENCE_CHARS = 90  # searched for a planning reference at the start of a title
 COMPARED_CHARS = 40  # at the start of a clause
 
+_OPEN_ENDINGS = (" be", " a", " an", " subject to", " by", " from", " was", " were", " should", " shall", " its")
 _CUE_WORDS = ("resol", "decided", "decision", "agreed", "recommended", "ordered", "noted:", "pender")
 _DECISION_CUE = regex.compile(
     r"""
@@ -31,15 +35,6 @@ _DECISION_CUE = regex.compile(
     regex.VERBOSE,
 )
 _DECISIONS_HEADING = regex.compile(r"(?i)decisions\W{0,3}")
-_NARRATED_DECISION = regex.compile(
-    r"""
-      (?:That|To\ (?:note|approve|agree))\b                                    # That the fees be approved
-    | (?:Agreed|Approved|Noted|Decided)\b(?!\ (?:and|&)\ signed)              # Agreed to the request
-    | (?: The\ (?!Clerk|Chair)(?:\p{Lu}\w+\ ){1,4} | (?:\p{Lu}\w+\ ){0,3}(?:Council|Committee|Cabinet|Board|Members)\  )
-      (?:resolved|decided|agreed|approved)\b                                  # The Committee agreed to
-    """,
-    regex.VERBOSE,
-)
 _THAT_CLAUSE = regex.compile(r"(?:\(?\w{1,3}[.)] )?That (?!was|is|said|.{0,200}(?:exclu|Schedule 12A))")  # not a notice
 _DECLARATION = regex.compile(
     r"""
@@ -52,7 +47,7 @@ _APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permit|permission
 _NOT_IN_RESOLUTION = regex.compile(
     r"""
       \b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                                # 10. DISPOSAL OF LAND
-    | .\ RESOLVED\b                                                             # the next decision
+    | .(?<!IT|FURTHER)\ RESOLVED\b                                                # the next decision
     | \b[Mm]eeting\ (?:closed|ended|concluded|finished|terminated)\ at\b        # The meeting closed at
     | \bReasons?\ for\ (?:the\ )?[Dd]ecisions?\b
     | \.\ \(?(?:At\ this\ point|Voting|The\ Chair\w*\ (?:thanked|then))\b       # At this point Cllr Brook left
@@ -76,43 +71,46 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     labels = sorted(text for text in headings if (text.isupper() and not has_digits(text)) or text.endswith(":"))
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
-        for check in (_check_resolutions, _check_declarations, _check_applications):
+        is_planning = "planning" in (item.title or "").lower()
+        yield from _check_resolutions(item, texts, MeetingBody(minutes.council, minutes.committee, is_planning))
+        for check in (_check_declarations, _check_applications):
             yield from check(item, texts)
         for one in item.resolutions:
             is_last = bool(texts) and texts[-1].endswith(one.text[-COMPARED_CHARS:])
             text = one.text.removesuffix(",") if is_last else one.text  # with nothing after it, a mistyped full stop
-            if fault := _fault_in(text, [label for label in labels if label != item.title]):
+            if is_cut_short(text) or text.endswith(_OPEN_ENDINGS):
+                yield implausible("resolution", one.text, "appears to be cut short", one.where)
+            elif one.basis == "cue" and (fault := _fault_in(text, [label for label in labels if label != item.title])):
                 yield implausible("resolution", one.text, fault, one.where)
-    if not any(item.resolutions for item in minutes.items):
-        yield from _check_narrated_decisions(minutes)
 
 
-def _check_narrated_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
-    """In minutes without any resolution, report paragraphs that read like decisions. A decided motion is one."""
-    undecided = (item for item in minutes.items if not any(motion.outcome for motion in item.motions))
-    paragraphs = [one for item in undecided for one in item.paragraphs if _NARRATED_DECISION.match(one.text)]
-    if len(paragraphs) >= MIN_NARRATED_DECISIONS:
-        yield Diagnostic(
-            code="decision-unclaimed",
-            message=f"No resolution was found in the minutes, but {len(paragraphs)} paragraphs read like decisions.",
-            where=paragraphs[0].where,
-            counts={"cues": len(paragraphs), "found": 0},
-        )
-
-
-def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+def _check_resolutions(item: MinuteItem, texts: Sequence[str], body: MeetingBody) -> Iterator[Diagnostic]:
+    """Report a cue or a clause that is in no record, or a possible decision in an item that has none."""
     failed = sum(one.outcome == "lost" and "resolved" in (one.text or "").lower() for one in item.motions)
     carried = [one for one in item.motions if one.outcome == "carried"]
     outcomes = min(len(carried), sum(text.lower() == "resolved." for text in texts))  # of motions, without wording
-    cues = _count_decisions(texts) - failed - outcomes
-    if cues > len(item.resolutions):
-        yield unclaimed("decision-unclaimed", item, "a decision", cues, len(item.resolutions))
-    elif (stray := _stray_clauses(item, texts) - sum(one.text is None for one in carried)) > 0:
-        yield unclaimed("decision-unclaimed", item, "a decision", cues + stray, len(item.resolutions))
+    cued = _cued_paragraphs(texts)
+    cues, found = len(cued) - failed - outcomes, len(item.resolutions)
+    lost = (_not_held(item, cued) if cues > found else []) or _stray_clauses(item, texts)[
+        sum(one.text is None for one in carried) :
+    ]
+    if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
+        sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, body))
+        lost = [text for text in sentences if not is_conduct_of_debate(text)]
+    if lost:
+        what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
+        diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
+        yield diagnostic.model_copy(update={"where": next(one.where for one in item.paragraphs if lost[0] in one.text)})
 
 
-def _count_decisions(texts: Sequence[str]) -> int:
-    """The number of paragraphs with a decision cue. A heading "DECISION" over another cue is not counted."""
+def _not_held(item: MinuteItem, texts: Sequence[str]) -> list[str]:
+    """The paragraphs that do not end in a resolution's words."""
+    held = key_of(" ".join(one.text for one in item.resolutions))
+    return [text for text in texts if key_of(text)[-COMPARED_CHARS:] not in held]
+
+
+def _cued_paragraphs(texts: Sequence[str]) -> list[str]:
+    """The paragraphs with a decision cue, except a heading "DECISION" over another cue."""
     texts = [
         text
         for text, below in pairwise([*texts, ""])
@@ -121,13 +119,11 @@ def _count_decisions(texts: Sequence[str]) -> int:
     ]
     cued = [bool(count_cues(_DECISION_CUE, [text], _CUE_WORDS)) for text in texts]
     following = [*cued[1:], False]
-    return sum(cue and not (then and " " not in text) for text, cue, then in zip(texts, cued, following, strict=False))
+    return [text for text, cue, then in zip(texts, cued, following, strict=False) if cue and (" " in text or not then)]
 
 
 def _fault_in(resolution: str, headings: Sequence[str]) -> str | None:
     """Describe why a resolution appears to start or end in the wrong place, if it does."""
-    if is_cut_short(resolution):
-        return "appears to be cut short"
     if _LEADING_CUE.match(resolution):
         return "starts with the words that introduce it"
     match = _NOT_IN_RESOLUTION.search(resolution)
@@ -141,13 +137,13 @@ def _ends_with_section(resolution: str, heading: str) -> bool:
     return at > 0 and _LATER_CLAUSE.match(resolution, at + len(heading)) is None
 
 
-def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> int:
-    """The number of paragraphs that start with "That" and are in no resolution or motion."""
-    clauses = [key_of(text[match.end() :][:COMPARED_CHARS]) for text in texts if (match := _THAT_CLAUSE.match(text))]
+def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> list[str]:
+    """The paragraphs that start with "That" and are in no resolution or motion."""
+    clauses = [match for text in texts if (match := _THAT_CLAUSE.match(text))]
     if not clauses:
-        return 0
+        return []
     held = key_of(" ".join([*(one.text for one in item.resolutions), *(one.text or "" for one in item.motions)]))
-    return sum(clause not in held for clause in clauses)
+    return [one.string for one in clauses if key_of(one.string[one.end() :][:COMPARED_CHARS]) not in held]
 
 
 def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
@@ -156,7 +152,7 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diag
 
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    decided = any(_APPLICATION_OUTCOME.search(resolution.text) for resolution in item.resolutions)
+    decided = any(_APPLICATION_OUTCOME.search(one.text) for one in item.resolutions if one.basis == "cue")
     if decided and not item.applications and _starts_with_reference(item.title or ""):
         yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
     elif decided and any(one.outcome is None for one in item.applications):

@@ -16,11 +16,13 @@ from agendaparse.extractors.minutes.attendance import label_attendance
 from agendaparse.extractors.minutes.body.decisions import find_decisions
 from agendaparse.extractors.minutes.body.motion_blocks import find_motion_blocks, join_movers
 from agendaparse.extractors.minutes.body.paragraphs import footnotes_last, group_paragraphs
-from agendaparse.extractors.minutes.debate import label_debate, link_decisions
+from agendaparse.extractors.minutes.debate import label_debate
 from agendaparse.extractors.minutes.debate.presiding import Presiding
 from agendaparse.extractors.minutes.declarations import label_declarations
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.extractors.minutes.title_block import find_minutes_heading
+from agendaparse.extractors.minutes.uncued_decisions import all_decisions
+from agendaparse.grammar.debates.decision_sentences import MeetingBody
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
 
@@ -46,7 +48,7 @@ def label_minutes(
     powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:
-            _label_item(heading, presiding, powers)
+            _label_item(heading, presiding, powers, MeetingBody(council, committee))
         except Exception as error:  # a defect costs one item, which the extractor reports
             heading.failure = error
     _assign_annex(outline, powers)
@@ -54,7 +56,7 @@ def label_minutes(
     return outline
 
 
-def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers) -> None:
+def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, meeting: MeetingBody) -> None:
     heading.body = join_movers(footnotes_last(heading.body))
     attending = presiding.through(heading)
     names = attending[0]
@@ -64,11 +66,12 @@ def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers) 
     set_out = find_motion_blocks(title, heading.body, names)
     heading.decisions = find_decisions(heading.body, heading.paragraphs, set_out)
     heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, attending, set_out)
-    link_decisions(heading.body, heading.decisions, heading.motions)
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(
         title, heading.title or "", heading.body, heading.decisions, powers, carried
     )
+    is_notified = powers.consultee and (bool(heading.applications) or "planning" in (heading.title or "").lower())
+    heading.decisions = all_decisions(heading, meeting._replace(is_notified=is_notified))
     if parse_movers_heading(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
         heading.title = None
 

@@ -38,7 +38,7 @@ _ADDRESSEE = regex.compile(
         | (?:Portfolio|Cabinet)\s+(?:Holder|Member)
           (?:\s+for\s+\p{{Lu}}[\p{{L}}&]+(?:\s+(?:and\s+|&\s+)?\p{{Lu}}\p{{L}}+)*)?
       )                                                                 # recommended to Cabinet
-    | \b(?i:recommend(?:s|ed)?)\s*:?\s*(?:that\s+)?(?:the\s+)?(?P<to>{BODY})\s+(?:(?:to|should)\s+)?
+    | \b(?i:recommend(?:s|ed)?)\s*:?\s*(?i:that\s+)?+(?i:the\s+)?+(?P<to>{BODY})\s+(?:(?:to|should)\s+)?
       (?:approve|adopt|agree|note|endorse|consider|be\b|set|authorise|delegate)     # recommend that Council approve
     | (?<![\p{{L}}'’\-])(?:(?i:that)\s+)?(?:(?i:the)\s+)?(?P<to>{BODY})\s+
       be\s+(?i:recommended|requested|asked|invited)\s+to\b              # that Council be recommended to
@@ -69,11 +69,15 @@ _ALSO_ACTS = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_FIRST_LABEL = regex.compile(
+    r"^(?:(?i:that|to)\b[\s:,;–-]*)?(?:\(?\w{1,3}\)|\w\.|\d[\d.]*\.\d+|[•·])\s+|^(?i:that)[:,;][\s–-]*"
+)
 _PASSIVE_ACT = regex.compile(rf"\b(?:be|is|are|was|were)\s+(?:\w+ly\s+)?{_ACTS}", regex.IGNORECASE | regex.VERBOSE)
 
 
 def decision_kind(text: str, verb: Verb = "resolved") -> DecisionKind:
     """Classify a decision by its text and the verb of its cue."""
+    text = _FIRST_LABEL.sub("", text)
     if verb == "recommended" or _RECOMMENDS.search(text, 0, OPENING_WINDOW):
         return "recommended"
     if _only_notes(text) or (verb == "noted" and not _ALSO_ACTS.search(text)):

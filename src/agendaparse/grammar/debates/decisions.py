@@ -12,10 +12,11 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import find_moves, has_move
+from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
-from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
-from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import lower_case
 from agendaparse.grammar.vocabulary import WordList, cached
@@ -67,7 +68,7 @@ _BRACKET = r"""
 _AFTER = rf"""
     (?P<after> (?:\s+(?:of|by)\s+(?:the\s+)?{BODY}(?=\s*:|\s+that\b))?  # Decision of the Committee:
         \s* (?:[:–—-]\s*(?=\((?i:unanim|by\s|nem|with\s|\d+\s|(?:for|yes)\W+\d)))?  # RESOLVED: (For: 8, Against: 2)
-        {_BRACKET}{{0,2}} ,?\s* (?:(?i:{_MAJORITY}),?\s*)?
+        (?:by\s(?=\())? {_BRACKET}{{0,2}} ,?\s* (?:(?i:{_MAJORITY}),?\s*)?
         (?i:(?:(?:the\s+recommendations?,?\s+)?as\s+follows|the\s+following(?:\s+recommendations?)?)\s*(?=[:;–—-]|$))?
         (?: [:;/]\s*[-–—]* | [-–—]+(?::|\s|$) | \.(?=\s*$|\s+That\b) )? \s* )"""
 INTRODUCTION: str = r"""  # "Accordingly", "After a long discussion", "On being put to the vote,"
@@ -114,38 +115,32 @@ _ANY_VERB_INSIDE = regex.compile(
 )
 """Any cue inside a paragraph, after a sentence or a subject. It is only used for the cues of a profile."""
 
-_TITLE_STOP = rf"(?<=\b(?:\p{{L}}|{SHORT_TITLE}))\."
-_CLAUSE_START = r"(?:^|[.;,:)]\s|\b(?:and|whereupon|vote|debate|discussion|consideration|against|abst\w+)\s)"
-_INSIDE = regex.compile(
+_MARKED_INSIDE = regex.compile(
     rf"""
     (?<!\p{{L}}) (?=[iunbordaUNBIORDAP])  # one lookahead is cheaper than all the lookbehinds
-    (?: # "... and it was resolved that"
-        (?<!\b(?:that|which|where|when|why|how|as|until|once)\s) (?:it|It(?!\s+was\s+decided))
-        \s+was\s+ (?:\w{{3,12}}ed\s+and\s+)? {_QUALIFIERS}
-        (?P<verb>[Rr]esolved|RESOLVED|AGREED|APPROVED|RECOMMENDED|decided(?<={_CLAUSE_START}it\swas\s[^.]{{0,60}}))\b
-      | # a capital letter marks the cue, whatever is before it: "Parking is an issue. Resolved to write"
+    (?: # a capital letter marks the cue, whatever is before it: "Parking is an issue. Resolved to write"
         (?<!\b(?:be|been|is|are|was|were|ha[sd]|have|as|[Tt]he)\s)
         (?P<verb> (?:Resolved|RESOLVED)\b(?=:|\s+(?i:(?:not\s+)?to|that)\b) | (?<=[.;]\s)Resolved(?=\s*[-–—]\s)
                 | (?<=[.;]\s)(?:Agreed|Decided)(?=:) )
       | # capitals after punctuation or a subject: "... and the Council RESOLVED"
-        (?<=[.;,)–—]\s|\band\s|\b[Ii]t\swas:?\s|\b{_MEETING}\s{_ADVERB})
+        (?<=[.;,)–—]\s|\band\s|\b[Ii][ts]\swas:?\s|\b{_MEETING}\s{_ADVERB})
         (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
-      | # after the movers: "seconded by Cllr Elm and agreed that", "Cllr Ash proposed and it was agreed that"
-        (?<= (?i:second)\w{{2,5}}\b[^.]{{0,90}}(?:{_TITLE_STOP}[^.]{{0,60}}){{0,3}}(?:\band\s|,\s)\(?
-           | (?<!(?<!\b[Ii]t)\s(?:was|were|been)\s) \b(?i:proposed|moved)  # not "Cllr Ash was proposed and agreed to"
-             (?:\sby(?:\s(?:the\s)?\p{{Lu}}[\p{{L}}.'’-]{{0,30}}){{1,4}})? ,?\sand\s (?:(?:the\s)?(?i:{_MEETING})\s)? )
-        (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|decided|AGREED)\b(?=,?\s+(?:that|to)\b)
-      | # "... and the Council resolved to", "... was lost. The Committee therefore resolved:"
-        (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|(?:[.;]|\sThe)\s{_MEETING}\s{_ADVERB})
-        {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:[Tt]hat|[Tt]o|not\s+to|unanimously|by)\b|\s*[:(])
-      | # after the result of a vote: "... became the finding of the meeting and the Committee agreed that"
-        (?<=\b(?:finding\sof\sthe\s\w+|carried),?\sand\s(?:the\s)?{_MEETING}\s{_ADVERB}) (?P<verb>agreed)\b
-      | # at the end of a paragraph, before a list: "... officers replied. The Committee agreed:-"
-        (?<=(?:[.;,]|\band)\s(?:[Tt]he\s)?{_MEETING}\s{_ADVERB}) (?P<verb>agreed)(?=\s*:\s*[-–—]*$)
     ) {_AFTER}""",
     regex.VERBOSE,
 )
-"""A formal cue inside a paragraph."""
+"""A cue inside a paragraph that its capitals set apart."""
+
+_VERB_AND_QUALIFIERS = regex.compile(rf"(?P<verb>\w+){_AFTER}", regex.VERBOSE)
+_BEFORE_VERB = regex.compile(
+    rf"(?r)(?:\b[Ii]t\s+was\s+(?:\w{{3,12}}ed\s+and\s+)?{_ADVERB})?(?:{_MAJORITY}{_ADVERB}\)?\s*|all\s)?", regex.VERBOSE
+)
+_AFTER_VOTE = regex.compile(
+    r"\b(?:second(?:ed|er)\b|(?:proposed|moved)(?=\sby|,?\sand)|carried,?\sand|finding\sof)", regex.IGNORECASE
+)
+_AFTER_CLAUSE = regex.compile(
+    r"(?r)(?:[;,:)]|\b(?:and|whereupon|vote|debate|discussion|consideration))\sit\swas\s(?:\w+\s)?"
+)
+_IN_PRINCIPLE = regex.compile(r"in\s+principle", regex.IGNORECASE)
 
 VOTE_NOTE: regex.Pattern[str] = regex.compile(
     rf"(?=\(?[^)]{{5}})(?:{_BRACKET}|{_MAJORITY})[:;,.\s–—-]*", regex.IGNORECASE | regex.VERBOSE
@@ -205,12 +200,13 @@ _STEMS = (
     "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
     "cytunwyd", "argymhellwyd", "nodwyd", "r e s o l",
 )  # fmt: skip
-_INNER_VERBS = (  # of `_INSIDE`, in the case that it accepts
-    "esolved", "decided", "Decided:", "Agreed:", "RESOLVED", "AGREED", "APPROVED", "RECOMMENDED", "ORDERED", "DECIDED",
+_MARKED_VERBS = (
+    "Resolved", "Decided:", "Agreed:", "RESOLVED", "AGREED", "APPROVED", "RECOMMENDED", "ORDERED", "DECIDED",
     "PENDERFYNWYD",
 )  # fmt: skip
+_INNER_VERBS = (*_MARKED_VERBS, "resolved", "decided")
 _AFTER_VOTE_VERBS = ("agreed", "approved")  # these count only after the movers or a vote, or before a list
-_VOTE_STEMS = ("second", "proposed", "moved", "carried", "finding", ":")
+_VOTE_STEMS = ("second", "proposed", "moved", "carried", "finding", ":", "and agreed")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
 _BODY_ONLY = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
 _DECISION_START = regex.compile(
@@ -233,14 +229,6 @@ _NO_DECISION = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _OBJECT = regex.compile(r"(?:and\s+\w+\s+)?(?:the|this|its|their|both|all)\b(?!\s+following)")
-_PAST_MEETING = regex.compile(  # "At its meeting on 5 May, the Council resolved to" reports an earlier decision
-    r"""
-    \b(?: (?:at|during)\s+(?:its|their|the\s+(?:last|previous))\s+(?:\w+\s+){0,3}meeting
-        | previously
-        | (?:^|\.\s)(?:in|on)\s+(?:\w+\s+){1,2}(?:19|20)\d\d                        # In May 2019
-    )\b [^.;]{0,80}$""",
-    regex.IGNORECASE | regex.VERBOSE,
-)
 _UNANIMOUS = regex.compile(r"unanimous|nem\.?\s*con", regex.IGNORECASE)
 
 
@@ -304,17 +292,45 @@ def find_cues(text: str, *, emphasised: bool = False) -> tuple[Cue, ...]:
     found = [first] if first is not None else []
     start = first.end if first is not None else 0
     words = _INNER_VERBS + _AFTER_VOTE_VERBS if contains_any(text.lower(), _VOTE_STEMS) else _INNER_VERBS
-    verbs = [text.find(word, start) for word in words if word in text]
-    if (earliest := min((at for at in verbs if at >= 0), default=None)) is not None:
-        inside = _INSIDE.finditer(text, max(start, earliest - MAX_CHARS_BEFORE_VERB))
-        found += [
-            _cue(match, match.start(), _inner_start(match), starts_paragraph=False)
-            for match in inside
-            if _is_inner_cue(match)
-        ]
+    if contains_any(text[start:], words):
+        found += _inner_cues(text, start)
     if VERBS.added:
         found = sorted([*found, *_added_inner_cues(text, found)], key=lambda cue: cue.start)
     return tuple(found[1:] if found[1:] and found[0].in_text else found)
+
+
+def _inner_cues(text: str, start: int) -> list[Cue]:
+    """Return the formal cues after an offset: those in capitals, and those that the analysis of a sentence finds."""
+    marked = _MARKED_INSIDE.finditer(text, start) if contains_any(text[start:], _MARKED_VERBS) else ()
+    by_verb = {match.start("verb"): (match.start(), match) for match in marked if _is_inner_cue(match)}
+    for offset, sentence in sentences(text):
+        for one in find_predicates(sentence, past_only=True):
+            at = offset + one.start
+            match = _VERB_AND_QUALIFIERS.match(text, at) if at >= start and _is_formula(one, sentence) else None
+            if match and _is_inner_cue(match, takes_clause=one.is_impersonal and one.verb == "resolve"):
+                before = _BEFORE_VERB.match(text, max(start, at - MAX_CHARS_BEFORE_VERB), at)
+                by_verb[at] = before.start() if before else at, match
+    return [_cue(match, at, _inner_start(match), starts_paragraph=False) for _, (at, match) in sorted(by_verb.items())]
+
+
+def _is_formula(one: Predicate, sentence: str) -> bool:
+    """Whether a verb inside a paragraph is formal: "resolved", or "agreed" after the movers or before a list."""
+    printed = sentence[one.start : one.end]
+    if printed.lower() not in ("resolved", "decided", "agreed", "approved", "recommended"):
+        return False
+    is_ours = one.is_impersonal or (one.form == "active" and one.agent != "other")
+    if printed.isupper():
+        return is_ours and one.status != "subordinate"
+    if one.status != "stated" or one.verb == "recommend":
+        return False
+    before = sentence[max(0, one.start - MAX_CHARS_BEFORE_VERB) : one.start]
+    if one.verb != "resolve" and _AFTER_VOTE.search(before) and one.rest.lstrip(", ").startswith(("that", "to ")):
+        return is_ours or ("seconded" in before.lower() and before.replace("unanimously ", "").endswith(("and ", ", ")))
+    if one.verb == "resolve":
+        return one.form != "operative"
+    if one.verb == "decide":
+        return one.is_impersonal and _AFTER_CLAUSE.match(before) is not None
+    return is_ours and one.form == "active" and one.rest.rstrip("-–— ") in (":", " that", " that:")
 
 
 def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
@@ -335,7 +351,7 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
 
     A cue that starts the paragraph or is in capitals governs the rest of the paragraph, any other only its sentence.
     """
-    limit = trailer_start(text[: following.start] if following is not None else text, cue.end)
+    limit = cue.start + trailer_start(text[cue.start : following.start if following else None], cue.end - cue.start)
     return limit if cue.starts_paragraph or cue.capitals else min(limit, sentence_end(text, cue.end))
 
 
@@ -358,7 +374,7 @@ def _verb(match: regex.Match[str]) -> Verb:
 
 
 def _rest(match: regex.Match[str]) -> str:
-    return match.string[match.end() :]
+    return match.string[match.end() : match.end() + CUE_WINDOW]
 
 
 def _is_punctuated(match: regex.Match[str]) -> bool:
@@ -366,12 +382,15 @@ def _is_punctuated(match: regex.Match[str]) -> bool:
 
 
 def _cue(match: regex.Match[str], start: int, end: int, *, starts_paragraph: bool) -> Cue:
+    words_start = min(start, match.start())
+    if (qualifier := _IN_PRINCIPLE.search(match.string, words_start, end)) is not None:  # part of what was decided
+        end = qualifier.start()
     return Cue(
         "recommended" if _TO_RECOMMEND.match(match.string, match.end()) else _verb(match),
         start,
         end,
         starts_paragraph=starts_paragraph,
-        unanimous=_UNANIMOUS.search(match.group()) is not None,
+        unanimous=_UNANIMOUS.search(match.string, words_start, match.end()) is not None,
         capitals=match["verb"].isupper(),
         punctuated=_is_punctuated(match),
         present_tense=_printed_verb(match) in _PRESENT_TENSE,
@@ -445,13 +464,12 @@ def _reports_earlier_decision(match: regex.Match[str]) -> bool:
     return match["perfect"] == "had" or _verb(match) != "resolved"
 
 
-def _is_inner_cue(match: regex.Match[str]) -> bool:
-    capitals, rest = match["verb"].isupper(), _rest(match)
-    if not capitals and _PAST_MEETING.search(match.string, 0, match.start()):
-        return False
+def _is_inner_cue(match: regex.Match[str], *, takes_clause: bool = False) -> bool:
+    """Whether the wording of a decision follows a verb. If it `takes_clause`, that may lack its "that"."""
+    rest = _rest(match)
     if is_denied(match.string, match.start("verb")):
         return False
-    if match["verb"].lower() == "resolved" and match.group().lower().startswith("it ") and _CLAUSE.match(rest):
+    if takes_clause and _CLAUSE.match(rest):
         return True
     ends_paragraph = not rest and match["verb"] == "RESOLVED" and "." not in match["after"]
     return ends_paragraph or _is_punctuated(match) or _DECISION_START.match(rest) is not None

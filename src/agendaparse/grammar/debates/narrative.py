@@ -40,8 +40,9 @@ _DECIDING_VERB = regex.compile(
 _PAST_TENSE = regex.compile(
     r"""
     \b(?<!\b(?:that|which|who|as)\s)
-    (?: was|were|had|said|spoke|left|took|gave|felt|thanked|asked|advised|explained|stated|replied|responded|queried
-      | informed|reminded|commented|joined|withdrew|drew|heard|undertook|wished|arrived|adjourned|ended|abstained|voted
+    (?: was|were|had|said|spoke|came|left|took|gave|felt|thanked|asked|advised|explained|stated|replied|responded
+      | queried|informed
+      | reminded|commented|joined|withdrew|drew|heard|undertook|wished|arrived|adjourned|ended|abstained|voted
       | returned(?=\s+to\s+the\s+(?:meeting|room|[Cc]hamber|[Cc]hair)\b)
       | (?<=\p{L}\s)(?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s) \p{Ll}+ed
         (?=\s+(?:that|the|a|an|his|her|their)\b)

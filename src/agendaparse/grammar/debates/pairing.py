@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -13,9 +14,21 @@ from agendaparse.grammar.text import fold, words_in
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
 MIN_RELATED_SHARE = 0.25  # the same, if it is printed next to the motion and rephrases it
 MAX_GAP_PARAGRAPHS = 3  # from a motion to a resolution that does not repeat it
+MAX_PROCEDURAL_CHARS = 300
+NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
 STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
+_CONDUCT_OF_DEBATE = regex.compile(
+    r"""\b(?: (?:question|motion|vote)\ be\ (?:now\ )?put | (?:move|proceed|go)\w*\ (?:straight\ )?to\ (?:the|a)\ vote
+            | be\ put\ to\ the\ vote
+            | (?:recorded|named)\ vote(?=\ be\b|\W*$)
+            | suspen\w+\ (?:of\ )?(?:\w+\ ){0,2}(?:standing\ orders?|procedure\ rules?)
+            | (?:standing\ orders?|procedure\ rules?)\ (?:\S+\ ){0,3}suspended | next\ business
+            | (?:extend|adjourn|continue)\ the\ meeting | meeting\ (?:be\ )?(?:extend|adjourn|continu)\w*
+            | (?:to|be)\ adjourn(?:ed)?(?=\W*$|\ at\b) | order\ of\ (?:the\ )?(?:business|agenda) )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _SMALL_WORDS = frozenset(
     {"that", "the", "and", "for", "with", "this", "are", "was", "were", "from", "should", "would", "council"}
 )
@@ -52,13 +65,18 @@ def pair_resolutions(motions: Sequence[PrintedMotion], resolutions: Sequence[Pri
     The evidence is, from the strongest: the same words, the same paragraph, the next resolution after a mover, and
     the only free resolution next to a vote. No motion is given to two resolutions.
     """
-    deciding = _deciding(motions)
+    deciding = deciding_motions(motions)
     stems = [_stems(one.text) for one in resolutions] if deciding else []
     ranks: dict[tuple[int, int], tuple[float, ...]] = {}
+    starts = [one.first for one in resolutions]
+    ends = sorted([*(motions[index].last for index in deciding), *starts])
+    seen: Counter[int] = Counter()  # motions so far in each paragraph
     for index in deciding:
         motion, words = motions[index], _stems(motions[index].text or "")
-        ends = [*(motions[other].last for other in deciding), *(one.first for one in resolutions)]
-        for at, resolution in enumerate(resolutions):
+        nearest = min(bisect_left(starts, motion.last) + seen[motion.last], bisect_right(starts, motion.last))
+        seen[motion.last] += 1
+        for at in range(max(0, nearest - NEARBY_RESOLUTIONS), min(len(starts), nearest + NEARBY_RESOLUTIONS)):
+            resolution = resolutions[at]
             share = len(words & stems[at]) / (min(len(words), len(stems[at])) or 1)
             if (rank := _rank(motion, resolution, share, ends)) is not None:
                 ranks[index, at] = rank
@@ -77,7 +95,18 @@ def pair_resolutions(motions: Sequence[PrintedMotion], resolutions: Sequence[Pri
     return [paired.get(at) for at in range(len(resolutions))]
 
 
-def _deciding(motions: Sequence[PrintedMotion]) -> list[int]:
+def is_conduct_of_debate(text: str) -> bool:
+    """Return whether a text only governs the meeting, and decides no business: "that the question be put"."""
+    return len(text) <= MAX_PROCEDURAL_CHARS and _CONDUCT_OF_DEBATE.search(text) is not None
+
+
+def repeats(text: str, other: str) -> bool:
+    """Return whether most of the words of a text are in another."""
+    words = _stems(text)
+    return len(words & _stems(other)) >= MIN_REPEATED_SHARE * len(words)
+
+
+def deciding_motions(motions: Sequence[PrintedMotion]) -> list[int]:
     """Return the indexes of the carried motions. An amendment counts only if it defeated the motion, in a division."""
     found, main = [], None
     for index, motion in enumerate(motions):
@@ -97,7 +126,7 @@ def _rank(
         return None
     is_after = resolution.first > motion.last
     low, high = (motion.last, resolution.first) if is_after else (resolution.last, motion.last)
-    gap, is_next = max(high - low, 0), not any(low < end < high for end in ends)
+    gap, is_next = max(high - low, 0), bisect_right(ends, low) >= bisect_left(ends, high)
     if share >= MIN_REPEATED_SHARE and (is_next or is_after):
         return (0, gap > 0, -share, gap, not is_after)
     if motion.kind == "procedural" or not is_next:

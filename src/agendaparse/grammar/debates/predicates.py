@@ -58,12 +58,13 @@ _VERB_GROUP = regex.compile(  # "had not been formally"; `(?r)` matches backward
 _PAST_VERB = r"""
     (?<!\b(?:the|an?|as|of|be|been|being|having|for|with|to|and)\ )
     (?-i: \p{Ll}{2,}ed(?<!speed|need|shed|hundred) | [A-Z]{3,}ED | said | felt | heard | took | gave | thought | spoke
-        | met | told | read | made | went | saw )"""
+        | met | told | read | undertook | made | went | saw )"""
 _FINITE_VERB = regex.compile(rf"\b(?:{_AUXILIARY}|{_PAST_VERB}(?!\ (?:by|on|in|at)\b))\b", _FLAGS)
 _MEMBERS = r"""
     (?: (?:(?:a|the)\ majority\ of\ )?(?:all\ (?:of\ )?)?(?:the\ )?
         (?:(?:parish|town|community|committee|board|panel)\ )? (?:members|council+ors|cllrs\.?|trustees)
-      | all(?:\ those)? | everyone | those(?=\ present) | we | the\ meeting | the\ majority )
+      | (?!(?-i:(?<=\p{Lu}\p{Ll}{1,20}\ )all))all(?:\ those)?             # not "Ash and Elm all"
+      | everyone | those(?=\ present) | we | the\ meeting | the\ majority )
     (?:\ present)?"""
 _BODY = r"""
     (?:(?:the\ )?members\ of\ )? (?:th(?:e|is)\ )?
@@ -81,13 +82,13 @@ _NOT_BEFORE_SUBJECT = regex.compile(  # "the Chair of | the Committee", "some | 
     _FLAGS,
 )
 _BY_AGENT = regex.compile(
-    rf"""\s*(?:(?:{_ADVERB}|to|for\ \w+)\ )*by\s+
+    rf"""\s*(?:(?:{_ADVERB}|to|for\ \w+|or(?:\ not)?\ \w+)\ )*by\s+
     (?: (?P<collective>{_COLLECTIVE})
       | (?P<manner> [(\d] | (?:[\w'’]+\ ){{0,3}}(?:votes?|majority|show|assent|affirmation|acclamation|consensus)\b )
     )?""",
     _FLAGS,
 )
-_CONJUNCTION = regex.compile(r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with)\ (?:\w+,?\ ){1,4})?", _FLAGS)
+_CONJUNCTION = regex.compile(r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with)\ (?:\w+,?\ ){1,3})?", _FLAGS)
 _CLAUSE_BREAK = regex.compile(r"[;:•]|\s[-–—]|(?P<weak>,?\s(?:and|but|so|whereupon)\b|,)", _FLAGS)
 _FRAGMENT_START = regex.compile(r"(?r)(?:^\W*|[;:•.)–—-]\s*)")
 _NOUN_PHRASE_START = regex.compile(
@@ -100,8 +101,8 @@ _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 _CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", _FLAGS)
 _SUBORDINATOR = regex.compile(
     r"""\b(?: (?<!\b(?:after|following)\ )which | who | whom | where | when | why | how | what | because | although
-            | whilst | while | whereby | since | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
-            | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b | ^\W*as\b(?=\ (?:the|it|this)\b)""",
+            | whilst | (?<!\ba\ )while | whereby | since(?=\ (?:it|the\ council|they)\b) | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
+            | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b | ^\W*as\b(?=\ (?:the|it|this)\b[^,]*$)""",
     _FLAGS,
 )
 _REPORTING = regex.compile(
@@ -116,11 +117,13 @@ _OTHER_TIME = rf"""
     (?: previously | originally | recently | already | initially | historically | earlier | on\ appeal
       | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
       | (?:at|during)\ (?:its|their|that|an?|the(?!\ (?:meeting(?!\ (?:of|on|in|held|with))|start|end|beginning|next)))
-        \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM)
+        \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM|committee)
+      | at\ (?:full\ )?(?:council|cabinet)
       | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{_MONTH}|(?:19|20)\d\d) )\b"""
 _TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ ){_OTHER_TIME}", _FLAGS)
 _TIME_AFTER = regex.compile(  # not in the object: "agreed to meet in May", "approved the minutes of last month"
-    rf"""(?:[\s,]+(?!(?:to|that|for|until|and|subject|held|of|with|from|minutes|will|would|be)\b)[\w'’/-]+){{0,7}}?
+    rf"""(?:[\s,]+(?!(?:to|that|for|until|should|is|as|and|subject|held|of|with|from|minutes|will|would|be)\b)
+        [\w'’/-]+){{0,7}}?
     [\s,]+{_OTHER_TIME}""",
     _FLAGS,
 )
@@ -184,7 +187,7 @@ def _analyse(sentence: str, printed: str, start: int, end: int) -> Predicate:
     before, group = _split_verb_group(_BRACKETS.sub("", sentence[max(0, start - WINDOW_CHARS) : start]))
     if not group & {"was", "were", *_OPERATIVE_AUXILIARIES} and _NOUN_PHRASE_START.match(before):
         return Predicate(verb, start, end, "modifier", "subordinate", "", rest)
-    if _CONJUNCTION.match(before) and not _collective_subject(before.removesuffix(" ")):
+    if _CONJUNCTION.match(before) and not (_IT.match(before) or _collective_subject(before.removesuffix(" "))):
         before, group = _shared_subject(before, group)
     collective = _collective_subject(before)
     clause_start = _clause_starts(before)[-1]
@@ -232,6 +235,8 @@ def _shared_subject(before: str, group: set[str]) -> tuple[str, set[str]]:
             continue
         shared, _ = _split_verb_group(before[: first.start()])
         if shared[start:].strip() and not shared.endswith(("which ", "who ")):
+            if first[0] == "was" and " that " in before[first.end() :] and " had " in before[first.end() :]:
+                return shared, {"had"}  # "It was noted that the Board had met and agreed"
             is_active = has_auxiliary or (_collective_subject(shared) and first[0] in ("was", "were"))
             return shared, group if is_active else group | {first[0].lower()}
     return before, group | ({"be"} if " be " in before else set())

@@ -43,7 +43,7 @@ def described(item):
 def test_the_parts_of_a_motion_are_read_in_any_order(text):
     item = item_of(text)
     assert described(item) == [("original Ash carried", "Elm", LET)]
-    assert not item.resolutions
+    assert [(one.basis, one.text, one.motion_index) for one in item.resolutions] == [("motion", LET, 0)]
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_under_a_cue_the_wording_is_a_resolution_too(text):
 def test_outcomes_and_resolutions(text, motions, resolutions):
     item = item_of(text)
     assert "; ".join(map(summary, item.motions)) == motions
-    assert [one.text for one in item.resolutions] == resolutions
+    assert [one.text for one in item.resolutions if one.basis != "motion"] == resolutions
 
 
 def test_the_wording_runs_to_the_vote():

@@ -26,7 +26,7 @@ AMENDED = MOTION + AMENDMENT + "The amendment was carried by 3 votes to 2.\n"
         (LET + VOTE + MEND + OTHER_VOTE, [0, 1]),
         (VOTE + LET + OTHER_VOTE + MEND, [0, 1]),
         (LET + VOTE + MEND, [None, None]),
-        (MOTION + "The motion was carried.\n" + MEND, [None]),
+        (MOTION + "The motion was carried.\n" + MEND, [0, None]),
         (MOTION + "The motion was lost.\n" + MEND, [None]),
         (AMENDED + "The substantive motion was carried by 4 votes to 1.\nRESOLVED that the pier be sold.\n", [2]),
         (AMENDED + "RESOLVED that the pier be sold.\n", [None]),

@@ -214,7 +214,7 @@ def test_a_table_of_motions_gives_those_with_a_plain_outcome():
         ["3", "Elm/Ash", "That the lane be closed.", "LOST"],
     )
     item = minutes_of("**Present**\nCllr Ash\nCllr Elm", titled("Works", MILL, WEIR), motions).items[-1]
-    assert (item.title, item.resolutions) == ("Motions", ())
+    assert (item.title, [one.text for one in item.resolutions]) == ("Motions", ["That the gate be painted."])
     assert [(one.proposer.name, one.seconder.name, one.outcome) for one in item.motions] == [
         ("Ash", "Elm", "carried"),
         ("Elm", "Ash", "lost"),

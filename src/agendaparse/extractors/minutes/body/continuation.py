@@ -18,12 +18,14 @@ from agendaparse.grammar.debates.narrative import (
     is_afterword,
     is_narrative,
     is_operative,
+    is_proceedings,
     is_reason,
     starts_with_deciding_verb,
 )
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.numbers.labels import Label, follows
 from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.grammar.tables.payments import has_money
 from agendaparse.layout.page_breaks import is_footnote
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
@@ -35,8 +37,9 @@ MAX_LINE_PITCH = 1.5  # line heights between the tops of two lines without parag
 _BODY_ONLY = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
 _DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
 _FIELD = regex.compile(r"\p{Lu}[\p{L}-]+(?:\s[\p{L}-]+){0,3}:\s")  # "Eligible for call-in: Yes"
+_BARE_LETTER = regex.compile(r"[A-Z](?=\s\p{Lu})")
 _AUXILIARY = regex.compile(r"\b(?:be|is|are|was|were|will|would|should)\b")
-_REFERS_BELOW = regex.compile(r"\b(?:below|following|as\s+follows)\b", regex.IGNORECASE)
+_REFERS_BELOW = regex.compile(r"\b(?:below|the\s+following|as\s+follows)\b", regex.IGNORECASE)
 
 
 class _Judgement(Enum):
@@ -99,6 +102,16 @@ class Continuation:
         last = self._last_text
         return not self._unsure and (not last or is_unfinished(last) or _BODY_ONLY.fullmatch(last) is not None)
 
+    @property
+    def _completes_verb(self) -> bool:
+        """Whether the text breaks off after "be", so that an "APPROVED" below is neither a cue nor a vote."""
+        return not any(one.text for one in self._unsure) and self._last_text.endswith(" be")
+
+    def _is_next_letter(self, block: Block) -> bool:
+        """Whether a block has the next of the capitals that label clauses without a stop: "A Noted", "B Adopted"."""
+        above, below = (_BARE_LETTER.match(text) for text in (self._last_text, block.text))
+        return above is not None and below is not None and ord(below[0]) == ord(above[0]) + 1
+
     def _judge(self, block: Block) -> _Judgement:
         if block.table is not None:
             return self._judge_table(block)
@@ -113,7 +126,12 @@ class Continuation:
             return self._judge_afterword(block)
         if block.number is not None:
             return self._judge_numbered(block, block.number)
-        if self._is_parallel(block) or self._is_next_bullet(block):
+        if (
+            self._is_parallel(block)
+            or self._is_next_bullet(block)
+            or self._completes_verb
+            or self._is_next_letter(block)
+        ):
             return _Judgement.INCLUDE
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
             return _Judgement.STOP
@@ -133,7 +151,7 @@ class Continuation:
             return _Judgement.STOP
         lead = self._unsure[-1].text if self._unsure else self._last_text
         captioned = len(self._unsure) < 2 and not self.is_narrative(lead)
-        announced = self._expects_more or _REFERS_BELOW.search(self._last_text) is not None
+        announced = self._expects_more or refers_below(self._last_text)
         return _Judgement.INCLUDE if announced and captioned else _Judgement.UNSURE
 
     def _judge_afterword(self, block: Block) -> _Judgement:
@@ -141,7 +159,10 @@ class Continuation:
         if not is_reason(block.text):
             return _Judgement.STOP
         announced = self._expects_more and "reason" in self._last_text.lower()
-        if announced or any(is_reason(above.text) for above in self._blocks):
+        is_of_condition = " shall " in self._last_text and any(
+            "condition" in text.lower() for text in (self.inline_text, *(one.text for one in self._blocks))
+        )
+        if announced or (is_of_condition and not self._unsure) or any(is_reason(above.text) for above in self._blocks):
             return _Judgement.INCLUDE
         return _Judgement.UNSURE if self._labels and is_finished(block.text) else _Judgement.STOP
 
@@ -180,7 +201,10 @@ class Continuation:
         if not (in_series and self._blocks):
             return False
         same_wording = all(starts_with_deciding_verb(one.text) for one in (self._blocks[0], block))
-        return same_wording or (block.bold and self._blocks[-1].bold)
+        is_own_list = self.intro.number is None and id(self._blocks[0]) in self.paragraph_starts
+        return (
+            same_wording or (is_own_list and not is_proceedings(block.text)) or (block.bold and self._blocks[-1].bold)
+        )
 
     def _is_sibling(self, number: Label) -> bool:
         """Whether a label is the next after that of `intro`, at the same level."""
@@ -215,7 +239,7 @@ class Continuation:
             return _Judgement.INCLUDE
         if self.is_narrative(text):
             return _Judgement.STOP
-        if self._is_next_entry(block):
+        if self._is_next_entry(block) or self._is_announced(block):
             return _Judgement.INCLUDE
         if self._unsure and self._unsure[-1].text.endswith(":") and text.startswith("“"):  # a labelled field
             return _Judgement.INCLUDE
@@ -228,6 +252,13 @@ class Continuation:
         if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._is_next_sentence(block))):
             return _Judgement.INCLUDE
         return _Judgement.UNSURE
+
+    def _is_announced(self, block: Block) -> bool:
+        """Whether a block is one of "the following" payments or conditions."""
+        opening = self.inline_text or (self._blocks[0].text if self._blocks else "")
+        if not refers_below(opening) or any(one.emphasised for one in self._unsure[1:]):
+            return False
+        return has_money(block.text) or ("condition" in opening.lower() and " shall " in block.text)
 
     def _is_value_of_caption(self, block: Block) -> bool:
         """Whether "To ..." under a caption such as "Purpose" is a field of its own, after a text worded otherwise."""
@@ -311,6 +342,11 @@ class Continuation:
         deepest = max(one.indent for one in self._blocks)
         indented = block.left > self.intro.left + INDENT_TOLERANCE
         return indented and margin - INDENT_TOLERANCE <= block.left <= deepest + INDENT_TOLERANCE
+
+
+def refers_below(text: str) -> bool:
+    """Return whether a text announces a list or a table under it."""
+    return _REFERS_BELOW.search(text) is not None
 
 
 def starts_list(block: Block) -> bool:

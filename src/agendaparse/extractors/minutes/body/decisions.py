@@ -33,6 +33,7 @@ from agendaparse.grammar.debates.narrative import (
     is_action,
     is_narrative,
     is_operative,
+    is_proceedings,
     is_reason,
     is_recital,
     is_vote_line,
@@ -42,11 +43,13 @@ from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.models import ResolutionBasis
 
 _LEAD_IN_ONLY = regex.compile(
     rf"(?:(?i:that|to|and|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
 )
 _ONE_QUOTATION = regex.compile(r"[“\"](?P<text>[^“”\"]+)[”\"]\.?")
+_REFERENCE_ONLY = regex.compile(r"\([\p{Lu}\d /.-]{5,30}\)")  # "DECISION: (CAB 31/12)"
 _ONLY_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
 _BODY_BEFORE_LIST = regex.compile(
     rf"""{INTRODUCTION}(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)
@@ -63,6 +66,7 @@ _DECISION_CAPTION = regex.compile(
     (?: resolved | agreed | decided | (?P<advice>recommended)               # without emphasis or a colon
       | recommendations?\ to\ (?:the\ |full\ )?(?:council|cabinet|executive)
       | (?P<noted>noted(?=:))                                               # Noted:
+      | the\ decision(?:\ (?:was|is)(?:\ made)?\ as\ follows)?
       | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
       | decision\ (?:no\.?\ )?\d[\d/.]*                                     # Decision No. 31/12
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
@@ -85,6 +89,8 @@ class Decision:
         continuation: The blocks that continue it.
         clauses: Its lettered or numbered clauses.
         motion_index: The position among the minute's motions of the one that it records.
+        basis: How it is recorded. Without a printed cue, `cue` is empty and marks where the text starts.
+        sources: The printed blocks of the motion, if that is its basis.
     """
 
     cue: Cue
@@ -95,6 +101,8 @@ class Decision:
     continuation: list[Block] = field(default_factory=list)
     clauses: list[DecisionClause] = field(default_factory=list)
     motion_index: int | None = None
+    basis: ResolutionBasis = "cue"
+    sources: Sequence[Block] = ()
 
     @property
     def printed_cue(self) -> str:
@@ -183,11 +191,12 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     for cue, following in zip_longest(cues, cues[1:]):
         stop = decision_end(block.text, cue, following)
         inline_text = block.text[cue.end : stop].strip()
+        inline_text = "" if _REFERENCE_ONLY.fullmatch(inline_text) else inline_text
         decision = Decision(
             cue, block, _LINK_TO_NEXT_CUE.sub("", inline_text) if following else inline_text, index, index + 1
         )
         if following is None and not cue.in_text and (stop >= len(block.text.rstrip()) or inline_text.endswith(":")):
-            _continue_below(decision, body, starts)
+            continue_below(decision, body, starts)
         found.append(decision)
     return found
 
@@ -219,10 +228,13 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
         return below.number is not None
     if caption["advice"]:  # as a heading it may introduce the officers' advice
         return below.text.startswith(("that ", "to "))
+    if text.lower().startswith("resolved") and is_finished(below.text):
+        return not is_proceedings(below.text) or is_operative(below.text)
     return is_operative(below.text) or (starts_list(below) and starts_with_deciding_verb(below.text))
 
 
-def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
+def continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
+    """Extend a decision over the blocks that continue its text."""
     index = decision.start + 1
     if not decision.inline_text and index < len(body) and _is_vote_note(body[index]):
         index += 1

@@ -15,6 +15,7 @@ from agendaparse.grammar.debates.advice import (
     recommends_formally,
     repeats_advice,
 )
+from agendaparse.grammar.debates.decision_sentences import is_opinion
 from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
 
 if TYPE_CHECKING:
@@ -41,13 +42,16 @@ def _without_excerpts(decisions: Sequence[Decision]) -> list[Decision]:
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
     """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
-    formal = [one for one in decisions if one.cue.verb == "resolved" and _is_prominent(one)]
+    formal = [one for one in decisions if one.cue.verb == "resolved" and is_prominent(one)]
     last_decided = max((one.start for one in decisions if not one.cue.in_text), default=-1)
 
     def is_narrative(one: Decision) -> bool:
         if one.cue.in_text:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.inline_text
             return one.start < last_decided or introduces
+        has_subject = one.cue.starts_paragraph and "it was" not in one.printed_cue.lower()
+        if has_subject and not one.cue.formal and not one.continuation and is_opinion(one.first.text):
+            return True
         if _is_formal(one) or not formal or mentions_move(one.first.text):
             return False
         return one.first.label is not None or one.start < formal[-1].start
@@ -96,7 +100,8 @@ def _is_moved_only_after(recommendation: Decision, following: Decision, body: Se
     return any(move.text for move in find_moves(body[recommendation.end].text))
 
 
-def _is_prominent(decision: Decision) -> bool:
+def is_prominent(decision: Decision) -> bool:
+    """Return whether a decision is set apart from the narrative, by capitals or as a paragraph of its own."""
     return decision.cue.capitals or (
         decision.cue.starts_paragraph and (decision.cue.punctuated or not decision.inline_text)
     )

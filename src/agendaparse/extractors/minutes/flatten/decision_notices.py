@@ -45,6 +45,14 @@ _DECISION = regex.compile(
     ) \s*:?""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_DECISION_COLUMN = regex.compile(  # the decision is the main noun: not "Decision date" or "Reasons for the decision"
+    r"""
+    (?: (?:summary|details?|record|notice|text)\s+of\s+ )? (?:(?!(?:key|for|of|on|by)\b)[\w'’]+[\s/]+){0,3}
+    (?: (?:decision|resolution|outcome)(?:s|\(s\))? | decided | resolved | agreed )
+    (?:\s+(?:taken|made|reached))? \s* (?: (?:(?:and|with|including|of)\b|[&/(,]).* )? :?""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_COLUMN_NUMBER = regex.compile(r"^\(?\w[.)]\s+")  # "(2) Decision"
 _NUMBER_OF = regex.compile(r"\S+\s+(?:no\.?|number)", regex.IGNORECASE)  # the caption of a column: "Bylaw No."
 _STATUS_WORD = r"""
     (?: (?:(?:not\s+a\s+|non[\s-]?)?key|executive|urgent)(?:\s+decision)? | open | public | private | exempt
@@ -224,11 +232,13 @@ class NoticeColumns:
         captions: The caption of each column; all are empty if the table has no header.
         subject: The column of titles.
         numbered: Whether the first column holds the numbers of the items.
+        decision: The column of decisions.
     """
 
     captions: tuple[str, ...]
     subject: int
     numbered: bool
+    decision: int = -1
 
     @classmethod
     def of(cls, table: Table) -> NoticeColumns | None:
@@ -247,14 +257,15 @@ class NoticeColumns:
         if len(row) != width or any(len(cell.text) > MAX_CAPTION_CHARS for cell in row):
             return None
         captions = tuple(cell.text.strip() for cell in row)
-        labels = [_AND_STATUS.sub("", caption) for caption in captions]
-        decision = next((column for column, text in enumerate(labels) if _DECISION.fullmatch(text)), 0)
+        labels = [_AND_STATUS.sub("", _COLUMN_NUMBER.sub("", caption)) for caption in captions]
+        patterns = (_DECISION, _DECISION_COLUMN)
+        decision = next((at for one in patterns for at, text in enumerate(labels) if one.fullmatch(text)), 0)
         subjects = [column for column, text in enumerate(labels[:decision]) if _SUBJECT.fullmatch(text)]
         if not subjects:
             return None
         numbers = not labels[0] or _NUMBER.fullmatch(labels[0]) or _NUMBER_OF.fullmatch(labels[0])
         numbered = subjects[-1] > 0 and bool(numbers)
-        return cls(captions, subjects[-1], numbered) if numbered or subjects[-1] == 0 else None
+        return cls(captions, subjects[-1], numbered, decision) if numbered or subjects[-1] == 0 else None
 
     def fits(self, table: Table) -> bool:
         """Whether a table has these columns: it is the notice, or continues it."""
@@ -281,7 +292,9 @@ class NoticeColumns:
         if self.subject in cells:  # otherwise the row continues the one above
             heading = [block for column in in_heading if column in cells for block in cells[column].blocks]
             blocks += _heading_and_status(heading)
-        labels = self.captions if any(self.captions) else (*self.captions[:-1], "Decision")
+        labels = list(self.captions)
+        if not _DECISION.fullmatch(labels[self.decision]):
+            labels[self.decision] = "Decision"
         for column, cell in cells.items():
             if column not in in_heading or self.subject not in cells:
                 blocks += _value_blocks(cell.blocks, labels[column])

@@ -10,6 +10,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.common.repair import join_numbers
 from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
 
@@ -44,9 +45,19 @@ def _completes_reference(before: Block, block: Block) -> bool:
     return is_number and not block.emphasised and before.table is None and before.text.endswith(_BEFORE_NUMBER)
 
 
+def _lacks_verb(before: Block, block: Block) -> bool:
+    """Whether "approved." ends the sentence above it, and so is not the outcome of a vote."""
+    is_page_break = block.text[0].islower() and before.text[-1:].isalnum() and block.pages != before.pages
+    return is_page_break or before.text.endswith((" be", " be duly", " hereby"))
+
+
 def _was_split(before: Block, block: Block) -> bool:
-    """Whether a sentence was split before a year, or after a person's title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
-    if block.table is not None or before.table is not None or before.emphasised or not block.text:
+    """Whether a sentence was split before its verb or a year, or after a title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
+    if block.table is not None or before.table is not None or not block.text:
+        return False
+    if block.label is None and _lacks_verb(before, block) and is_outcome_line(block.text):
+        return True
+    if before.emphasised:
         return False
     if block.label is None and starts_with_year(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
         return before.text[-1:].isalpha()

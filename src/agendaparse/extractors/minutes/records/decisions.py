@@ -7,11 +7,10 @@ from collections.abc import Sequence
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.body.decisions import Decision
-from agendaparse.extractors.minutes.records.citations import cite
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, recommended_to
-from agendaparse.models import Resolution, ResolutionClause
+from agendaparse.models import Evidence, Resolution, ResolutionClause
 
 _TRAILING_LABEL = regex.compile(r"(?<!\S)[(\[]?[\p{L}\d]{1,4}(?:\.\d{1,3})*[.)\]]?\s*$")
 
@@ -24,9 +23,28 @@ def resolution_records(decisions: Sequence[Decision], ctx: Context) -> tuple[Res
 def _resolution(decision: Decision, ctx: Context) -> Resolution:
     text = decision.text
     kind, to = _classify(decision, text)
-    where = cite([decision.first, *decision.continuation], ctx)
+    where = _where(decision, ctx)
     clauses = _clauses(decision, text, ctx)
-    return Resolution(kind=kind, to=to, text=text, clauses=clauses, motion_index=decision.motion_index, where=where)
+    if clauses and kind != "recommended":
+        kinds = {clause.kind for clause in clauses}
+        kind = "noted" if kinds == {"noted"} else "resolved"
+    return Resolution(
+        kind=kind,
+        to=to,
+        text=text,
+        clauses=clauses,
+        motion_index=decision.motion_index,
+        basis=decision.basis,
+        where=where,
+    )
+
+
+def _where(decision: Decision, ctx: Context) -> Evidence:
+    """Cite the blocks of a decision, or only the lines of a sentence inside a paragraph."""
+    if decision.sources:
+        return ctx.where(decision.sources)
+    is_sentence = decision.basis == "narrative" and not decision.continuation
+    return ctx.where(sources_of([decision.first, *decision.continuation]), text=decision.text if is_sentence else None)
 
 
 def _clauses(decision: Decision, text: str, ctx: Context) -> tuple[ResolutionClause, ...]:
@@ -37,7 +55,7 @@ def _clauses(decision: Decision, text: str, ctx: Context) -> tuple[ResolutionCla
     models = []
     for clause in decision.clauses:
         kind, to = _classify(decision, f"{lead_in} {clause.text}".strip())
-        where = ctx.where(sources_of(clause.blocks), text=clause.text if clause.inline else None)
+        where = ctx.where(decision.sources or sources_of(clause.blocks), text=clause.text if clause.inline else None)
         models.append(ResolutionClause(label=clause.label, text=clause.text, kind=kind, to=to, where=where))
     return tuple(models)
 

@@ -1,0 +1,217 @@
+"""Add the decisions of a minute that have no cue: those in its narrative, and carried motions.
+
+Each decision is recorded once. A cue is preferred to a sentence, and a sentence that says what was decided to a motion.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence, Set
+from dataclasses import replace
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.blocks import is_standalone_cue
+from agendaparse.extractors.minutes.body.clauses import find_clauses
+from agendaparse.extractors.minutes.body.continuation import refers_below
+from agendaparse.extractors.minutes.body.decisions import Decision, continue_below
+from agendaparse.extractors.minutes.body.false_cues import is_prominent
+from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
+from agendaparse.extractors.minutes.body.quotations import inside_quotations, starts_quotation
+from agendaparse.extractors.minutes.outline import OutlineItem
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decision_sentences import (
+    Evidence,
+    MeetingBody,
+    find_decision_sentences,
+    names_business,
+    statements,
+)
+from agendaparse.grammar.debates.decisions import Cue
+from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.narrative import is_action, is_afterword
+from agendaparse.grammar.debates.pairing import (
+    PrintedMotion,
+    PrintedResolution,
+    deciding_motions,
+    is_conduct_of_debate,
+    pair_resolutions,
+    repeats,
+)
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.sentences import is_finished, is_unfinished
+
+MAX_ANTECEDENT_CHARS = 400  # of the sentence that "This was agreed" refers to
+NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
+
+_SUBJECT_HEADING = regex.compile(r"\p{Lu}[^.:–—]{2,60}(?:\s[-–—]|:)\s")  # "Precept – It was agreed"
+
+
+def all_decisions(item: OutlineItem, meeting: MeetingBody) -> list[Decision]:
+    """Return the cued decisions of an item and its others, in printed order and linked to their motions."""
+    motions = _printed_motions(item)
+    found = _linked(item.decisions, motions, set())
+    narrated = list(_narrated(item, meeting, motions))
+    found += _linked(narrated, motions, {one.motion_index for one in found})
+    found.sort(key=_position)
+    return sorted([*found, *_carried_motions(item, motions, found)], key=_position)
+
+
+def _position(decision: Decision) -> tuple[int, int]:
+    return decision.start, decision.cue.start
+
+
+def _printed_motions(item: OutlineItem) -> list[PrintedMotion]:
+    if not item.motions:
+        return []
+    # Blocks that were split from one source share it.
+    indexes = {id(source): index for index, block in enumerate(item.body) for source in (block, *block.sources)}
+    printed = []
+    for one in item.motions:
+        places = [indexes[id(source)] for source in one.sources if id(source) in indexes] or [-1]
+        last = max(places) if one.resolved_at is None else one.resolved_at
+        printed.append(PrintedMotion(min(places), last, one.kind, one.outcome, one.text, one.proposer is not None))
+    return printed
+
+
+def _linked(decisions: Sequence[Decision], motions: Sequence[PrintedMotion], taken: Set[int | None]) -> list[Decision]:
+    """Return the decisions with the indexes of their motions, other than those that are taken."""
+    if not (decisions and motions):
+        return list(decisions)
+    free = [one._replace(outcome=None) if index in taken else one for index, one in enumerate(motions)]
+    indexes = pair_resolutions(free, [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions])
+    return [replace(one, motion_index=index) for one, index in zip(decisions, indexes, strict=True)]
+
+
+def _narrated(item: OutlineItem, meeting: MeetingBody, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
+    """Yield the sentences that record a decision which no cue or motion records."""
+    found = list(_sentences(item, meeting))
+    decided = [*item.decisions, *(one for one, evidence in found if evidence is Evidence.DECISION)]
+    last_decided = max((one.start for one in decided), default=-1)
+    # There "This was agreed" is the result of a vote on something that is recorded already.
+    voted = {index for one in motions if one.outcome for index in range(one.first, one.last + 2)}
+    after_decision = {index for one in decided for index in (one.end - 1, one.end)}
+    for one, evidence in found:
+        if evidence is Evidence.NOTING and one.start < last_decided and not one.first.label:
+            continue
+        if evidence is Evidence.ASSENT:
+            if one.start in voted or (one.start in after_decision and not names_business(one.text)):
+                continue
+            one = _with_antecedent(one)
+        is_repeated = any(repeats(one.text, other.text) for other in _near(item.decisions, one.start))
+        if not is_repeated and not is_conduct_of_debate(one.text):
+            yield one
+
+
+def _near(decisions: Sequence[Decision], index: int) -> Sequence[Decision]:
+    at = bisect_left(decisions, index, key=lambda one: one.start)
+    return decisions[max(0, at - NEARBY_DECISIONS) : at + NEARBY_DECISIONS]
+
+
+def _sentences(item: OutlineItem, meeting: MeetingBody) -> Iterator[tuple[Decision, Evidence]]:
+    """Yield a decision for each deciding sentence that is outside the wording of resolutions and motions."""
+    body = item.body
+    skipped = _settled(item) | inside_quotations(body)
+    skipped.update(index for one in item.decisions for index in range(one.start + 1, one.end))
+    wording = " ".join(one.text or "" for one in item.motions)
+    for index, block in enumerate(body):
+        if index in skipped or block.table is not None or starts_quotation(block) or is_standalone_cue(block):
+            continue
+        cued = [(one.cue.start, one.cue.end + len(one.inline_text)) for one in item.decisions if one.start == index]
+        for start, end, evidence in find_decision_sentences(block.text, meeting):
+            text = block.text[start:end]
+            is_taken = text.rstrip(".") in wording or any(low < end and start < high for low, high in cued)
+            if is_taken or evidence is Evidence.DOUBTFUL:
+                continue
+            decision = Decision(Cue("resolved", start, start), block, text, index, index + 1, basis="narrative")
+            if end >= len(block.text) and _goes_on(text, body[index + 1 : index + 2]):
+                continue_below(decision, body, paragraph_starts(item.paragraphs))
+                decision.clauses = find_clauses(decision.text, block, decision.continuation)
+                skipped.update(range(index, decision.end))
+            if decision.continuation or names_business(text) or not is_unfinished(text):  # more than a lead-in
+                yield decision, evidence
+
+
+def _goes_on(sentence: str, below: Sequence[Block]) -> bool:
+    """Whether the last sentence of a block introduces a list, or is cut by a page break."""
+    is_cut = not is_finished(sentence) and any(block.text[:1].islower() and not block.label for block in below)
+    return is_cut or is_unfinished(sentence) or refers_below(sentence)
+
+
+def _with_antecedent(decision: Decision) -> Decision:
+    """Extend "This was agreed" back to the sentence of its paragraph that says what was agreed."""
+    text, start = decision.first.text, decision.cue.start
+    window = max(0, start - MAX_ANTECEDENT_CHARS)
+    earlier = [window + offset for offset, _ in statements(text[window:start])][window > 0 :]
+    end = start + len(decision.inline_text)
+    while earlier and not names_business(text[start:end]):
+        start = earlier.pop()
+    return replace(decision, cue=Cue("resolved", start, start), inline_text=text[start:end])
+
+
+def _settled(item: OutlineItem) -> set[int]:
+    """The blocks of the discussion that a formal resolution settles, and of the reasons that are given for it."""
+    body, settled = item.body, set[int]()
+    for decision in item.decisions:
+        if is_prominent(decision):
+            for index in range(decision.start, -1, -1):
+                is_known = index in settled
+                settled.add(index)
+                if is_known or _starts_business(body[index]):
+                    break
+    in_reasons = False
+    for index in range(item.decisions[0].end if item.decisions else len(body), len(body)):
+        text = body[index].text
+        in_reasons = (is_afterword(text) and not is_action(text)) or (in_reasons and not _starts_business(body[index]))
+        if in_reasons:
+            settled.add(index)
+    return settled
+
+
+def _starts_business(block: Block) -> bool:
+    """Whether a block starts a lettered or numbered part of the minute that has a subject of its own."""
+    return block.number is not None and bool(block.emphasised or block.lead or _SUBJECT_HEADING.match(block.text))
+
+
+def _carried_motions(
+    item: OutlineItem, motions: Sequence[PrintedMotion], found: Sequence[Decision]
+) -> Iterator[Decision]:
+    """Yield a decision for each carried motion that no other decision records."""
+    linked = {one.motion_index for one in found}
+    for index in deciding_motions(motions):
+        motion = motions[index]
+        if index in linked or any(_may_record(one, motion) for one in _near(found, motion.last)):
+            continue
+        decision = _wording(motion, item) if motion.text else _record_of(motion, item.body)
+        if decision is not None and not is_conduct_of_debate(decision.text):
+            yield replace(decision, motion_index=index, basis="motion", sources=item.motions[index].sources)
+
+
+def _wording(motion: PrintedMotion, item: OutlineItem) -> Decision:
+    start, text = max(0, motion.first), motion.text or ""
+    block = (item.body or item.sources)[start]
+    offset = max(0, block.text.find(text))
+    clauses = find_clauses(text, block, ())
+    return Decision(Cue("resolved", offset, offset), block, text, start, motion.last + 1, clauses=clauses)
+
+
+def _record_of(motion: PrintedMotion, body: Sequence[Block]) -> Decision | None:
+    """The sentence that records a motion without wording: where it was moved, or else where it was carried."""
+    for records in (has_move, find_results):
+        for index in range(max(0, motion.first), motion.last + 1):
+            for start, text in statements(body[index].text):
+                if records(text):
+                    return _with_antecedent(
+                        Decision(Cue("resolved", start, start), body[index], text, index, index + 1)
+                    )
+    return None
+
+
+def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
+    """Whether a decision may be the record of a motion that it is not linked to."""
+    if motion.text and names_business(motion.text):
+        if decision.motion_index is None and motion.first <= decision.start <= motion.last and decision.basis == "cue":
+            return True
+        is_free = decision.motion_index is None or bool(decision.clauses)  # each clause may have had its own vote
+        return is_free and decision.end > motion.first and repeats(motion.text, decision.text)
+    is_formal = is_prominent(decision) and (decision.motion_index is None or decision.start >= motion.last)
+    return is_formal or motion.first <= decision.start <= motion.last

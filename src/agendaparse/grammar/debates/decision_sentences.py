@@ -1,0 +1,276 @@
+"""Find the sentences in which a meeting disposes of business without a cue: "The Committee approved the budget".
+
+The evidence is a verb of deciding in a main clause (`predicates`). Three things count against it: an agent other than
+the meeting, an opinion as its object, and, for a verb that has other senses, an object that is not business.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from enum import IntEnum
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.predicates import Predicate, find_predicates, has_past_form
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.sentences import has_open_bracket, sentences
+from agendaparse.grammar.text import folded_words
+
+MAX_BRACKET_CHARS = 40  # from a full stop inside brackets to their end
+
+_TAKE_A_CLAUSE = frozenset("agree decide resolve vote determine".split())
+_DISPOSE = frozenset("approve ratify endorse defer co-opt".split())  # others seldom do these in minutes
+_ACT = frozenset("adopt authorise authorize delegate grant refuse reject award postpone revoke instruct".split())
+_APPOINT = frozenset("elect appoint co-opt confirm".split())
+_COMMENT = frozenset("object support recommend".split())
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_PAPER = r"""
+    (?: reports? | minutes | items? | updates? | presentation | papers? | briefing | work\ ?(?:plan|programme)
+      | (?:forward|action)\ (?:plan|list|log) | tracker | accounts | reconciliations? | recommendations? | dates
+      | schedule | contents )"""
+_BUSINESS = rf"""
+    (?: {_PAPER} | applications? | permission | licen[cs]e | payments? | cheques? | invoices? | budget | precept
+      | quot(?:e|ation)s? | tender | estimate | proposals? | motion | request | polic(?:y|ies) | standing\ orders
+      | regulations | code | statements? | return | agenda | assessment | register )"""
+_HEAD = r"\W*(?:(?!(?:that|in|of|to|from|with|on|about|for|by)\b)[\w'’/&.-]+\ ){0,7}?"  # the words before the main noun
+_IS_PAPER = regex.compile(rf"{_HEAD}{_PAPER}\b(?!['’])", _FLAGS)
+_IS_BUSINESS = regex.compile(rf"{_HEAD}{_BUSINESS}\b(?!['’])", _FLAGS)
+_NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?)\b", _FLAGS)
+_MINUTES = regex.compile(rf"{_HEAD}minutes\b", _FLAGS)
+_TRUE_RECORD = regex.compile(
+    r"\b(?:true|correct|accurate)\ (?:record|copy|account|reflection)|\bas\ (?:being\ )?(?:correct|accurate|read)\b",
+    _FLAGS,
+)
+_OFFICE = regex.compile(
+    r"\b(?:chair\w*|mayor|leader|conven[eo]r|provost|treasurer|secretary|representatives?|auditor|unopposed)\b", _FLAGS
+)
+_MANNER = r"""
+    (?: [\s,]* (?: \w+ly | in\ principle | nem\.?\ con\.? | \([^()]{0,90}\) | without\ \w+
+                 | by\ (?:(?!to\ \D|that\b)[\w'’]+\ ?){1,7}(?<!\ ) ) (?!\w) ){0,3} [\s,]*"""
+_COMPLEMENT = regex.compile(
+    rf"""{_MANNER}
+    (?: (?P<none> (?:(?:to|of|with)\ )?(?:(?:this|these|it)(?:\ \w+)?|the\ (?:motion|proposal|suggestion|above))?\W*$
+                | (?:and|but|although|with\ \w+\ abst\w+)\b )
+      | (?P<view> with\b )
+      | (?P<clause> that\b
+          | (?=(?:(?!(?:to|and|which|who|as|subject|with)\b)[\w'’]+\ ){{1,7}}
+               (?:was|were|is|are|had|ha(?:s|ve)|[cw]ould|should|will)\b) )
+    )?""",
+    _FLAGS,
+)
+_PARTICIPLE = r"(?:\w+ly\ )?(?:\w+(?:ed|en|wn|ght)|made|sent|set|sold|paid|held|kept|put|done|left|cut|let)\b"
+_CLAUSE_VERB = regex.compile(
+    rf"""\b(?:
+        (?P<directive> should | shall | must | (?<!\b(?:[cw]ould|will|can|may|might|to|not)\ )be
+          | (?:is|are|was|were|clerk)\ to | need\w*\ to\ be | (?:is|are)\ (?:approv|accept|adopt|not)ed
+          | (?:would|will)(?:\ not|\ also|\ now)?+
+            \ (?:be\ {_PARTICIPLE}|(?!(?:be|have|need|cause|encourage|help|benefit|result|harm)\b)) )
+      | was | were | is | are | had | has | have | did | does | would | will | could | can | may | might | needs?
+      | (?<!\b(?:the|an?)\ )(?-i:\p{{Ll}}{{3,}}ed)(?<!eed)
+    )\b""",
+    _FLAGS,
+)
+_PRONOUN = regex.compile(
+    r"""(?:.*\s)? (?: this | these | they | which | all | motion
+                    | th(?:is|e|ese)\ (?:\w+\ )?(?:recommendations?|proposals?|suggestion|resolution) )
+      | \W*""",
+    _FLAGS,
+)
+_ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of another meeting
+    r"""\b(?: (?:attended|had|held|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
+              \ (?:[\w'’]+\ ){0,4}meeting
+            | attended\ the\ (?:[\w'’]+\ ){1,5}meeting | met\ (?:with|on) | had\ met
+            | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
+    _FLAGS,
+)
+_NEXT_POINT = regex.compile(r"\s*•\s*|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|[a-z]\.)\s+(?=\p{Lu})")
+_COMMON_WORD = regex.compile(r"\b\p{Ll}{4,}|£")
+_PROCEDURE_WORDS = frozenset(
+    """above abstention abstentions accept accepted action adopted against agree agreed agreement approve approved being
+    carried contained councillors duly favour hands majority meeting members motion moved passed present proposal
+    proposed proposer recommendation recommendations report seconded seconder show suggestion that then these they this
+    unanimous unanimously vote voted votes were which with within""".split()
+)
+_GENERIC_BODIES = frozenset({"committee", "subcommittee", "sub", "meeting", "full", "and"})
+_SMALL_COUNCILS = frozenset({"parish", "town", "community"})
+
+
+class Evidence(IntEnum):
+    """How clearly a sentence records a decision."""
+
+    NONE = 0
+    DOUBTFUL = 1
+    NOTING = 2  # "The report was noted"
+    ASSENT = 3  # "This was agreed", which refers to the text before it
+    DECISION = 4
+
+
+class DecisionSentence(NamedTuple):
+    """A sentence that may record a decision, by its offsets."""
+
+    start: int
+    end: int
+    evidence: Evidence
+
+
+class MeetingBody(NamedTuple):
+    """The names of the body that met, as far as they are known.
+
+    Attributes:
+        is_notified: Whether the business is applications that another authority decides.
+    """
+
+    council: str | None = None
+    committee: str | None = None
+    is_notified: bool = False
+
+    def is_called(self, name: str) -> bool:
+        """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
+        own, council = folded_words(self.committee or ""), folded_words(self.council or "")
+        words = set(folded_words(name)) - _GENERIC_BODIES
+        if len(name) <= len("ABCPC") and name.isupper() and name.endswith("C"):
+            initials = "".join(word[0] for word in council).upper()
+            return len(name) == len("PC") or (name[0] == initials[:1] and name[-2:] == initials[-2:])
+        if not own or "council" in own or not _SMALL_COUNCILS.isdisjoint(council):
+            own = [*own, *council, *_SMALL_COUNCILS, "council"]
+        return words <= set(own) or (self.committee is None and len(words) == 1)
+
+
+def find_decision_sentences(text: str, body: MeetingBody) -> Iterator[DecisionSentence]:
+    """Yield the sentences of a paragraph that record a decision of the meeting, or may do so."""
+    if not has_past_form(text):
+        return
+    previous = 0
+    for start, sentence in statements(text):
+        best = Evidence.NONE
+        for one in find_predicates(sentence, past_only=True):
+            evidence = _evidence(one, sentence, body)
+            if evidence and one.agent is None and _ELSEWHERE.search(text, previous, start + one.start):
+                evidence = evidence if _MINUTES.match(one.subject) else Evidence.DOUBTFUL
+            best = max(best, evidence)
+        if best:
+            yield DecisionSentence(start, start + len(sentence), best)
+        previous = start
+
+
+def statements(text: str) -> Iterator[tuple[int, str]]:
+    """Yield the offset and text of each sentence, and of each point of a list that runs on in the paragraph."""
+    start = None
+    for offset, sentence in sentences(text):
+        start, end = offset if start is None else start, offset + len(sentence)
+        if has_open_bracket(text[start:end]) and ")" in text[end : end + MAX_BRACKET_CHARS]:  # "(Chq. No. 12)"
+            continue
+        for mark in _NEXT_POINT.finditer(text, start, end):
+            if text.endswith(":", 0, mark.start()):  # the sentence introduces the list
+                break
+            yield start, text[start : mark.start()]
+            start = mark.end()
+        yield start, text[start:end]
+        start = None
+
+
+def names_business(text: str) -> bool:
+    """Return whether a text says what was decided, and not only who moved it and how the vote went."""
+    return any(word not in _PROCEDURE_WORDS for word in _COMMON_WORD.findall(text))
+
+
+def is_opinion(sentence: str) -> bool:
+    """Return whether all that a sentence does is agree on a view: "Members agreed that it was a pity"."""
+    first = next(iter(find_predicates(sentence, past_only=True)), None)
+    if first is None or first.verb != "agree" or _TRUE_RECORD.search(sentence):
+        return False
+    kind, text = _complement(first)
+    return kind == "clause" and _is_view(text)
+
+
+def _is_view(clause: str) -> bool:
+    """Whether a clause says how things are, and not what is to be done."""
+    verbs = list(_CLAUSE_VERB.finditer(clause))
+    return bool(verbs) and not any(verb["directive"] for verb in verbs)
+
+
+def _evidence(one: Predicate, sentence: str, body: MeetingBody) -> Evidence:
+    if one.form in ("operative", "modifier") or sentence.endswith("?"):
+        return Evidence.NONE
+    if one.status != "stated":
+        is_assent = one.verb in ("agree", "approve") and one.status in ("subordinate", "reported")
+        is_assent = is_assent and one.form == "passive" and one.subject.endswith(("which", "this"))
+        return (
+            Evidence.DECISION if is_assent and _complement(one)[0] == "none" and _is_ours(one, body) else Evidence.NONE
+        )
+    if one.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(sentence):
+        return Evidence.DECISION if one.verb == "sign" or _is_ours(one, body) else Evidence.DOUBTFUL
+    if not _is_ours(one, body):
+        return Evidence.NONE
+    if body.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
+        return Evidence.NONE
+    if one.verb in _TAKE_A_CLAUSE and (one.form != "passive" or one.is_impersonal):
+        return _evidence_of_complement(one)
+    return _evidence_of_object(one)
+
+
+def _is_ours(one: Predicate, body: MeetingBody) -> bool:
+    return one.agent != "other" and (one.body is None or body.is_called(one.body))
+
+
+def _complement(one: Predicate) -> tuple[str | None, str]:
+    """The kind of what follows a verb, and its text. The kind is None for an infinitive or a noun."""
+    match = _COMPLEMENT.match(one.rest)
+    return (match.lastgroup, one.rest[match.end() :]) if match else (None, one.rest)
+
+
+def _evidence_of_complement(one: Predicate) -> Evidence:
+    """Judge "agreed to ...", "agreed that ..." and "agreed" alone."""
+    kind, text = _complement(one)
+    if one.form == "fragment" and not _PRONOUN.fullmatch(one.subject):
+        return _evidence_of_object(one)
+    if kind == "none":
+        if one.rest.rstrip("-– ").endswith(":"):
+            return Evidence.NONE if one.verb == "vote" else Evidence.DECISION
+        return Evidence.ASSENT if one.verb == "agree" else Evidence.NONE
+    if kind == "view":
+        return Evidence.DECISION if "recommendation" in text or "propos" in text else Evidence.NONE
+    if kind == "clause" and one.verb != "resolve" and _is_view(text):
+        return Evidence.DOUBTFUL if one.verb == "decide" or one.is_impersonal else Evidence.NONE
+    if one.verb == "resolve" and kind is None and one.is_impersonal and not text.startswith(("to ", "not ")):
+        return Evidence.DOUBTFUL  # "it was resolved the next day"
+    if one.verb == "vote" and not text.startswith(("to ", "not to ")):
+        return Evidence.DECISION if "in favour of the recommendation" in text else Evidence.NONE
+    return Evidence.DECISION
+
+
+def _evidence_of_object(one: Predicate) -> Evidence:
+    """Judge a verb by what it acts on: the subject of a passive, or else the words after it."""
+    is_active = one.form == "active" or one.is_impersonal or not one.subject
+    kind, text = _complement(one)
+    things = [text] if is_active else [one.subject, *one.subject.split(", ")[1:]]
+    undertakes = (
+        one.verb == "agree"
+        and one.form == "passive"
+        and kind is None
+        and text.startswith("to ")
+        and starts_with_person(one.subject)
+    )
+    if undertakes or any(map(_NOT_BUSINESS.match, things)):  # "Cllr Ash was asked and agreed to go"
+        return Evidence.NONE
+    if one.verb == "note":
+        is_noted = any(map(_IS_PAPER.match, things)) and not (is_active and kind == "clause")
+        return Evidence.NOTING if is_noted else Evidence.NONE
+    if one.verb in _APPOINT and kind != "clause" and _OFFICE.search(text.partition(",")[0]):
+        return Evidence.DECISION if one.verb != "confirm" or text.startswith("as ") else Evidence.NONE
+    is_business = any(map(_IS_BUSINESS.match, things)) and not (is_active and kind == "clause")
+    if one.verb in ("confirm", "sign"):
+        return Evidence.DECISION if is_business and any(map(_MINUTES.match, things)) else Evidence.NONE
+    if one.verb in _COMMENT:
+        is_comment = is_business or text.startswith(("approval", "refusal", "to "))
+        return Evidence.DECISION if is_comment and one.agent == "body" else Evidence.NONE
+    if one.verb not in {"agree", "accept", "pass", *_DISPOSE, *_ACT, *_APPOINT}:
+        return Evidence.NONE
+    if kind == "none" if is_active else _PRONOUN.fullmatch(one.subject):
+        return Evidence.ASSENT if one.verb in {"agree", "accept", "adopt", *_DISPOSE} else Evidence.NONE
+    if one.verb in ("accept", "pass"):
+        return Evidence.DECISION if is_business and not text.startswith(("to ", "on ", "round")) else Evidence.NONE
+    if is_business or one.agent is not None or (one.form == "passive" and one.verb in {"agree", *_DISPOSE}):
+        return Evidence.DECISION
+    return Evidence.DOUBTFUL if one.verb in {"adopt", *_DISPOSE} else Evidence.NONE
