@@ -101,7 +101,8 @@ _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 _CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", _FLAGS)
 _SUBORDINATOR = regex.compile(
     r"""\b(?: (?<!\b(?:after|following)\ )which | who | whom | where | when | why | how | what | because | although
-            | whilst | (?<!\ba\ )while | whereby | since(?=\ (?:it|the\ council|they)\b) | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
+            | whilst | (?<!\ba\ )while | whereby | since(?=\ (?:it|the\ council|they)\b)
+            | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
             | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b | ^\W*as\b(?=\ (?:the|it|this)\b[^,]*$)""",
     _FLAGS,
 )

@@ -45,9 +45,9 @@ _DECISION = regex.compile(
     ) \s*:?""",
     regex.IGNORECASE | regex.VERBOSE,
 )
-_DECISION_COLUMN = regex.compile(  # the decision is the main noun: not "Decision date" or "Reasons for the decision"
+_DECISION_COLUMN = regex.compile(  # the decision is the main noun: not "Decision date" or "Discussion and decision"
     r"""
-    (?: (?:summary|details?|record|notice|text)\s+of\s+ )? (?:(?!(?:key|for|of|on|by)\b)[\w'’]+[\s/]+){0,3}
+    (?: (?:summary|details?|record|notice|text)\s+of\s+ )? (?:(?!(?:key|for|of|on|by|and|or)\b)[\w'’]+\s+){0,3}
     (?: (?:decision|resolution|outcome)(?:s|\(s\))? | decided | resolved | agreed )
     (?:\s+(?:taken|made|reached))? \s* (?: (?:(?:and|with|including|of)\b|[&/(,]).* )? :?""",
     regex.IGNORECASE | regex.VERBOSE,
