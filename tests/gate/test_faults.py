@@ -8,8 +8,8 @@ import pytest
 
 from agendaparse.models import AgendaPack
 from tests.corpus import parsed
-from tests.gate import facts
 from tests.gate.papers import FAULT_SUITES, Paper, papers
+from tests.gate.scoring import evaluate
 
 FAULTS = [paper for paper in papers() if paper.suite in FAULT_SUITES]
 
@@ -31,7 +31,7 @@ def holds(line: str, pack: AgendaPack) -> bool:
 @pytest.mark.parametrize("paper", FAULTS, ids=lambda paper: paper.name)
 def test_the_fault_is_fixed(paper: Paper) -> None:
     pack = parsed(paper.path)
-    assert [fact for fact in facts.count(paper.gold, pack.model_dump(mode="json")) if fact[1] != "right"] == []
+    assert [fact for fact in evaluate(paper).facts if fact[1] != "right"] == []
     listed = paper.path.with_name("expect.txt")
     expected = listed.read_text("utf8").splitlines() if listed.exists() else []
     assert [line for line in expected if not holds(line, pack)] == []
