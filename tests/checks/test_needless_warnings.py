@@ -35,6 +35,10 @@ def test_a_missing_field_of_a_report_quotes_the_line_that_prints_it(lost, harmle
     assert report_warnings(harmless) == []
 
 
+def test_a_value_may_be_a_few_lines_below_its_label():
+    assert len(report_warnings("Edition Key decision?", "Second", "Yes")) == 1
+
+
 @pytest.mark.parametrize(("line", "count"), [("Paper No. 31-204", 0), ("CAB/31/12", 0), ("Programme 2031/32", 1)])
 def test_a_title_does_not_continue_with_the_number_of_its_paper(line, count):
     assert len(report_warnings("Street Trees", line)) == count

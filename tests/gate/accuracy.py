@@ -17,6 +17,7 @@ from pathlib import Path
 
 from tests.conftest import ROOT
 from tests.corpus import has_text
+from tests.folders import REAL_PAPERS
 from tests.gate import facts, fields
 from tests.gate.figures import Fact, Figures, figures_from, mean_over_kinds, paper_f1, verdicts_by_kind
 from tests.gate.papers import Paper, fixture_papers, missing_suites, papers
@@ -31,7 +32,7 @@ def main() -> None:
     """Parse the chosen papers and print the figures."""
     args = _arguments()
     if missing := missing_suites():
-        print(f"Suites not found in ../shared: {', '.join(missing)}")
+        print(f"Suites not found in {REAL_PAPERS}: {', '.join(missing)}")
     chosen = [paper for paper in papers() or fixture_papers() if _is_chosen(paper, args)]
     with ProcessPoolExecutor(args.jobs) as pool:
         results = dict(zip(chosen, pool.map(evaluate, chosen), strict=True))

@@ -22,6 +22,7 @@ TITLE_BLOCK_LINES = 25  # from the start of a report
 MIN_STATEMENT_NUMBERS = 10  # cells
 STATEMENT_NUMBER_SHARE = 0.3  # of the cells
 MAX_WORDS_BESIDE_DATE = 4  # a longer line is a sentence, whose date need not be that of the meeting
+FIELD_LINES = 4  # a label and its value, with the cells between them if their table was not recognised
 MAX_LABEL_CHARS = 80  # at the start of a line
 
 _NEXT_LABELS = {*pairwise(ascii_lowercase), *pairwise("i ii iii iv v vi vii viii ix x".split())}
@@ -36,8 +37,9 @@ _RECOMMENDATIONS = regex.compile(
 )
 _KEY_DECISION = regex.compile(
     r"""
-      \bkey\ decision\b[^\n./]{0,30}?\b(?:yes|no)\b(?!\.?\ ?[\d/])  # Key decision? No
-    | ^(?:this\ is\ )?(?:not\ )?a\ key\ decision\b                  # This is not a key decision
+      \bkey\ decision\b (?:[^./:?]{0,30}[:?]{1,2})?
+        [^./:?]{0,36}? \b(?:yes|no)\b (?!\.?\ ?/|\.\ ?\d|\ \d{3})     # Key decision? No
+    | \b(?:this\ is|not)\ a\ key\ decision\b                        # This is not a key decision
     | \bnon[ -]key\b
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -148,7 +150,7 @@ def _printed_fields(report: Report, lines: list[str]) -> dict[str, str | None]:
     starts = (line[:MAX_LABEL_CHARS] for line in lines)
     fields = [line for line in top if key_of(line) not in key_of(report.title)]
     has_committee = report.committee or first_line_with(_ONE_DECISION_TAKER, top)
-    on_key = (f"{line} {below}" for line, below in pairwise([*lines, ""]) if "key" in line.lower())
+    on_key = (" ".join(lines[at : at + FIELD_LINES]) for at, line in enumerate(lines) if "key" in line.lower())
     return {
         "date": None if report.date else next(filter(_is_date_field, fields), None),
         "committee": None if has_committee else first_line_with(_COMMITTEE, fields),
