@@ -54,13 +54,13 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
         layout.notes += _report_halves(sorted(halves))
         layout.pages = _lay_out_pages(document, halves, wording)
         if document.paged:
-            take_repeated_openings(layout.pages)
+            take_repeated_openings(layout.pages, wording)
             return layout
         # Plain text without form feeds has its furniture between the lines, like Markdown.
         document.items = [_without_position(item) for page in layout.pages for item in page.items]
     layout.pages = lay_out_conversion(document, wording)
     if document.paged:
-        take_repeated_openings(layout.pages)
+        take_repeated_openings(layout.pages, wording)
     return layout
 
 

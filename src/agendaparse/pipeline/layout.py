@@ -5,6 +5,7 @@ from __future__ import annotations
 from agendaparse.document import Document, DocumentLayout
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
+from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.columns import column_role, is_known_header, names_unit
 from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header, may_be_header
@@ -18,6 +19,10 @@ def _is_status(text: str) -> bool:
     return text in ("Yes", "No") or read_status(text, leading=False) is not None
 
 
+def _is_section_heading(text: str) -> bool:
+    return heading_kind(text.lstrip("0123456789. ")) not in (None, "topic")
+
+
 MEETING_WORDING = Wording(
     split_lines=split_merged_lines,
     mentions_issuer=lambda text: is_committee(text) or find_council_name(text) is not None,
@@ -28,6 +33,7 @@ MEETING_WORDING = Wording(
     is_specific_header=is_known_header,
     is_list_header=is_agenda_header,
     is_field_name=lambda text: label_field(text) is not None,
+    is_section_heading=_is_section_heading,
     is_unit=names_unit,
     is_status=_is_status,
     is_value=lambda text: _is_status(text) and column_role(text) is None,

@@ -412,3 +412,26 @@ def test_a_head_that_is_tagged_as_text(y: float, is_head: bool) -> None:
     ]
     take_repeated_openings(layouts)
     assert (head not in texts(layouts[1])) == is_head
+
+
+def second_pages(*top: Run, is_numbered: bool = False) -> list[PageLayout]:
+    """Lay out two reports of two pages, whose second pages start with the same runs."""
+    pages = []
+    for subject in ("pier", "pond"):
+        first = [run("Costs", y=300, bold=True), run(f"The {subject} is cheap.", y=320)]
+        for own, runs in enumerate((first, [*map(replace, top), run(f"That the {subject} be let.", y=90)]), 1):
+            foot = [run(str(own), 300, 810)] if is_numbered else []
+            pages.append(page([*runs, *foot], number=len(pages) + 1))
+    return lay_out_pack(document(*pages)).pages[1::2]
+
+
+@pytest.mark.parametrize("is_numbered", [False, True])
+@pytest.mark.parametrize("heading", ["3. Recommendation", "RECOMMENDATIONS", "Views of the ward members"])
+def test_a_heading_that_starts_a_page_in_two_reports_is_text(heading: str, is_numbered: bool) -> None:
+    pages = second_pages(run(heading, y=66, bold=True), is_numbered=is_numbered)
+    assert [texts(one)[0] for one in pages] == [heading, heading]
+
+
+@pytest.mark.parametrize("head", [run("Harbour Plan", y=30, bold=True), run("Harbour Plan", y=66, size=9)])
+def test_the_head_of_left_pages_is_furniture(head: Run) -> None:
+    assert [one.furniture[0].text for one in second_pages(head)] == ["Harbour Plan", "Harbour Plan"]

@@ -28,7 +28,7 @@ def take_furniture(
         pages: All pages of the document.
         traits: What the source shows about its pages.
         grids: The cache of each page's ruled grids, shared with later steps.
-        wording: Recognises the name of an issuer in a running head.
+        wording: Recognises the name of an issuer in a running head, and the usual headings of sections.
     """
     found = _Collected()
     for page in pages:
@@ -45,7 +45,7 @@ def take_furniture(
     rest = [strip for strip in strips if not found.has(strip)]
     if not traits.drawn:
         rest = without_text_tables(rest, pages, [strip for strip in strips if found.has(strip)])
-    for strip in running_heads(rest, pages, found.by_page, grids):
+    for strip in running_heads(rest, pages, found.by_page, grids, wording):
         found.add(strip, "running_head" if strip.at_top else "running_foot")
     for strip in list(single_heads([strip for strip in rest if not found.has(strip)], pages, found.by_page, wording)):
         found.add(strip, "running_head")

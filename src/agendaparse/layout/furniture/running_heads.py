@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise, takewhile
+from itertools import islice, pairwise, takewhile
 
 from agendaparse.document import Block, Box, Furniture, Page, PageLayout
+from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.stamps import DIGITS
@@ -20,12 +21,14 @@ from agendaparse.layout.tables import GridCache
 from agendaparse.layout.tolerances import (
     ALIGNED_PT,
     FOOTER_SHARE,
+    HEADER_SHARE,
     MAX_FIELD_GAP_EM,
     MAX_HEAD_DRIFT_PT,
     MAX_PARAGRAPH_STEP_EM,
     SAME_HEIGHT_PT,
     TOP_MARGIN_SHARE,
 )
+from agendaparse.layout.wording import NO_WORDING, Wording
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
@@ -50,7 +53,11 @@ _PART_OF_TEXT = regex.compile(
 
 
 def running_heads(
-    strips: Sequence[MarginStrip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]], grids: GridCache
+    strips: Sequence[MarginStrip],
+    pages: Sequence[Page],
+    found: Mapping[int, Sequence[Furniture]],
+    grids: GridCache,
+    wording: Wording,
 ) -> Iterator[MarginStrip]:
     """Yield the strips that are running heads or feet.
 
@@ -59,6 +66,7 @@ def running_heads(
         pages: All pages of the document.
         found: The stamps and page numbers, by PDF page.
         grids: The ruled grids of the pages.
+        wording: Recognises the usual headings of sections.
     """
     by_number = {page.number: page for page in pages}
     papers = _paper_of_page(pages, found)
@@ -70,7 +78,9 @@ def running_heads(
     for copies in _grouped(upright):
         repeats_on = _pages_with_repeats(copies, papers, sizes)
         if repeats_on and (
-            _is_coincidence(copies, prose) or all(_ends_text(one, by_number[one.page]) for one in copies)
+            _is_coincidence(copies, prose)
+            or _are_template_text(copies, by_number, wording)
+            or all(_ends_text(one, by_number[one.page]) for one in copies)
         ):
             repeats_on = set()
         for strip in copies:
@@ -179,6 +189,34 @@ def _is_coincidence(copies: Sequence[MarginStrip], prose: Mapping[int, Sequence[
     )
 
 
+def _are_template_text(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> bool:
+    """Whether pages start with the same line because their papers share a template: "3. Recommendation".
+
+    Such pages are never neighbours. Unlike the head of left or right pages, the line is a usual heading, or is
+    directly above the text and set like a line of it.
+    """
+    first = copies[0]
+    if not first.at_top or first.on_tagged_page or any(b.page - a.page == 1 for a, b in pairwise(copies)):
+        return False
+    is_text = all(_is_above_text(one, pages[one.page]) and _is_set_like_text(one, pages) for one in copies)
+    return wording.is_section_heading(first.text) or (is_text and not wording.mentions_issuer(first.text))
+
+
+def _is_above_text(strip: MarginStrip, page: Page) -> bool:
+    """Whether the next line is no further below a strip than a paragraph would be."""
+    lowest = strip.run.baseline + MAX_PARAGRAPH_STEP_EM * strip.run.style.size
+    return any(strip.box.bottom < run.baseline <= lowest and not run.rotation for run in page.runs)
+
+
+def _is_set_like_text(strip: MarginStrip, pages: Mapping[int, Page]) -> bool:
+    """Whether the body of the page before has a line with the style and the left edge of a strip."""
+    before = pages.get(strip.page - 1)
+    if before is None or not strip.traits.measured:
+        return False
+    body = (run for run in before.runs if HEADER_SHARE < run.baseline / before.height < FOOTER_SHARE)
+    return any(run.style == strip.run.style and abs(run.box.x0 - strip.box.x0) <= ALIGNED_PT for run in body)
+
+
 def _ends_text(strip: MarginStrip, page: Page) -> bool:
     """Whether a line at the foot is the last sentence of the text: it is set like the text and follows it directly."""
     if strip.at_top or not strip.traits.measured or not _SENTENCE_END.search(strip.text):
@@ -211,7 +249,7 @@ def _rows_from_edge(strips: Sequence[MarginStrip]) -> Iterator[list[list[MarginS
         yield [rows[row] for row in sorted(rows)]
 
 
-def take_repeated_openings(pages: Sequence[PageLayout]) -> None:
+def take_repeated_openings(pages: Sequence[PageLayout], wording: Wording = NO_WORDING) -> None:
     """Move to the furniture the blocks that open a later page of a paper as they opened a page just before it.
 
     `running_heads` misses these: a letterhead deeper than the margin, a head that drifts in a scan, or one that was
@@ -219,9 +257,10 @@ def take_repeated_openings(pages: Sequence[PageLayout]) -> None:
     """
     openings = [list(_opening(page)) for page in pages]
     for at, (before, page) in enumerate(pairwise(pages), 1):
-        earlier = openings[max(0, at - MAX_PAGE_STEP) : at]
+        earlier = openings[max(0, at - (1 if _is_first_page(before, wording) else MAX_PAGE_STEP)) : at]
         shared = (list(takewhile(_are_copies, zip(above, openings[at], strict=False))) for above in earlier)
-        head = [block for _, block in max(shared, key=len)]
+        copies = (block for _, block in max(shared, key=len))
+        head = list(takewhile(lambda block: not wording.is_section_heading(block.text), copies))
         if sum(block.word_count for block in head) < MIN_HEAD_WORDS:
             continue
         if _continues_paper(page, before, head):
@@ -229,6 +268,14 @@ def take_repeated_openings(pages: Sequence[PageLayout]) -> None:
             page.furniture.extend(Furniture("running_head", block.text, page.number, box) for block, box in boxes)
             del page.items[: len(head)]
             page.blank = not page.items
+
+
+def _is_first_page(page: PageLayout, wording: Wording) -> bool:
+    """Whether a page has the number 1, or starts with the fields of a title block."""
+    if any(one.kind == "page_number" and one.value == "1" for one in page.furniture):
+        return True
+    fields = (_FIELD.match(block.text) for block in islice(blocks_in(page.items), MAX_HEAD_BLOCKS))
+    return sum(wording.is_field_name(field[0]) for field in fields if field) > 1
 
 
 def _opening(page: PageLayout) -> Iterator[Block]:
