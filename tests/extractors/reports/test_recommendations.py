@@ -246,3 +246,12 @@ def test_a_plain_heading_ends_the_recommendations(heading: str, after: str) -> N
     clauses = "1. Buy salt.\n2. Spread it."
     (found,) = build.report(f"{HEAD}# {heading}\n{clauses}\n{after}").recommendations
     assert found.text == clauses.replace("\n", " ")
+
+
+@pytest.mark.parametrize("lead_in", ["", "2.1 Cabinet is asked to approve:\n"])
+@pytest.mark.parametrize("count", [2, 3, 4])
+def test_bold_clauses_may_have_the_numbers_of_headings(lead_in: str, count: int) -> None:
+    clauses = ["1. The new routes", "2. A second lorry", "3. A larger barn", "4. The price of salt"][:count]
+    listed = "".join(f"# {clause}\n" for clause in clauses)
+    text = f"# 1. Purpose\nTo plan.\n# 2. Recommendations\n{lead_in}{listed}# 3. Last Winter\n3.1 It snowed."
+    assert build.report(HEAD + text).recommendations[-1].text.endswith(" ".join(clauses))

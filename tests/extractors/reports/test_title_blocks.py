@@ -440,3 +440,10 @@ def test_the_action_that_a_cover_sheet_asks_for_is_no_recommendation() -> None:
 )
 def test_a_title_from_the_agenda_has_no_presenter(listed: str, title: str) -> None:
     assert without_presenter(listed) == title
+
+
+@pytest.mark.parametrize(("first", "second"), [("•", "•"), ("1.", "2."), ("(a)", "(b)")])
+@pytest.mark.parametrize(("label", "wards"), [("Wards affected:", "Quay; Mill End"), ("Depots served:", None)])
+def test_a_list_of_values_does_not_end_the_title_block(first: str, second: str, label: str, wards: str | None) -> None:
+    found = build.report(LABELLED.replace("Status:", f"{label}\n{first} Quay\n{second} Mill End\nStatus:"))
+    assert (found.wards, found.status, len(found.also_considered_by)) == (wards, "For Decision", 1)

@@ -31,6 +31,7 @@ _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
 _MAX_PLAIN_HEADING_WORDS = 5
 _FRAME_PADDING_PT = 3.0
+_MIN_INDENT_PT = 9.0  # of clauses, from the number of their heading
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
@@ -56,6 +57,35 @@ def stays_in(section: ReportSection, block: Block, sections: Sequence[ReportSect
     return (
         not section.run_in and kind in ("background_papers", "contacts") and block.emphasis < section.heading.emphasis
     )
+
+
+def is_next_clause(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a block starts or continues a list of recommendations, although it is numbered and set like a heading.
+
+    The indent decides, if the list has one. Otherwise a clause with the number of the next heading must ask for
+    something, or leave that number to a heading below.
+    """
+    heading = section.heading
+    if section.kind != "recommendations" or heading is None or heading.numeral is None or known_heading(block):
+        return False
+    clause = next((one for one in reversed(section.blocks) if is_next_label(one.label, block.label)), None)
+    if clause is None:
+        return block.numeral == "1" and _awaits_clauses(section) and not is_opening_heading(block.text)
+    margin, indent, left = (one.number_left or 0.0 for one in (heading, clause, block))
+    if indent - margin > _MIN_INDENT_PT:
+        return abs(left - indent) < abs(left - margin)
+    if block.emphasis != clause.emphasis or is_opening_heading(block.text):
+        return False
+    if not _follows_section(section, block) or reads_as_recommendation(block.text):
+        return True
+    later = takewhile(lambda one: one.label != clause.label, (item for item in following if isinstance(item, Block)))
+    return any(number_stem(one.numeral) == block.numeral and is_heading(one) for one in later)
+
+
+def _follows_section(section: ReportSection, block: Block) -> bool:
+    """Whether a block has the number of the section after another: 3 after "2", "2.0" or the lead-in "2.1"."""
+    number = section.number or ""
+    return any(is_next_label(one, block.numeral) for one in (number, number.partition(".")[0]))
 
 
 def closes_recommendations(section: ReportSection, block: Block, following: Flow) -> bool:
@@ -182,7 +212,9 @@ def _is_in_recommendations(
 def _is_bold_clause(section: ReportSection, block: Block, sections: Sequence[ReportSection]) -> bool:
     if _is_sub_number(block, section):
         return True
-    numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), None)
+    headings = (one.heading for one in reversed(sections) if one.heading and one.number)
+    depth = (block.numeral or "").count(".")
+    numbered = next((one for one in headings if (one.numeral or "").count(".") <= depth), None)
     if numbered is not None and is_next_label(numbered.label, block.label) and block.emphasis == numbered.emphasis:
         return False
     clause = last_clause(section)

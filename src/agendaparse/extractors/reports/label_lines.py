@@ -6,13 +6,16 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, rows_of, section_kind_of
 from agendaparse.extractors.reports.label_grid import Cells, mark_labels
+from agendaparse.extractors.reports.sections import TITLE_BLOCK_SECTIONS
 from agendaparse.extractors.reports.title_block.extent import starts_margin_headings
 from agendaparse.grammar.names.posts import has_job_word, split_name_and_post
-from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label
+from agendaparse.grammar.numbers.labels import is_next_label
+from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
 
 _SAME_EDGE_PT = 5.0
 _MAX_LINE_STEP = 1.5  # in line heights, between the lines of one label
@@ -29,16 +32,49 @@ def mark_label_rows(flow: Flow) -> None:
     for above, block in pairwise(item for item in top if isinstance(item, Block)):
         if not block.text and block.label and label_field(above.text) == "agenda_item":
             block.text, block.label, block.kind = block.label, None, "paragraph"  # a value, not a paragraph number
+    _mark_lists(top)
     for blocks in _runs_before_body(top):
-        printed_rows = list(rows_of(blocks))
+        printed_rows = list(rows_of([block for block in blocks if not _is_marked(block)]))
         rows = _as_cells(printed_rows, _value_edge(printed_rows))
         for column, cell in (pair for cells in rows for pair in enumerate(cells)):
             for block in cell:
                 block.position = block.position._replace(column=column)
         mark_labels(rows)
         for block in blocks:
-            if block.field_label is not None or block.value_of is not None:
+            if _is_marked(block):
                 block.position = block.position._replace(grid="labels")
+
+
+def _is_marked(block: Block) -> bool:
+    return block.field_label is not None or block.value_of is not None
+
+
+def _mark_lists(top: Flow) -> None:
+    """Mark each label before the body whose values are a list below it: "Wards affected:" above bullets.
+
+    The body may start in the same way, so another label must follow, unless the list has bullets and a known label.
+    """
+    lines = [(at, item) for at, item in enumerate(top) if isinstance(item, Block) and item.position.grid is None]
+    for (index, lead), *listed in group_consecutive(lines, _continues_list):
+        label = (read_label(lead.text) or read_unknown_label(lead.text)) if listed and not lead.label else None
+        if label is not None and not label.value and section_kind_of(lead) not in TITLE_BLOCK_SECTIONS:
+            after = [read_label(item.text) for item in top[index + len(listed) + 1 :][:1] if isinstance(item, Block)]
+            is_bulleted_field = label.known and listed[0][1].bullet and section_kind_of(lead) is None
+            if is_bulleted_field or any(one is not None and one.marked for one in after):
+                lead.field_label = label
+                for _, block in listed:
+                    block.value_of, block.label = lead, "•"  # its number is no part of the value
+                continue
+        if listed or _starts_body(top, index):
+            return
+
+
+def _continues_list(above: Sequence[tuple[int, Block]], line: tuple[int, Block]) -> bool:
+    """Whether a line is the first entry of a list below another line, or is the next entry."""
+    (_, last), (_, block) = above[-1], line
+    if block.label is None or block.position.row_index or is_heading(block):
+        return False
+    return len(above) == 1 or (last.bullet and block.bullet) or is_next_label(last.label, block.label)
 
 
 def _runs_before_body(top: Flow) -> Iterator[list[Block]]:
@@ -51,7 +87,7 @@ def _runs_before_body(top: Flow) -> Iterator[list[Block]]:
             run = []
             continue
         starts_row = not item.position.row_index and not (run and item.position.row == run[-1].position.row)
-        if starts_row and not _is_in_value_column(item, run) and _starts_body(top, index):
+        if starts_row and not (_is_marked(item) or _is_in_value_column(item, run)) and _starts_body(top, index):
             break
         run.append(item)
     if run:

@@ -35,7 +35,9 @@ class LabelledValue:
 
     @property
     def value(self) -> str:
-        """The whole text of the value."""
+        """The whole text of the value, with semicolons between the entries of a list."""
+        if len(self.blocks) > 1 and all(block.bullet for block in self.blocks):
+            return "; ".join(text.rstrip(",;") for text in self.texts)
         return " ".join(self.texts)
 
     def add(self, block: Block, text: str) -> None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import zip_longest
 
 from agendaparse.document import Block, Position, Role, RoleName, Table
-from agendaparse.extractors.reports.boundaries import closes_recommendations, last_clause, stays_in
+from agendaparse.extractors.reports.boundaries import closes_recommendations, is_next_clause, last_clause, stays_in
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
     is_heading,
@@ -191,7 +191,11 @@ class _Segmenter(LabelReader):
     def keep_in_section(self, index: int, block: Block) -> bool:
         """Keep a block that only looks like a heading in the open section."""
         section = self.section
-        if section is None or not is_heading(block) or self._is_next_main_heading(section, block):
+        if section is None or not is_heading(block):
+            return False
+        if is_next_clause(section, block, self._following(index)):
+            return self.add_to_section(block)
+        if self._is_next_main_heading(section, block):
             return False
         return stays_in(section, block, self.found.sections, self._following(index)) and self.add_to_section(block)
 
