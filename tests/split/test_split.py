@@ -6,6 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from agendaparse import parse
 from agendaparse.document import Block, PageLayout
 from agendaparse.split import Paper, front_paper, infer_printed_pages, split
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, block, document, page, table
@@ -521,3 +522,23 @@ def test_a_bookmark_that_names_minutes_outranks_the_classifier(bookmark, texts, 
 def test_the_paper_that_is_bookmarked_as_the_agenda_of_a_pack_is_its_front_sheet() -> None:
     layout = document(page(1, *REPORT), page(2, *REPORT), outline=[("Agenda", 0, 1), ("1 Flood Relief", 0, 2)])
     assert [paper.kind for paper in split(layout, {}).papers] == ["front_sheet", "report"]
+
+
+def test_a_page_break_under_the_heading_of_a_list_of_appendices_starts_no_paper() -> None:
+    pages = page(1, *REPORT, "Appendices"), page(2, "Ann Ash", heading="Appendix A - Map")
+    assert summary(split(document(*pages), {}).papers) == [("report", None, 1, 2)]
+
+
+@pytest.mark.parametrize("entry", ["Appendix A - Map", "**Appendix A - Map**"])
+def test_a_late_stamp_does_not_cut_off_the_list_of_appendices(entry: str) -> None:
+    lines = (
+        *REPORT,
+        "## Background",
+        *TEXT,
+        "## Agenda Item 5",
+        "## Appendices",
+        entry,
+        "**Ann Ash**",
+        "Head of Parks",
+    )
+    assert parse("\n\n".join(lines).encode()).reports[0].appendices == ("Appendix A - Map",)

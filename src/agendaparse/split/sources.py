@@ -8,6 +8,7 @@ from itertools import pairwise
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.document.texts import blocks_in
+from agendaparse.split.bookmarks import corrected_bookmarks
 from agendaparse.split.pages.first_pages import (
     appendix_names,
     heads_further_minutes,
@@ -31,8 +32,9 @@ def find_starts(
     """The starts from every source. Title blocks are searched for unless a publishing system bookmarked every file."""
     if not layout.paged:
         return _starts_without_pages(layout.pages, titles)
-    bookmarks = list(outline_starts(layout, titles))
-    marked = [*bookmarks, *stamp_starts(layout.pages), *range_starts(ranges, paging)]
+    printed = [*stamp_starts(layout.pages), *range_starts(ranges, paging)]
+    bookmarks = corrected_bookmarks(list(outline_starts(layout, titles)), layout.pages, printed)
+    marked = [*bookmarks, *printed]
     if _are_complete(bookmarks, layout.pages):
         return [*marked, *_unmarked_minutes(layout.pages, bookmarks), *_unmarked_appendices(layout.pages, bookmarks)]
     first_paper = min((start.page for start in marked if start.page > 1), default=0)
@@ -55,7 +57,7 @@ def second_paper_page(layout: DocumentLayout, agenda_end: int) -> int | None:
         starts = [start.page for start in _starts_without_pages(pages, {})]
         return min((n for n in (*starts, *(p.number for p in pages if is_blank_verso(p))) if n > 1), default=None)
     cover = max(next((page.number for page in pages if page.items), 1), agenda_end)  # the first page may be blank
-    bookmarks = list(outline_starts(layout))
+    bookmarks = corrected_bookmarks(list(outline_starts(layout)), pages, stamp_starts(pages))
     ends = [start.page for start in (*bookmarks, *stamp_starts(pages)) if start.page > cover and start.item]
     ends = ends or [start.page for start in bookmarks if start.page > cover][:1]  # bookmarks without item numbers
     if _are_complete(bookmarks, pages):

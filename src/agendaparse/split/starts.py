@@ -120,10 +120,16 @@ def stamp_starts(pages: Sequence[PageLayout], *, needs_heading: bool = False) ->
     last: str | None = None
     for page in pages:
         if page.stamped_item is not None and page.stamped_item != last:
-            first = page.items[0] if page.items else None
-            if not needs_heading or (isinstance(first, Block) and first.label is None and first.emphasised):
+            if not needs_heading or _starts_with_title(page):
                 yield Start(page.number, "stamp", page.stamped_item)
             last = page.stamped_item
+
+
+def _starts_with_title(page: PageLayout) -> bool:
+    """Whether a page starts with a heading, other than that of a later section of a report, such as "Appendices"."""
+    first = page.items[0] if page.items else None
+    is_heading = isinstance(first, Block) and first.label is None and first.emphasised
+    return is_heading and heading_kind(page.items[0].text) in (None, "topic", "summary", "purpose", "contents")
 
 
 def range_starts(ranges: Mapping[str, tuple[int, int]], paging: Paging) -> Iterator[Start]:

@@ -16,6 +16,7 @@ from agendaparse.models.section import SectionKind
 from agendaparse.split.pages import continuity
 from agendaparse.split.pages.first_pages import (
     appendix_names,
+    continues_list_of_appendices,
     ends_report,
     has_plan_title,
     has_report_title_block,
@@ -101,7 +102,8 @@ def start_signals(page: PageLayout, before: PageLayout | None) -> list[str]:
 def _objections(page: PageLayout, before: PageLayout | None) -> Iterator[str]:
     """Reasons why labels at the top of a page may be part of a report's body instead of its title block."""
     if before is not None and is_appendix([page], None):
-        if continuity.starts_inside_text(page) and any(map(_heads_list_of_appendices, opening_texts(page))):
+        has_list = continuity.starts_inside_text(page) and any(map(_heads_list_of_appendices, opening_texts(page)))
+        if has_list or continues_list_of_appendices(page, before):
             yield "end matter of a report"
         return
     if before is None or not has_report_title_block(page):

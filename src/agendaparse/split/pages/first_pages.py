@@ -211,10 +211,17 @@ def starts_with_appendix_heading(page: PageLayout, before: PageLayout) -> bool:
     if first is None or first.label is not None or read_appendix(first.text) is None or not is_appendix([page], None):
         return False
     if first.emphasised:
-        return True
+        return not continues_list_of_appendices(page, before)
     last = [block.text for block in blocks_in(before.items[-1:])]
     in_list = ends_report(page) or any(read_appendix(text) or lists_appendices(text) for text in last)
     return first.word_count <= SHORT_WORDS and not first.text.endswith(".") and not in_list
+
+
+def continues_list_of_appendices(page: PageLayout, before: PageLayout) -> bool:
+    """Whether a page break cuts the heading "Appendices" from its entries: only a few short lines follow it."""
+    if len(before.items) < 2 or not lists_appendices(before.items[-1].text) or page.images:
+        return False
+    return len(page.items) <= LABEL_BLOCKS and all(isinstance(one, Block) for one in page.items) and not has_prose(page)
 
 
 def names_report(page: PageLayout) -> bool:

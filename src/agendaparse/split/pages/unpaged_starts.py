@@ -14,7 +14,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.words import CHAIR
-from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.label_features import REPORT_OF, title_label
 from agendaparse.grammar.reports.nil_values import NOTHING
@@ -85,6 +85,8 @@ def _starts_paper(items: Sequence[Item], index: int) -> bool:
     if not _is_emphasised(item):
         return False
     if heads_appendix(item.text):
+        if lists_appendices(item.text) or (index > 0 and lists_appendices(_first_text(items[index - 1]))):
+            return False
         around = (*items[max(0, index - LIST_DISTANCE) : index], *items[index + 1 : index + 1 + LIST_DISTANCE])
         has_text = any(" " in other.text for other in items[index + 1 : index + 1 + LABEL_ITEMS])
         return has_text and not any(heads_appendix(_first_text(other).lstrip("• ")) for other in around)
