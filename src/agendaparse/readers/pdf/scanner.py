@@ -35,6 +35,7 @@ from agendaparse.readers.pdf.geometry import (
     vertical_edges,
 )
 from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
+from agendaparse.readers.pdf.interleaving import interleave
 from agendaparse.readers.pdf.layers import Layers
 from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
 from agendaparse.readers.pdf.links import read_links
@@ -151,6 +152,7 @@ class PageScanner:
                     parts += split_at_gaps(forwards, characters, to_page, edges)
             else:
                 parts.append(part)
+        parts = interleave(parts, characters, to_page)
         resolve_gaps(parts, characters, to_page)
         for run, _, _ in parts:
             if not (runs and merge(runs[-1], run, edges)):
