@@ -91,3 +91,12 @@ def test_title_over_a_block_of_labels() -> None:
 )
 def test_no_headings(lines: tuple[str, ...]) -> None:
     assert headings(*lines) == []
+
+
+@pytest.mark.parametrize("amount", ["£12.00", "12.00", "£12 by cheque"])
+def test_rows_of_amounts_are_not_headings(amount: str) -> None:
+    assert headings(f"Ash Ltd Hedge trimming {amount}", "", f"Elm Ltd New gate {amount}", "", PROSE) == []
+
+
+def test_a_heading_may_have_an_amount() -> None:
+    assert headings("Grant of £500", "", "The club had asked for £500.", PROSE) == ["Grant of £500"]

@@ -27,6 +27,7 @@ MARGIN_QUANTILE = 0.95  # of the line lengths: a few lines may run past the marg
 MIN_WORDS = 5  # in a line of prose
 
 _COLUMN_GAP = regex.compile(r" {3,}")
+_AMOUNT = regex.compile(r"£ ?\d|\d\.\d\d\)?$")  # "£45", or "45.50" at the end of a line
 _ITEM_NOTE = regex.compile(r"\((?:Agenda\s+)?Items?\s+[\w. ]+\)", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
     r"""[^@]*@\S+ | https?: | www\.                                               # an address
@@ -50,6 +51,8 @@ def heading_rows(lines: Sequence[str]) -> set[int]:
         label, words = _split_label(lines[row])
         if not _may_be_heading(label, words) or below - row > MAX_BLANKS + 1:
             continue
+        if label is None and _is_row_of_amounts(words, "" if above is None else lines[above], lines[below]):
+            continue
         is_usual = read_heading(words.removesuffix(".")) is not None
         after_gap = above is None or row - above > 1 or above in found
         after_sentence = above is not None and ends_clause(lines[above])
@@ -60,6 +63,13 @@ def heading_rows(lines: Sequence[str]) -> set[int]:
         if _ITEM_NOTE.fullmatch(lines[row].strip()):
             found.update(_title_above(lines, row))
     return found
+
+
+def _is_row_of_amounts(line: str, above: str, below: str) -> bool:
+    """Whether a line has an amount, and so has a line next to it that is not a sentence."""
+    if not _AMOUNT.search(line):
+        return False
+    return any(_AMOUNT.search(one) and len(one.split()) <= MAX_WORDS and not ends_clause(one) for one in (above, below))
 
 
 def _heads_next_line(label: Label | None, is_usual: bool, next_line: str, spare: float) -> bool:
