@@ -140,10 +140,12 @@ def _read_pages(
         document.init_forms()
     scanner = scanner_for(document, hidden_layers)
     pages: list[Page] = []
-    checks = Guard(structure).check_pages(numbers) if structure else repeat((None, False))
+    guard = Guard(structure) if structure else None
+    checks = guard.check_pages(numbers) if guard else repeat((None, False))
     for number, (problem, refused) in zip(numbers, checks, strict=False):
+        patterned = guard is not None and number - 1 in guard.patterned
         try:
-            page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1)
+            page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1, patterned)
         except ValueError as error:
             page = _unread_page(document.raw, number, str(error))
         page.problem = page.problem or problem

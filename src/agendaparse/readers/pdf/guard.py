@@ -46,10 +46,15 @@ ObjectId = tuple[int, int]
 
 
 class Guard:
-    """Checks the pages of one file. Streams that pages share are checked once."""
+    """Checks the pages of one file. Streams that pages share are checked once.
+
+    Attributes:
+        patterned: The index of each checked page that has a pattern among its resources.
+    """
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         """The caller closes the file."""
+        self.patterned: set[int] = set()
         self._pages = pdf.pages
         self._problems: dict[tuple[ObjectId, bool], str | None] = {}
         self._harmless: set[ObjectId] = set()  # fonts and forms that pages share
@@ -69,13 +74,15 @@ class Guard:
                 if problem is TOO_LARGE:
                     return TOO_LARGE, True
                 damage = damage or problem
-            return (TOO_LARGE, True) if self._has_oversized_resource(page) else (damage, False)
+            return (TOO_LARGE, True) if self._has_oversized_resource(page, index) else (damage, False)
         except STRUCTURE_ERRORS:
             return None, False  # qpdf does not understand the page; PDFium may
 
-    def _has_oversized_resource(self, page: pikepdf.Object) -> bool:
+    def _has_oversized_resource(self, page: pikepdf.Object, index: int) -> bool:
         checked: set[ObjectId] = set()
-        for forms, fonts in _resources(page, self._harmless, checked):
+        for resources, forms, fonts in _resources(page, self._harmless, checked):
+            if _values(_entry(resources, "/Pattern")):
+                self.patterned.add(index)
             for stream in (*forms, *chain.from_iterable(map(_font_streams, fonts))):
                 if self._length(stream) >= _MIN_SUSPECT_BYTES and self._inflate(stream, size_only=True) is TOO_LARGE:
                     return True
@@ -141,8 +148,8 @@ def _contents(page: pikepdf.Object) -> Iterator[pikepdf.Stream]:
 
 def _resources(
     page: pikepdf.Object, known: AbstractSet[ObjectId], seen: set[ObjectId]
-) -> Iterator[tuple[list[pikepdf.Object], list[pikepdf.Object]]]:
-    """Yield the form XObjects and the fonts of a page, and then those of each form.
+) -> Iterator[tuple[pikepdf.Object, list[pikepdf.Object], list[pikepdf.Object]]]:
+    """Yield the resources of a page with their form XObjects and fonts, and then those of each form.
 
     Those in `known` are skipped, and the others are added to `seen`.
     """
@@ -160,7 +167,7 @@ def _resources(
             drawn = (item for item in _values(_entry(resources, "/XObject")) if isinstance(item, pikepdf.Stream))
             forms = list(unseen(item for item in drawn if item.get("/Subtype") == "/Form"))
             fonts = _values(resources.get("/Font"))
-            yield forms, list(unseen(font for font in fonts if isinstance(font, pikepdf.Dictionary)))
+            yield resources, forms, list(unseen(font for font in fonts if isinstance(font, pikepdf.Dictionary)))
             stack += ((form.get("/Resources"), depth + 1) for form in forms)
 
 
@@ -176,7 +183,7 @@ def _font_streams(font: pikepdf.Object) -> Iterator[pikepdf.Stream]:
 
 def fonts_of(page: pikepdf.Object) -> Iterator[pikepdf.Object]:
     """The fonts of a page and of its form XObjects."""
-    return chain.from_iterable(fonts for _, fonts in _resources(page, frozenset(), set()))
+    return chain.from_iterable(fonts for _, _, fonts in _resources(page, frozenset(), set()))
 
 
 def _entry(dictionary: pikepdf.Object | None, key: str) -> pikepdf.Object | None:

@@ -18,7 +18,7 @@ import pypdfium2.raw as c
 from pypdfium2 import PdfDocument
 
 from agendaparse import limits
-from agendaparse.document import Box, Image, Page, Run, Style
+from agendaparse.document import Box, Image, Page, Run, Shape, Style
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
 from agendaparse.readers.pdf.annotations import add_annotations, covering_boxes
@@ -34,6 +34,7 @@ from agendaparse.readers.pdf.geometry import (
     text_box,
     vertical_edges,
 )
+from agendaparse.readers.pdf.gradients import colour_gradients
 from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
 from agendaparse.readers.pdf.interleaving import interleave
 from agendaparse.readers.pdf.layers import Layers
@@ -86,6 +87,7 @@ class OpenPage:
         result: What has been read so far.
         fonts, widths: By the address of the font, which may belong to another font on the next page.
         shapes_before: For each `DrawnText`, the number of shapes that were drawn before it.
+        shadings: The area of each gradient that is painted without a path.
     """
 
     handle: c.FPDF_PAGE
@@ -95,6 +97,7 @@ class OpenPage:
     fonts: dict[int, Font] = field(default_factory=dict)
     widths: dict[int, Widths] = field(default_factory=dict)
     shapes_before: list[int] = field(default_factory=list)
+    shadings: list[Shape] = field(default_factory=list)
 
     @cached_property
     def vertical_edges(self) -> list[VerticalEdge]:
@@ -119,8 +122,8 @@ class PageScanner:
         self._fonts: dict[str, Font] = {}
         self._styles: dict[Style, Style] = {}
 
-    def read(self, index: int) -> Page:
-        """Read the page at `index` (from 0).
+    def read(self, index: int, has_patterns: bool = False) -> Page:
+        """Read the page at `index` (from 0). `has_patterns` says whether any of its fills may be a gradient.
 
         Raises:
             ValueError: PDFium cannot load the page.
@@ -132,7 +135,9 @@ class PageScanner:
             page = Page(index + 1, c.FPDF_GetPageWidthF(handle), c.FPDF_GetPageHeightF(handle))
             to_page = page_matrix(handle)
             with TextPage(handle) as characters:
-                self._read_content(OpenPage(handle, characters, to_page, page))
+                opened = OpenPage(handle, characters, to_page, page)
+                self._read_content(opened)
+            colour_gradients(handle, page, opened.shadings, has_patterns=has_patterns)
             add_annotations(handle, to_page, page, self._forms)
             page.links = list(read_links(self._document, handle, to_page))
             return page
@@ -211,6 +216,8 @@ class PageScanner:
         mcid = marked_content_id(handle, form)
         if kind == c.FPDF_PAGEOBJ_PATH:
             page.result.shapes += self._objects.shapes(handle, container, mcid)
+        elif kind == c.FPDF_PAGEOBJ_SHADING:
+            page.shadings.append(Shape("area", self._objects.bounds(handle, container), mcid=mcid))
         elif kind == c.FPDF_PAGEOBJ_IMAGE:
             image = Image(self._objects.bounds(handle, container), mcid=mcid)
             if is_icon_sized(image.box):
