@@ -34,7 +34,7 @@ from agendaparse.layout.lines import lines_of
 from agendaparse.layout.sheets import find_halves, take_furniture_from_halves
 from agendaparse.layout.side_tables import order_side_by_side
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
-from agendaparse.layout.tables import FoundTable, GridCache, find_ruled_tables, without
+from agendaparse.layout.tables import FoundTable, GridCache, find_ruled_tables, with_marks, without
 from agendaparse.layout.tagged import join_labels, rotated_lines
 from agendaparse.layout.wording import NO_WORDING, Wording
 
@@ -189,7 +189,7 @@ def _items_by_geometry(
         *(make_block([line]) for line in rotated_lines(rest, page.number)),
     ]
     for found in (*ruled, *numeric, *headed):
-        _insert(items, found.table)
+        _insert(items, with_marks(found.table, [page]))
     return order_side_by_side(items)
 
 

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, without
-from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
+from agendaparse.layout.tables.edges import SNAP
+from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
-from agendaparse.layout.tables.subdivide import subdivided
+from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
 
 ROTATED_SHARE = 0.9  # of the runs in a table that is printed sideways
@@ -32,9 +34,10 @@ def find_ruled_tables(
     if taken:
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
+    grids = _without_bands(grids)
     strips = [grid for grid in grids if _is_strip(grid)]
     closed = (grid for grid in grids if not _is_strip(grid) and could_be_table(grid))
-    tables = (fill_grid(subdivided(grid, runs), runs, page.number) for grid in closed)
+    tables = (fill_grid(subdivided(with_continued_columns(grid, runs), runs), runs, page.number) for grid in closed)
     found = [
         _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
     ]
@@ -46,6 +49,19 @@ def find_ruled_tables(
 
 def _is_inside(x: float, y: float, boxes: Sequence[Box]) -> bool:
     return any(box.contains(x, y, CELL_OVERHANG) for box in boxes)
+
+
+def _without_bands(grids: list[RuledGrid]) -> list[RuledGrid]:
+    """Leave out a shaded header that touches the first band of a table without lines. It is not a table of two rows."""
+    shaded = [g for g in grids if g.columns > 1 and not any(edge.ruled for edge in (*g.horizontal, *g.vertical))]
+    tops = {
+        id(upper)
+        for upper, lower in pairwise(shaded)
+        if (upper.rows, lower.rows) == (2, 1)
+        and lower.ys[0] - upper.ys[-1] <= 2 * MAX_ROW_HEIGHT
+        and all(abs(upper.xs[side] - lower.xs[side]) <= SNAP for side in (0, -1))
+    }
+    return [grid for grid in grids if id(grid) not in tops]
 
 
 def _is_strip(grid: RuledGrid) -> bool:

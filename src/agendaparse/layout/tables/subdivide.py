@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
@@ -36,6 +37,22 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in new_ys]
     vertical = sorted([*grid.vertical, *vertical_edges(inside, new_xs, ys)])
     return RuledGrid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
+
+
+def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
+    """A grid of fills with its columns continued through unshaded rows and bands, wherever their text has a gap."""
+    if grid.ruled or len(grid.regions) == len(grid.region_indices):
+        return grid
+    merged: dict[int, list[Run]] = {}
+    for run, index in runs_in_cells(grid, runs):
+        if grid.regions[index].colspan > 1:
+            merged.setdefault(index, []).append(run)
+    added: list[Edge] = []
+    for index, inside in merged.items():
+        box, gaps = grid.box_of(grid.regions[index]), find_gaps(map(extent, inside), len(runs_by_line(inside)))
+        if any(start <= x <= end for x in grid.xs for start, end in gaps):
+            added += vertical_edges(inside, [x for x in grid.xs if box.x0 < x < box.x1], [box.top, box.bottom])
+    return replace(grid, vertical=sorted([*grid.vertical, *added])) if added else grid
 
 
 def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:

@@ -12,6 +12,7 @@ from agendaparse.layout.tables.cells import cell_blocks, fill_grid, join_broken_
 from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
+from agendaparse.layout.tables.marks import with_marks
 from agendaparse.layout.tables.tagged_cells import (
     CELL_ROLES,
     ROW_GROUPS,
@@ -77,7 +78,8 @@ class TaggedTables:
             cells = header + cells
         cells.sort(key=lambda cell: (cell.row, cell.column))
         boxes = [cell.box for cell in cells if cell.box is not None and cell.page == pages[0]]
-        return Table(cells, "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
+        table = Table(cells, "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
+        return with_marks(table, (self._pages[page] for page in pages if page in self._pages))
 
     def _grids(self, number: int) -> list[RuledGrid]:
         page = self._pages.get(number)

@@ -1,0 +1,161 @@
+"""Put coloured fills and marks into the cells that a grid did not give them to.
+
+A table without lines has no grid, a browser gives an empty cell no tag, and a small square or a rounded label does not
+fill its cell. Such a mark goes to the row and the column that it lines up with. All lengths are in points.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import lru_cache
+
+from agendaparse.document import Box, Cell, Page, Shape, Table
+from agendaparse.layout.tables.columns import Interval
+from agendaparse.layout.tables.edges import MAX_ICON_SIZE, MAX_LINE_THICKNESS, SNAP
+
+MIN_CHROMA = 18  # of 255, between the channels of a colour that is not grey
+MAX_MARK_WIDTH = 150.0  # anything wider is a band or a chart
+MAX_MARGIN = 60.0  # from the text of a table to a column of marks beside it
+MAX_MARKS = 500  # on a page; more are a picture
+MIN_NEW_COLUMN = 2  # marks that make a column of their own, if they are in half of the rows
+
+_Marks = dict[float, dict[int, list[Shape]]]
+"""Marks by column and row. Column 1.5 is one without text, between columns 1 and 2."""
+
+
+def with_marks(table: Table, pages: Iterable[Page]) -> Table:
+    """The table with the coloured marks that are drawn among its cells on some pages."""
+    marks: _Marks = defaultdict(lambda: defaultdict(list))
+    for page in pages:
+        if 0 < len(shapes := list(filter(_is_mark, page.shapes))) <= MAX_MARKS:
+            for column, row, shape in _locate(shapes, table, page):
+                marks[column][row].append(shape)
+    for column in sorted(marks, reverse=True):  # a new column moves those on its right
+        if column == int(column):
+            table = _with_column_marked(table, int(column), marks[column])
+        elif len(marks[column]) >= max(MIN_NEW_COLUMN, len(table.rows) / 2):
+            index = int(column + 1)
+            table = _with_column_marked(_with_column_inserted(table, index), index, marks[column])
+    return table
+
+
+def _is_mark(shape: Shape) -> bool:
+    if shape.kind == "rule" or not _is_coloured(shape.fill or 0):
+        return False
+    box = shape.box
+    is_low = shape.kind == "area" or box.height <= 2 * MAX_ICON_SIZE
+    return is_low and MAX_LINE_THICKNESS < box.width <= MAX_MARK_WIDTH and box.height > MAX_LINE_THICKNESS
+
+
+@lru_cache(maxsize=1024)
+def _is_coloured(rgb: int) -> bool:
+    channels = rgb.to_bytes(3)
+    return max(channels) - min(channels) >= MIN_CHROMA
+
+
+def _locate(shapes: Sequence[Shape], table: Table, page: Page) -> list[tuple[float, int, Shape]]:
+    """The column and row of each shape that lines up with one of each."""
+    boxes = [(cell, box) for cell in table.cells if cell.page == page.number and (box := cell.box or _text_box(cell))]
+    fills, icons = {cell.fill for cell, _ in boxes}, {id(shape) for cell, _ in boxes for shape in cell.drawings}
+    is_complete = sum(cell.rowspan * cell.colspan for cell in table.cells) >= table.width * len(table.rows)
+    shapes = [
+        one for one in shapes if id(one) not in icons and not (is_complete and one.fill in fills and _is_fill(one))
+    ]
+    if not shapes:
+        return []
+    rows = _extents((cell.row, box.top, box.bottom) for cell, box in boxes if cell.rowspan == 1)
+    columns = _extents((cell.column, box.x0, box.x1) for cell, box in boxes if cell.colspan == 1)
+    blank = {*range(table.width)} - {
+        cell.column for cell in table.cells if cell.text and cell.row and cell.colspan == 1
+    }
+    found: list[tuple[float, int, Shape]] = []
+    for shape in shapes if columns else ():
+        beside = _overlapped(rows, shape.box.top, shape.box.bottom)
+        if (len(beside) == 1 or _is_fill(shape)) and (column := _column_of(shape.box, columns, blank)) is not None:
+            named = [row for row in beside if any(cell.text for cell in table.rows[row][:2])]  # not a wrapped line
+            found += [(column, row, shape) for row in named or beside]
+    bands = {row: _fills_behind(table.rows[row], page) for row in {row for _, row, _ in found}}
+    return [(column, row, shape) for column, row, shape in found if shape.fill not in bands[row]]
+
+
+def _fills_behind(row: Sequence[Cell], page: Page) -> set[int | None]:
+    """The fills behind the longest text of a row, which are a band if they are in its other cells too."""
+    text = _text_box(max(row, key=lambda cell: len(cell.text)))
+    if text is None:
+        return set()
+    x, y = text.mid_x, text.mid_y
+    return {shape.fill for shape in page.shapes if shape.kind == "area" and shape.box.contains(x, y)}
+
+
+def _extents(spans: Iterable[tuple[int, float, float]]) -> dict[int, Interval]:
+    extents: dict[int, Interval] = {}
+    for index, start, end in spans:
+        low, high = extents.get(index, (start, end))
+        extents[index] = min(low, start), max(high, end)
+    return extents
+
+
+def _overlapped(extents: Mapping[int, Interval], start: float, end: float) -> list[int]:
+    return [index for index, (low, high) in extents.items() if min(high, end) - max(low, start) > SNAP]
+
+
+def _column_of(box: Box, columns: Mapping[int, Interval], blank: set[int]) -> float | None:
+    """The one column that a box overlaps, or else an adjacent one that has at most a header, or else a new one."""
+    if overlapped := _overlapped(columns, box.x0, box.x1):
+        return overlapped[0] if len(overlapped) == 1 else None
+    if box.x1 < min(columns.values())[0] - MAX_MARGIN or box.x0 > max(columns.values())[1] + MAX_MARGIN:
+        return None
+    left = max((index for index, (start, _) in columns.items() if start < box.x0), default=-1)
+
+    def distance(index: int) -> float:
+        return min(abs(edge - box.mid_x) for edge in columns[index]) if index in columns else 0.0
+
+    return min(blank & {left, left + 1}, key=distance, default=left + 0.5)
+
+
+def _with_column_inserted(table: Table, index: int) -> Table:
+    cells = [
+        replace(c, column=c.column + (c.column >= index), colspan=c.colspan + (c.column < index < c.column + c.colspan))
+        for c in table.cells
+    ]
+    return replace(table, cells=cells)
+
+
+def _with_column_marked(table: Table, column: int, marks: Mapping[int, Sequence[Shape]]) -> Table:
+    """The table with marks in some rows of a column. A cell is added where the tags have none."""
+    cells = {(cell.row, cell.column): cell for cell in table.cells}
+    crossing = (cell for cell in table.cells if cell.column <= column < cell.column + cell.colspan)
+    covering = {
+        row: cell for cell in crossing for row in range(cell.row, min(cell.row + cell.rowspan, len(table.rows)))
+    }
+    for row, shapes in marks.items():
+        cell = covering.get(row) or Cell(row, column, page=table.rows[row][0].page)
+        cells[cell.row, cell.column] = _marked(cell, shapes)
+    return replace(table, cells=[cells[position] for position in sorted(cells)])
+
+
+def _marked(cell: Cell, shapes: Sequence[Shape]) -> Cell:
+    """A cell with the shapes behind its text as its fill, and the others as its icons."""
+    text = _text_box(cell)
+    fill, icons = cell.fill, list(cell.drawings)
+    for shape in (shape for shape in shapes if shape.fill != cell.fill and cell.colspan == 1):
+        is_clear = text is None or shape.box.overlap(text) <= 0
+        is_behind = text is None or (
+            shape.box.contains(text.x0, text.top, SNAP) and shape.box.contains(text.x1, text.bottom, SNAP)
+        )
+        if is_behind and _is_fill(shape) and cell.fill is None:
+            fill = shape.fill
+        elif not _is_fill(shape) and (is_behind or is_clear):  # anything else highlights some of the words
+            icons.append(shape)
+    return replace(cell, fill=fill, drawings=icons)
+
+
+def _is_fill(shape: Shape) -> bool:
+    return shape.kind == "area" and max(shape.box.width, shape.box.height) > MAX_ICON_SIZE
+
+
+def _text_box(cell: Cell) -> Box | None:
+    boxes = [line.box for block in cell.blocks for line in block.lines if line.page == cell.page]
+    return Box.around(boxes) if boxes else None
