@@ -377,6 +377,14 @@ def test_decision_taker_printed_before_the_date() -> None:
     assert [(entry.decision_taker, entry.date_raw) for entry in plan.register] == [("Cabinet", "12 June 2025")]
 
 
+def test_an_item_without_a_meeting_is_only_in_the_register() -> None:
+    dates = {"Rents": "12 June 2031", "Damp": "Autumn (tbc)", "Garages": "To be scheduled"}
+    rows = ([title, date, "Ann Ash"] for title, date in dates.items())
+    plan = read_plan(heading("Work Programme"), table(["Item", "Meeting date", "Lead officer"], *rows))
+    assert [entry.title for entry in plan.register] == list(dates)
+    assert [entry.items for entry in plan.entries] == [("Rents",), ("Damp",)]
+
+
 def test_decisions_already_taken_are_not_a_plan() -> None:
     headers = ["Title", "Decision maker", "Date of decision", "Key decision"]
     register = table(headers, ["Lease of a kiosk", "Estates Surveyor", "12 June 2025", "No"])

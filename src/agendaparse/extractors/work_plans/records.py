@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans import LabelledPlan
 from agendaparse.extractors.work_plans.entries import PlannedItem
-from agendaparse.grammar.tables.plan_dates import printed_date
+from agendaparse.grammar.tables.plan_dates import has_no_date, printed_date
 from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 
 
@@ -70,4 +70,4 @@ def _entries_by_date(
 
 def _scheduled(entries: list[WorkPlanEntry]) -> list[WorkPlanEntry]:
     """Leave the items that have no meeting yet to the register, unless none has one."""
-    return [entry for entry in entries if entry.date or entry.date_raw] or entries
+    return [entry for entry in entries if entry.date or not has_no_date(entry.date_raw or "")] or entries

@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, MONTHS, WEEKDAYS, find_dates
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, single_date
+from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
 _ASIDE = regex.compile(
@@ -89,6 +90,11 @@ def is_time_or_venue(text: str) -> bool:
 def is_unscheduled(heading: str) -> bool:
     """Whether a heading introduces items that have no meeting yet."""
     return _UNSCHEDULED.search(heading) is not None
+
+
+def has_no_date(text: str) -> bool:
+    """Whether an item's date is blank, or only says that it has none yet: "To be scheduled", but not "March (tbc)"."""
+    return {*folded_words(_UNSCHEDULED.sub("", text))} <= {"item", "items", "topics", "date", "dates", "meeting", "yet"}
 
 
 def printed_date(text: str) -> datetime.date | None:
