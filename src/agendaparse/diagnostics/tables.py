@@ -47,6 +47,19 @@ ENTRIES = (
         "Look at the cell on the page given in `where`.",
     ),
     CatalogueEntry(
+        "status-column-conflict",
+        "warning",
+        "In several rows of a RAG table, the words or icon contradict the colour. The colour was not used.",
+        "Look at the column on the page. If its words mean something else, add them to a profile's `[statuses]`.",
+    ),
+    CatalogueEntry(
+        "table-not-rated",
+        "info",
+        "A table has red, amber and green cells, but no single status for each row. It may be a key, a heat map or a "
+        "dashboard of several aspects.",
+        "Read `Table.colours`. To make one column the status, name it in a profile's `[rag_columns]`.",
+    ),
+    CatalogueEntry(
         "direction-conflict",
         "info",
         "A row's words, arrow and the arrow's alternative text give different directions of travel. They take "

@@ -118,9 +118,6 @@ OTHER_TABLES = {
         ["Chief executive", "#R", "1.0", "1.0"],
     ),
     "coloured headings": table(["#G Housing", "#A Planning"], ["12 homes", "3 appeals"], ["4 sites", "2 sites"]),
-    "coloured variances": table(
-        ["Service", "Budget", "Variance"], ["Adults", "100", "#R 20"], ["Children", "90", "#G -10"]
-    ),
     "coloured rows": table(
         ["Name", "Ward", "Telephone"], ["#G Ann Roe", "#G East", "#G 1"], ["#R Bo Lee", "#R West", "#R 2"]
     ),

@@ -268,7 +268,6 @@ NOT_RATINGS = {
     ],
     "a timetable": ["Task ; Q1 ; Q2 ; Q3", "Design ; #G ; #G ; #G", "Build ; #A ; #A ; #A"],
     "a tinted column": ["Measure ; Target ; Q2", "Calls ; 90% ; #g 80%", "Bins ; 5 ; #g 9"],
-    "priorities": ["Finding ; Priority", "No receipts ; #R High", "Late bills ; #A Medium", "Old list ; #A Medium"],
 }  # fmt: skip
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
 from agendaparse.checks.completeness.values import MIN_ODD_TITLES
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, Table, WorkPlan
 
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
@@ -110,7 +111,7 @@ def _check_status_tables(tables: Sequence[Table], claimed_pages: set[int | None]
     """Report tables with statuses on pages that gave no RAG row or work plan."""
     for table in tables:
         pages = {citation.page for citation in table.where} or {None}
-        if not claimed_pages.issuperset(pages) and _has_statuses(table):
+        if not claimed_pages.issuperset(pages) and _has_statuses(table) and not _has_traffic_lights(table):
             header = quoted(" | ".join(table.columns or table.rows[0]))
             message = f"A table with statuses gave no RAG rows: {header}."
             yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
@@ -128,6 +129,11 @@ def _count_loose_statuses(section: Section) -> int:
 def _looks_like_plan(section: Section, tables: Sequence[Table]) -> bool:
     has_dates = any(_MEETING_HEADER.search(" ".join(table.columns)) for table in tables)
     return section.kind == "work_plan" or (has_dates and _PLAN_TITLE.search(section.title or "") is not None)
+
+
+def _has_traffic_lights(table: Table) -> bool:
+    """Whether a table has several of red, amber and green. The extractor reports those, because it knows the reason."""
+    return len(GRADES.intersection(colour for row in table.colours for colour in row)) > 1
 
 
 def _has_statuses(table: Table) -> bool:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.cell_colours import cell_colours
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
 from agendaparse.grammar.tables.money_columns import names_money
 from agendaparse.grammar.tables.payments import has_money
@@ -27,6 +27,7 @@ _FINANCIAL_YEAR = regex.compile(r"20\d\d ?[-/–] ?(?:20)?\d\d")
 _DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
 _BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
 MAX_HEADER_ROWS = 3
+MIN_CAPTION_COLUMNS = 4
 MAX_GROUP_WORDS = 25  # of the heading of a group of rows
 MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones
 NUMERIC_SHARE = 0.4  # of the cells in a table of numbers
@@ -96,7 +97,7 @@ def read_header(table: Table) -> TableHeader:
     captions: list[str] = []
     for row in rows[:count]:
         filled = [cell for cell in row if cell.text]
-        if len(filled) != 1 or not filled[0].colspan >= width > 1:
+        if len(filled) != 1 or not _is_caption(filled[0], width, is_last=len(captions) == count - 1):
             break
         captions.append(filled[0].text)
     levels: list[list[str]] = [[] for _ in range(width)]
@@ -104,6 +105,12 @@ def read_header(table: Table) -> TableHeader:
         for texts in levels[cell.column : cell.column + cell.colspan]:
             texts.append(cell.text)
     return TableHeader(tuple(captions), tuple(map(_column_name, levels)), count)
+
+
+def _is_caption(cell: Cell, width: int, *, is_last: bool) -> bool:
+    """Whether the only text of a header row spans the table, or its first columns above the other headers."""
+    is_tab = cell.column == 0 and cell.rowspan == 1 and cell.colspan >= MIN_CAPTION_COLUMNS and not is_last
+    return is_tab or cell.colspan >= width > 1
 
 
 def cells_by_column(table: Table) -> list[dict[int, Cell]]:
@@ -192,6 +199,8 @@ def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
             continue
         if any(map(_is_numeric, filled)) or not _is_emphasised(filled, rows):
             return count
+        if count and _is_shaded_like_the_body(filled, rows):
+            return count
     return len(top)
 
 
@@ -256,6 +265,18 @@ def _is_emphasised(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
     others = [[cell for cell in other if cell.text] for other in rows[MAX_HEADER_ROWS:] or rows[-1:]]
     alike = sum(all(cell.bold if bold else cell.fill == row[0].fill for cell in other) for other in others if other)
     return 2 * alike <= max(len(others), 1)
+
+
+def _is_shaded_like_the_body(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether a plain row under column headers has another fill, which is a traffic light or recurs as a band."""
+    first = row[0]
+    above = [cell for cell in rows[first.row - 1] if cell.text]
+    if len(above) < 2 or first.fill == above[0].fill or all(cell.bold for cell in row):
+        return False
+    if any(cell.colspan > 1 for cell in above):
+        return False
+    later = (other for other in rows[first.row + 1 :] if len(other) >= len(row))
+    return name_colour(first.fill) in GRADES or any(other[0].fill == first.fill for other in later)
 
 
 def _names_columns(row: Sequence[Cell]) -> bool:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from agendaparse.document import Cell
+from agendaparse.extractors.common.cell_colours import mark_colour
 from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.arrows import arrow_of
 from agendaparse.grammar.tables.colours import GRADES, Colour, is_pale, name_colour, plain_name
 from agendaparse.grammar.tables.status import Arrow, Status, read_arrow
+from agendaparse.grammar.values import has_digits
 
 MAX_COLOURED_TEXT = 24  # characters whose colour is a status; a whole sentence in red is emphasis
 
@@ -29,6 +31,12 @@ def text_colour_status(cell: Cell) -> Status | None:
     style = cell.blocks[0].style if cell.blocks and len(cell.text) <= MAX_COLOURED_TEXT else None
     colour = name_colour(style.colour) if style is not None and style.colour else None
     return colour if colour in GRADES else None
+
+
+def light_in(cell: Cell) -> Status | None:
+    """Red, amber or green, if a cell's mark, fill or words have that colour. A red number may only be negative."""
+    colour = mark_colour(cell) or fill_status(cell) or text_colour_status(cell)
+    return colour if colour in GRADES and (cell.drawings or fill_status(cell) or not has_digits(cell.text)) else None
 
 
 def font_of(cell: Cell) -> str:

@@ -7,20 +7,26 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from agendaparse.document import Cell
+from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.status import CellStatus, read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import ColumnRole
+from agendaparse.grammar.tables.columns import ColumnRole, names_rag
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.periods import Period, counts_down
-from agendaparse.grammar.tables.status import has_words
+from agendaparse.grammar.tables.status import LETTERS, has_words
 
+RANK = regex.compile(
+    r"(?:very )?(?:high|medium|med|low|critical|significant|moderate|minor|major)(?: priority| risk)?|[HML\d]", regex.I
+)
+_SCORE_OR_ANSWER = regex.compile(r"\d\d|yes|no|\S", regex.I)
 _EARLIER = regex.compile(r"\b(?:prev(?:ious)?|prior|last(?! value| update)|earlier|past|baseline)\b", regex.I)
 _YEAR_AGO = regex.compile(r"\b(?:(?:last|previous|prior) year|baseline)\b", regex.I)
 _CUMULATIVE = regex.compile(r"\b(?:ytd|year to date|cumulative|forecast|projected|annual)\b", regex.I)
 _NUMBERED_TEXT = regex.compile(r"\(?[\d.]+(?:[.):] \p{L}|\p{Ll}? (?:[-–] )?\p{Lu}\p{Ll}+ \p{L})")  # "1.2 Let shops"
 
+REPEATING = 0.7  # distinct values for each row, at or below which a column is a grouping
 PROSE_WORDS = 6  # average words in a cell of running text
 MAX_VALUE_WORDS = 4  # "12 working days (provisional)"
 
@@ -50,10 +56,47 @@ class RagColumn:
         """The text of each cell that has any."""
         return [cell.text for cell in self.cells if cell.text]
 
+    @property
+    def is_declared(self) -> bool:
+        """Whether it is known to be the status, whatever its cells hold."""
+        return self.key.declares_status(self.header)
+
+    @cached_property
+    def has_initials(self) -> bool:
+        """Whether its single letters stand for colours, as opposed to a scale from A to E."""
+        lettered = [(c.text.lower(), light_in(c)) for c in self.cells if len(c.text) == 1 and c.text.isalpha()]
+        letters = {letter for letter, _ in lettered} - {*self.key.labels}
+        if "r" in letters:
+            return True
+        if agreements := [LETTERS[one] == light for one, light in lettered if light and one in LETTERS]:
+            return 2 * sum(agreements) > len(agreements) or ("g" in letters and letters.isdisjoint("cdef"))
+        return names_rag(self.header) or letters.isdisjoint("def" if "g" in letters else "bcdef")
+
+    def read(self, cell: Cell | None) -> CellStatus | None:
+        """The status of one of its cells, read in the light of the others."""
+        return read_cell(cell, self.key, header=self.header, initials=self.has_initials)
+
     @cached_property
     def readings(self) -> list[CellStatus]:
         """The status of each cell that shows one."""
-        return [one for cell in self.cells if (one := read_cell(cell, self.key, header=self.header)) is not None]
+        return [one for cell in self.cells if (one := self.read(cell)) is not None]
+
+    @cached_property
+    def lights(self) -> list[str]:
+        """The colour of each cell that is red, amber or green, whatever it says."""
+        return [light for cell in self.cells if (light := light_in(cell))]
+
+    @cached_property
+    def holds_ratings(self) -> bool:
+        """Whether most of its cells are blank or say only how their row is rated: "Green", "High", "12", "No"."""
+        unknown = [cell.text for cell in self.cells if cell.text and not ((one := self.read(cell)) and one.raw)]
+        return 2 * sum(not (RANK.fullmatch(t) or _SCORE_OR_ANSWER.fullmatch(t)) for t in unknown) <= len(self.cells)
+
+    def agrees_with(self, other: RagColumn) -> bool:
+        """Whether two columns have the same colours, or else the same statuses, row by row."""
+        if self.lights and other.lights:
+            return self.lights == other.lights
+        return [one.status for one in self.grades] == [one.status for one in other.grades]
 
     @cached_property
     def grades(self) -> list[CellStatus]:
@@ -86,6 +129,21 @@ class RagColumn:
         return 2 * sum(has_words(text) and not _is_value(text) for text in self.texts) > len(self.texts)
 
     @property
+    def repeats(self) -> bool:
+        """Whether its texts recur, as the names of groups do."""
+        return len({*self.texts}) <= REPEATING * len(self.texts)
+
+    @property
+    def is_result(self) -> bool:
+        """Whether it is headed as a result or a period."""
+        return self.role in ("actual", "period")
+
+    @property
+    def is_cumulative(self) -> bool:
+        """Whether its header says that it covers the year, and not only the latest period."""
+        return _CUMULATIVE.search(self.header) is not None
+
+    @property
     def is_earlier(self) -> bool:
         """Whether its header calls it previous, last year's or a baseline."""
         return _EARLIER.search(self.header) is not None
@@ -110,7 +168,7 @@ def latest(columns: Sequence[RagColumn]) -> tuple[RagColumn, RagColumn | None]:
     if not current:
         return earlier[0], None
     if any(c.period for c in current):  # a year-to-date number is not a later period
-        current = [c for c in current if c.period or not _CUMULATIVE.search(c.header)]
+        current = [c for c in current if c.period or not c.is_cumulative]
     *before, last = _in_time_order(current)
     recent = [c for c in earlier if not c.is_year_ago]
     return last, next(iter([*recent, *reversed(before), *earlier]), None)
@@ -128,7 +186,7 @@ def _in_time_order(columns: Sequence[RagColumn]) -> list[RagColumn]:
 def _one_for_each_period(columns: Sequence[RagColumn]) -> list[RagColumn]:
     """The first column of each period that is not cumulative, in printed order."""
     by_period: dict[object, RagColumn] = {}
-    for column in sorted(columns, key=lambda c: _CUMULATIVE.search(c.header) is not None):
+    for column in sorted(columns, key=lambda c: c.is_cumulative):
         first = by_period.setdefault(column.period and column.period.key, column)
         if column.period is None and column.header == first.header:  # the periods above them were lost
             by_period[None] = column

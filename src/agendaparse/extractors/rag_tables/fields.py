@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.extractors.rag_tables.cells import arrow_in
-from agendaparse.extractors.rag_tables.columns import RagColumn, latest
-from agendaparse.extractors.rag_tables.ratings import RANK, UNCONTROLLED
+from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn, latest
+from agendaparse.extractors.rag_tables.ratings import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.columns import ColumnRole
@@ -34,7 +34,9 @@ _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
 _WHOLE_YEAR = regex.compile(r"\b(?:annual|year[ -]end|full[ -]year|end of year|next|stretch)\b", regex.I)
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
 
-REPEATING = 0.7  # distinct values for each row, at or below which a column is a grouping
+_COLOURED_FIELDS = ("ref", "title", "due", "commentary")
+"""The fields whose cells may also show the status, by their colour."""
+
 UNSUITABLE = 9  # the rank of a column that cannot be the title
 WITH_DATA = 0.25  # cells with a result, as a share of the fullest period's, in a period that has been reported
 
@@ -63,12 +65,13 @@ def assign_fields(columns: Sequence[RagColumn], ratings: Sequence[RagColumn], ro
     if previous is not None:
         fields["previous_status"] = previous.index
     for column in columns:
-        column.role = _role_by_content(column, column in ratings)
+        is_other_score = column.role == "status" and column not in ratings and column.lights and status.is_numeric
+        column.role = "other" if is_other_score else _role_by_content(column, column in ratings)
     _infer_value_roles(columns)
     fields |= _value_fields(columns, status)
-    others = [c for c in columns if c.role == "ref" or (c not in ratings and c.index not in fields.values())]
-    fields |= _naming_fields(others, rows)
-    fields |= _other_fields([c for c in others if c.index not in fields.values()])
+    others = [c for c in columns if c.role in _COLOURED_FIELDS or (c not in ratings and c.index not in fields.values())]
+    names = _naming_fields(others, rows) or _fallback_title(columns, status)
+    fields |= names | _other_fields([c for c in others if c.index not in names.values()])
     if "direction" not in fields and (arrows := _arrows_beside_values(columns, fields)) is not None:
         fields["direction"] = arrows
     return fields
@@ -76,22 +79,41 @@ def assign_fields(columns: Sequence[RagColumn], ratings: Sequence[RagColumn], ro
 
 def _role_by_content(column: RagColumn, is_rating: bool) -> ColumnRole | None:
     """The header's role, unless the cells contradict it."""
-    if is_rating and column.role != "ref":
+    if is_rating and not _is_coloured_field(column):
         return "actual" if column.role in ("actual", "period") and column.number_count else "status"
     if column.texts and all(read_direction(text) is not None for text in column.texts):
         return "direction"
     return _naming_role(column) if column.role in ("title", "group", "ref", None) else _value_role(column)
 
 
+def _is_coloured_field(column: RagColumn) -> bool:
+    """Whether the texts of a status column are references, names, dates or comments, and not words for ratings."""
+    if column.role not in _COLOURED_FIELDS or column.is_declared:
+        return False
+    return column.role == "ref" or (
+        not column.holds_ratings
+        and len({*column.texts}) > column.variety
+        and (column.role != "commentary" or column.is_prose)
+    )
+
+
 def _value_role(column: RagColumn) -> ColumnRole | None:
     """Correct the role of a column that is headed as a period, a result, a status or a direction."""
     if column.role in ("period", "actual"):  # "Quarter 2" heads numbers or commentary
-        return "commentary" if column.is_prose else "actual" if column.number_count else "other"
+        is_comment = column.is_prose or (column.role == "period" and _holds_comments(column))
+        return "commentary" if is_comment else "actual" if column.number_count else "other"
     if column.role == "status" and column.number_count:  # "Score"
         return "other" if UNCONTROLLED.search(column.header) or _PART_SCORE.search(column.header) else "actual"
     if column.role == "direction" and column.is_numeric and not any(map(arrow_in, column.cells)):
         return "previous" if column.period else "other"  # the number beside the arrow, under "DoT against Q1"
     return column.role
+
+
+def _holds_comments(column: RagColumn) -> bool:
+    """Whether a column has remarks, however short, as opposed to results, ratings or one placeholder: "Not due"."""
+    if not column.is_text or column.holds_ratings:
+        return False
+    return len({text for text in column.texts if text[:1].isalpha()}) > column.number_count
 
 
 def _naming_role(column: RagColumn) -> ColumnRole | None:
@@ -207,6 +229,17 @@ def _naming_fields(columns: Sequence[RagColumn], rows: int) -> Fields:
     return _indexes({"title": title, "ref": ref, "group": _group_column(texts, title, rows)})
 
 
+def _fallback_title(columns: Sequence[RagColumn], status: RagColumn) -> Fields:
+    """Where no header suggests a title, the first column of words, which may be the coloured one."""
+    if not status.lights and not status.is_declared:
+        return {}
+    names = [c for c in columns if c.is_text and not c.holds_ratings and c.role != "direction"]
+    names += [c for c in columns if c.role == "ref" and c.texts and not c.is_numeric]  # "H1"
+    if status.is_declared:
+        names = [c for c in (*names, *columns) if c.texts and c is not status]
+    return {"title": names[0].index} if names else {}
+
+
 def _title_column(texts: Sequence[RagColumn], rows: int) -> RagColumn | None:
     title = min(texts, key=lambda c: _title_rank(c, rows), default=None)
     if title is not None and _describes(title, texts[0], texts) and not _repeats(texts[0], rows):
@@ -279,10 +312,14 @@ def _direction_column(columns: Sequence[RagColumn]) -> RagColumn | None:
 def _commentary_column(columns: Sequence[RagColumn]) -> RagColumn | None:
     """The commentary of the latest period, or else the longest."""
     texts = [c for c in columns if c.is_text]
-    remarks = [c for c in texts if c.role == "commentary"] or [c for c in texts if c.role is None and c.is_prose]
+    remarks = [c for c in texts if c.role == "commentary"] or [c for c in texts if c.role is None and _has_sentences(c)]
     if dated := [c for c in remarks if c.period]:
         return latest(dated)[0]
     return max(remarks, key=lambda c: (not c.is_earlier, sum(map(len, c.texts))), default=None)
+
+
+def _has_sentences(column: RagColumn) -> bool:
+    return column.is_prose or 2 * sum(" " in text and text.endswith(".") for text in column.texts) > len(column.texts)
 
 
 def _arrows_beside_values(columns: Sequence[RagColumn], fields: Fields) -> int | None:

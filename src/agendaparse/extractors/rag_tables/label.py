@@ -8,15 +8,18 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Item, Role, RoleName, Table
+from agendaparse.extractors.common.printed_tables import has_traffic_lights
+from agendaparse.grammar.tables.columns import ADDED_HEADERS
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
+    from agendaparse.extractors.rag_tables.objections import Objection
     from agendaparse.extractors.rag_tables.structure import RagStructure
     from agendaparse.extractors.rag_tables.tables import FoundRagTable
     from agendaparse.extractors.rag_tables.totals import Totals
 
-NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
-"""Papers that report no performance. An action list in minutes belongs to the minutes."""
+_PROCEEDINGS = frozenset({"front_sheet", "minutes", "blank"})
+"""Papers in which only colours or a profile make a RAG table. A plain action list belongs to its minutes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,16 +47,36 @@ def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
     """Return a test of whether a table is in one of these or counts statuses, and so is not an ordinary table."""
     from agendaparse.extractors.rag_tables.totals import read_totals
 
-    def blocks_of(table: Table) -> Iterator[int]:  # a part that was cut from a table has the same blocks
-        return (id(block) for cell in table.cells for block in cell.blocks)
+    used = _used_blocks(found)
+    return lambda table: not used.isdisjoint(_block_ids(table)) or bool(read_totals(table))
 
-    used = {block for one in found for part in one.sources if isinstance(part, Table) for block in blocks_of(part)}
-    return lambda table: not used.isdisjoint(blocks_of(table)) or bool(read_totals(table))
+
+def unrated_tables(papers: Sequence[Paper], found: Iterable[LabelledRagTable]) -> Iterator[tuple[Table, Objection]]:
+    """The tables of traffic lights that are in none of the RAG tables found, each with the reason."""
+    used = _used_blocks(found)
+    for paper in papers:
+        if tables := [table for table in _coloured_tables(paper) if used.isdisjoint(_block_ids(table)) and table.text]:
+            from agendaparse.extractors.rag_tables.unrated import with_reasons
+
+            yield from with_reasons(tables)
+
+
+def _coloured_tables(paper: Paper) -> Iterator[Table]:
+    return (item for item in paper.items if isinstance(item, Table) and has_traffic_lights(item))
+
+
+def _used_blocks(found: Iterable[LabelledRagTable]) -> set[int]:
+    return {block for one in found for part in one.sources if isinstance(part, Table) for block in _block_ids(part)}
+
+
+def _block_ids(table: Table) -> Iterator[int]:
+    """The identities of a table's blocks, which any part that was cut from it shares."""
+    return (id(block) for cell in table.cells for block in cell.blocks)
 
 
 def has_rag_table(paper: Paper) -> bool:
     """Whether a paper has a RAG table."""
-    return paper.kind not in NOT_READ and bool(_found_tables(paper.items))
+    return paper.kind not in _PROCEEDINGS and bool(_found_tables(paper.items))
 
 
 def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
@@ -79,7 +102,11 @@ def _found_tables(items: Sequence[Item]) -> list[FoundRagTable]:
 
 def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
     """Find every table that reports red, amber and green status, in document order."""
-    readable = (paper for paper in papers if paper.kind not in NOT_READ)
+    readable = (
+        paper
+        for paper in papers
+        if paper.kind not in _PROCEEDINGS or ADDED_HEADERS.added or any(_coloured_tables(paper))
+    )
     by_item = groupby(readable, key=lambda paper: paper.agenda_item)
     return [table for _, group in by_item for table in _tables_of_item(list(group))]
 
@@ -103,6 +130,9 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
         for found in find_tables(paper.items, key):
             if isinstance(found, Totals):
                 totals.append(found)
+                continue
+            status = found.structure.status
+            if paper.kind in _PROCEEDINGS and not (status.lights or status.is_declared):
                 continue
             title, title_block = found.title(paper)
             yield LabelledRagTable(

@@ -6,13 +6,16 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
+from math import dist
 from typing import NamedTuple, TypeVar
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_name, symbol_in, text_colour_status
-from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.extractors.rag_tables.sections import split_at_key
+from agendaparse.grammar.tables.colours import GRADES, plain_name
+from agendaparse.grammar.tables.columns import ADDED_HEADERS
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
 from agendaparse.grammar.tables.status_keys import (
     colour_entries,
@@ -25,6 +28,8 @@ from agendaparse.grammar.text import fold
 
 K = TypeVar("K")
 V = TypeVar("V")
+
+_STAGES = ("complete", "not_started", "missing")
 
 MAX_ROWS = 12  # of a table that is a key
 MAX_LABEL_WORDS = 4  # of a status that a key defines: "Under control"
@@ -40,12 +45,28 @@ class Key:
         colours: The status of each colour other than red, amber and green, such as blue for complete.
         labels: The status of each folded word or letter, such as "under control".
         arrows: The direction of travel of each arrow.
+        shades: The status of each fill, where shades of one colour differ: dark green for complete.
+        status_headers: The headers of the status columns of the paper's other RAG tables.
     """
 
     symbols: Mapping[str, Status] = field(default_factory=dict)
     colours: Mapping[str, Status] = field(default_factory=dict)
     labels: Mapping[str, Status] = field(default_factory=dict)
     arrows: Mapping[Arrow, Direction] = field(default_factory=dict)
+    shades: Mapping[int, Status] = field(default_factory=dict)
+    status_headers: frozenset[str] = frozenset()
+
+    def status_of_fill(self, cell: Cell) -> Status | None:
+        """The status that it gives a cell's fill: that of the nearest shade of its colour, or of the colour's name."""
+        if (fill := cell.fill) is None or not (self.shades or self.colours):
+            return None
+        if shades := [shade for shade in self.shades if plain_name(shade) == plain_name(fill)]:
+            return self.shades[min(shades, key=lambda shade: dist(shade.to_bytes(3), fill.to_bytes(3)))]
+        return self.colours.get(fill_name(cell) or "")
+
+    def declares_status(self, header: str) -> bool:
+        """Whether the profile or a neighbouring table says that a column with this header is the status."""
+        return header in self.status_headers or ADDED_HEADERS.get(header.strip(" :.?")) == "status"
 
 
 NO_KEY = Key()
@@ -59,6 +80,7 @@ class _Entry(NamedTuple):
     colour: str | None = None
     label: str | None = None
     arrow: Arrow | None = None
+    fill: int | None = None
 
 
 def read_key(items: Iterable[Item]) -> Key:
@@ -67,7 +89,8 @@ def read_key(items: Iterable[Item]) -> Key:
     colours: list[tuple[str, Status]] = []
     labels: list[tuple[str, Status]] = []
     arrows: list[tuple[Arrow, Direction]] = []
-    for entry in (entry for item in items for entry in _entries(item)):
+    entries = [entry for item in items for entry in _entries(item)]
+    for entry in entries:
         if entry.arrow and (direction := defined_direction(entry.definition)):
             arrows.append((entry.arrow, direction))
             continue
@@ -83,7 +106,22 @@ def read_key(items: Iterable[Item]) -> Key:
         label = entry.label or (entry.definition if grade in GRADES else None)
         if label and _can_be_redefined(label) and (status in GRADES or len(label) == 1):
             labels.append((fold(label), status))
-    return Key(_unambiguous(symbols), _unambiguous(colours), _unambiguous(labels), _unambiguous(arrows))
+    return Key(
+        _unambiguous(symbols), _unambiguous(colours), _unambiguous(labels), _unambiguous(arrows), _shades(entries)
+    )
+
+
+def _shades(entries: Sequence[_Entry]) -> dict[int, Status]:
+    """The status of each fill whose colour has several. A shade of green is green unless it is a stage of progress."""
+    meanings: list[tuple[int, Status]] = []
+    for entry in entries:
+        defined, grade = defined_status(entry.definition), COLOUR_WORDS.get(entry.colour or "")
+        status = defined if defined in _STAGES or grade not in GRADES else grade
+        if entry.fill is not None and status is not None:
+            meanings.append((entry.fill, status))
+    shades = _unambiguous(meanings)
+    plain = _unambiguous((plain_name(fill), status) for fill, status in shades.items())
+    return {fill: status for fill, status in shades.items() if plain_name(fill) not in plain}
 
 
 def _can_be_redefined(label: str) -> bool:
@@ -102,8 +140,8 @@ def _unambiguous(pairs: Iterable[tuple[K, V]]) -> dict[K, V]:
 def _entries(item: Item) -> Iterator[_Entry]:
     if isinstance(item, Block):
         yield from _line_entries(f"{item.label or ''} {item.text}".strip())
-    elif len(item.rows) <= MAX_ROWS:
-        yield from _table_entries(item)
+    elif len((last := split_at_key(item)[-1]).rows) <= MAX_ROWS:
+        yield from _table_entries(last)
 
 
 def _line_entries(text: str) -> Iterator[_Entry]:
@@ -118,20 +156,38 @@ def _line_entries(text: str) -> Iterator[_Entry]:
 
 
 def _table_entries(table: Table) -> Iterator[_Entry]:
-    """Entries of a key table: each sample is left of its definition, above it, or in the same cell."""
+    """Entries of a key table: each sample is beside its definition, above it, or in the same cell."""
     if any(cell.text[:1].isdecimal() and not has_words(cell.text) for cell in table.cells):
         return  # a table of numbers
     pairs = [pair for row in table.rows for pair in pairwise(row)]
+    if table.width == 2 and not any(row[-1].text for row in table.rows[1:] if row):
+        pairs = [(sample, words) for words, sample in pairs]
     last_rows = table.rows[-2:]
     samples, definitions = last_rows[0], last_rows[-1]  # the same row if there is only one
     if len(table.rows) <= 3 and len(samples) == len(definitions) > 2:
         pairs += zip(samples, definitions, strict=True)
     entries = [entry for sample, words in pairs if (entry := _pair_entry(sample, words)) is not None]
-    if _is_key(table, entries):
+    if labels := _coloured_labels(table):
+        yield from labels
+    elif _is_key(table, entries):
         yield from entries
     if table.width <= 2 or len(table.rows) <= 2:
         for block in (block for cell in table.cells for block in cell.blocks):
             yield from _entries(block)
+
+
+def is_key_strip(table: Table) -> bool:
+    """Whether a table is only a few labels, each on its own colour."""
+    return bool(_coloured_labels(table))
+
+
+def _coloured_labels(table: Table) -> list[_Entry]:
+    """The entries of a key in one row or column whose words are each printed on their colour, after any heading."""
+    texts = [cell for cell in table.cells if cell.text]
+    cells = [cell for cell in texts if fill_name(cell)]
+    if len(cells) < max(len(texts) - 1, len(GRADES)) or len({cell.fill for cell in cells}) < len(cells):
+        return []
+    return [_Entry(cell.text, colour=fill_name(cell), fill=cell.fill) for cell in cells]
 
 
 def _pair_entry(sample: Cell, words: Cell) -> _Entry | None:
@@ -143,19 +199,19 @@ def _pair_entry(sample: Cell, words: Cell) -> _Entry | None:
         return _Entry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
     symbol, arrow = symbol_in(sample), arrow_in(sample)
     if symbol or not sample.text:
-        return _Entry(words.text, symbol, colour, arrow=arrow) if symbol or colour or arrow else None
+        return _Entry(words.text, symbol, colour, arrow=arrow, fill=sample.fill) if symbol or colour or arrow else None
     if colour and sample.fill != words.fill:
         known = read_status(sample.text, leading=False)
-        keeps_meaning = known is not None and known.status in ("complete", "not_started", "missing")
+        keeps_meaning = known is not None and known.status in _STAGES
         if keeps_meaning:
-            return _Entry(sample.text, colour=colour)
-        return _Entry(words.text, colour=colour, label=sample.text)
+            return _Entry(sample.text, colour=colour, fill=sample.fill)
+        return _Entry(words.text, colour=colour, label=sample.text, fill=sample.fill)
     return _Entry(words.text, label=sample.text) if len(sample.text) == 1 and sample.text.isupper() else None
 
 
 def _is_key(table: Table, entries: Sequence[_Entry]) -> bool:
     """Whether the entries make up most of a table and define statuses; a RAG table has other columns besides."""
-    if len({entry[1:] for entry in entries}) < len(entries):
+    if len({entry[1:] if entry.colour else entry[1:-1] for entry in entries}) < len(entries):
         return False  # a key defines each sample once
     defined = sum(
         bool((entry.label and entry.colour) or defined_status(entry.definition) or defined_direction(entry.definition))

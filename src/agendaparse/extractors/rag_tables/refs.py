@@ -24,6 +24,7 @@ _NUMBERED = regex.compile(
 )
 NUMBERED_SHARE = 0.7  # of the titles must begin with a reference; one alone may be a name such as "A20 junction"
 _STAMP = regex.compile(r"\b(?:page|agenda item|tudalen)\s*\d+[a-z]?\b", regex.IGNORECASE)
+_SUBDIVIDED = regex.compile(r"\d(?:\p{L}|[ .]?\(\p{L}{1,3}\)|[ .]\p{Ll})\.?$")  # "2.2a", "4 (ii)"
 _DIGITS = regex.compile(r"\d+")
 
 
@@ -55,18 +56,22 @@ def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
     """The references of a table's rows, without a final full stop; None for an empty one.
 
     A reference that does not have the table's usual format is corrected if its neighbours in the group leave only one
-    possibility and its last number agrees with that.
+    possibility and its last number agrees with that. It never becomes the reference of another row of the group.
 
     Args:
         rows: The printed reference and the group of each row.
     """
     texts = [" ".join(_STAMP.sub(" ", text).split()) for text, _ in rows]
     parsed = _in_usual_format(texts)
+    groups = [group for _, group in rows]
     refs: list[str | None] = [text.rstrip(".") or None for text in texts]
     for index, text in enumerate(texts):
         neighbours = (n for n in (index - 1, index + 1) if 0 <= n < len(rows) and rows[n][1] == rows[index][1])
         expected = [_Ref(ref.prefix, ref.number + index - n) for n in neighbours if (ref := parsed[n]) is not None]
-        if parsed[index] is None and (repaired := _only_possibility(text, expected)) is not None:
+        if parsed[index] is not None or _SUBDIVIDED.search(text):
+            continue
+        repaired = _only_possibility(text, expected)
+        if repaired is not None and (repaired, rows[index][1]) not in zip(parsed, groups, strict=True):
             parsed[index], refs[index] = repaired, f"{repaired.prefix}{repaired.number}"
     return refs
 

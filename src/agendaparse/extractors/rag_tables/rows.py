@@ -19,10 +19,10 @@ from agendaparse.extractors.common.printed_tables import (
     is_heading_row,
     read_header,
 )
-from agendaparse.extractors.rag_tables.cells import fill_status
+from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale
-from agendaparse.grammar.tables.columns import FIGURE, ColumnRole, column_role, is_known_header
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
@@ -46,6 +46,8 @@ MIN_COMMENT_WORDS = 12  # of an unlabelled sentence under a row; a shorter one m
 def names_columns(row: Sequence[Cell]) -> bool:
     """Whether a row consists mostly of the usual column headers. "Project Officer | In progress" is a body row."""
     texts = [cell.text for cell in row if cell.text]
+    if ADDED_HEADERS.added and any(ADDED_HEADERS.get(text.strip(" :.?")) == "status" for text in texts):
+        return True
     known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) is not None]
     if len(known) < 2 or 2 * len(known) < len(texts) or not any(map(is_known_header, texts)):
         return False
@@ -67,7 +69,12 @@ def find_header(table: Table) -> TableHeader:
     header = read_header(table)
     if not any(map(names_columns, table.rows[: header.rows])):
         top = next(
-            (n for n, row in enumerate(table.rows[:MAX_TITLE_ROWS]) if len(row) > 2 and names_columns(row)), None
+            (
+                n
+                for n, row in enumerate(table.rows[:MAX_TITLE_ROWS])
+                if len(row) >= min(table.width, 3) and names_columns(row)
+            ),
+            None,
         )
         if top is not None:
             titles = (cell.text for row in table.rows[:top] if is_heading_row(row) for cell in row if cell.text)
@@ -77,6 +84,18 @@ def find_header(table: Table) -> TableHeader:
         columns = _joined_headers([(name,) for name in header.columns], table.rows[header.rows])
         header = TableHeader(header.captions, columns, header.rows + 1)
     return header
+
+
+def plain_header(table: Table, header: TableHeader) -> TableHeader:
+    """A first row that is neither emphasised nor usual is the header if the colours of a column start below it."""
+    first, *below = table.rows[header.rows :]
+    if any(light_in(cell) or _is_value(cell.text) or len(cell.text) > MAX_HEADER for cell in first):
+        return header
+    coloured = {cell.column for row in below for cell in row if light_in(cell)}
+    above = [cell for cell in first if cell.column in coloured]
+    if not any(has_words(cell.text) and not read_status(cell.text) for cell in above):
+        return header
+    return TableHeader(header.captions, _joined_headers([()] * table.width, first), header.rows + 1)
 
 
 def _continues_header(table: Table, header: TableHeader, spanned: int) -> bool:

@@ -1,4 +1,4 @@
-"""Split a printed table whose later rows have headers of their own, such as actions followed by indicators."""
+"""Split a printed table whose later rows are a key or have their own headers: actions followed by indicators."""
 
 from __future__ import annotations
 
@@ -8,8 +8,11 @@ from dataclasses import replace
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import TableHeader
 from agendaparse.extractors.rag_tables.rows import find_header, names_columns, repeats_header
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
 
+KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
+MAX_KEY_ROWS = 8
 MIN_ROWS = 2  # of a section, with its header
 MIN_COLUMNS = 3
 
@@ -27,6 +30,15 @@ def split_at_new_headers(table: Table) -> list[Table]:
             sections.append(_slice(table, start, number))
             start, header = number, None
     return [*sections, _slice(table, start, len(table.rows))] if sections else [table]
+
+
+def split_at_key(table: Table) -> list[Table]:
+    """A table and the key in its last rows, as a spreadsheet prints it; or only the table."""
+    end = len(table.rows)
+    for number in range(max(MIN_ROWS, end - MAX_KEY_ROWS), end):
+        if KEY_HEADING.match(next((cell.text for cell in table.rows[number] if cell.text), "")):
+            return [_slice(table, 0, number), _slice(table, number, end)]
+    return [table]
 
 
 def _is_rag_header(row: Sequence[Cell]) -> bool:

@@ -9,7 +9,6 @@ from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.cells import (
     arrow_in,
-    fill_name,
     fill_status,
     font_of,
     symbol_in,
@@ -69,7 +68,9 @@ class CellStatus:
     previous: Status | None = None
 
 
-def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False, header: str = "") -> CellStatus | None:
+def read_cell(
+    cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False, header: str = "", initials: bool = True
+) -> CellStatus | None:
     """Read the status of a cell; None if it shows none.
 
     Words take precedence over symbols, symbols over the fill, and the fill over the text colour. The exception is a
@@ -80,15 +81,14 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False,
         key: The report's key.
         standalone: Accept only a status with nothing after it on its line.
         header: The column's header. "On target?" is answered with yes or no.
+        initials: Whether "R", "A" and "G" stand for colours in this column.
     """
     if cell is None:
         return None
     word = _keyed_words(cell, key, header) or _status_words(cell, standalone=standalone)
-    colour = (
-        (key.colours.get(fill_name(cell) or "") if key.colours else None)
-        or fill_status(cell)
-        or text_colour_status(cell)
-    )
+    if word and not initials and word.strength == "letter" and fold(cell.text) not in key.labels:
+        word = None
+    colour = key.status_of_fill(cell) or fill_status(cell) or text_colour_status(cell)
     icon = _icon_status(cell, key, colour)
     if word or icon or colour:
         return _combine(word, icon, colour)

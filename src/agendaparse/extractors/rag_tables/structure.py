@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
@@ -12,12 +12,19 @@ from agendaparse.extractors.rag_tables.boxes import UNNAMED, unfold
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.fields import Fields, PeriodColumns, assign_fields, period_columns
 from agendaparse.extractors.rag_tables.legend import NO_KEY, Key
+from agendaparse.extractors.rag_tables.objections import Objection
 from agendaparse.extractors.rag_tables.ratings import status_columns
 from agendaparse.extractors.rag_tables.reshape import group_status, reshaped, transposed
-from agendaparse.extractors.rag_tables.rows import find_header, merge_spanned_rows, read_body, resolve_partial_rows
+from agendaparse.extractors.rag_tables.rows import (
+    find_header,
+    merge_spanned_rows,
+    plain_header,
+    read_body,
+    resolve_partial_rows,
+)
 from agendaparse.extractors.rag_tables.series import unfold_series, with_latest_periods
 from agendaparse.extractors.rag_tables.status import read_cell
-from agendaparse.grammar.tables.columns import ColumnRole, column_role
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.layout.tables import join_cut_rows
 
@@ -51,6 +58,11 @@ class RagStructure:
         cell = self.rows[0].cells.get(self.fields["title"]) if self.boxed else None
         return cell is not None and any(block is heading for block in cell.blocks)
 
+    @property
+    def status(self) -> RagColumn:
+        """The column of the current status."""
+        return self.columns[self.fields["status"]]
+
     def column(self, role: ColumnRole) -> RagColumn | None:
         """The column that supplies a field, or None."""
         return self.columns[self.fields[role]] if role in self.fields else None
@@ -64,20 +76,29 @@ def read_structure(table: Table, key: Key = NO_KEY, above: Block | None = None) 
         key: The report's key.
         above: The heading directly above the table, which may name its only measure.
     """
+    found = structure_or_objection(table, key, above)
+    return found if isinstance(found, RagStructure) else None
+
+
+def structure_or_objection(table: Table, key: Key, above: Block | None = None) -> RagStructure | Objection:
+    """The structure of a RAG table, or the reason why a table is not one."""
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
-        return None
-    if (boxes := unfold(table)) is not None:
-        return box_structure(*boxes, key)
+        return Objection.NO_COLUMN
+    if (boxes := unfold(table)) is not None and (structure := box_structure(*boxes, key)) is not None:
+        return structure
     table = transposed(table) or join_cut_rows(table)
-    header, rows = read_body(table, find_header(table))
+    header = find_header(table)
+    header, rows = read_body(table, header if any(header.columns) else plain_header(table, header))
     if (series := unfold_series(header, rows, above)) is not None:
-        return box_structure(*series, key)
+        return box_structure(*series, key) or Objection.NO_COLUMN
     header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
     return _structure(header, rows, [column_role(name) for name in header.columns], key)
 
 
 def _could_have_statuses(table: Table, key: Key) -> bool:
     """Whether any cell shows a status, which spares most tables the search for headers and columns."""
+    if ADDED_HEADERS.added:
+        return True
     for cell in table.cells:
         if not has_content(cell):
             continue
@@ -93,25 +114,26 @@ def box_structure(header: TableHeader, rows: list[BodyRow], key: Key) -> RagStru
     """The structure of boxes that have been unfolded into rows."""
     roles = [*UNNAMED, *map(column_role, header.columns[len(UNNAMED) :])]
     structure = _structure(header, rows, roles, key)
-    if structure is not None:
-        structure.boxed = True
-    return structure
+    return replace(structure, boxed=True) if isinstance(structure, RagStructure) else None
 
 
 def _structure(
     header: TableHeader, rows: list[BodyRow], roles: Sequence[ColumnRole | None], key: Key
-) -> RagStructure | None:
+) -> RagStructure | Objection:
     periods = _column_periods(header.columns, roles)
     columns = [RagColumn(n, name, roles[n], periods[n], _cells(rows, n), key) for n, name in enumerate(header.columns)]
-    ratings = status_columns(columns, rows) if rows else []
-    if not ratings:
-        return None
+    ratings = status_columns(columns, rows) if rows else Objection.NO_COLUMN
+    if isinstance(ratings, Objection):
+        return ratings
     spanned = len(ratings[0].cells) - len({cell.row for cell in ratings[0].cells})  # extra rows under one status cell
     fields = assign_fields(columns, ratings, len(rows) - spanned)
     if "title" not in fields:
-        return None
+        return Objection.NO_TITLE
     rows = merge_spanned_rows(rows, fields["title"], fields["status"])
     rows = resolve_partial_rows(rows, fields["title"], fields)
+    is_headed = columns[fields["status"]].is_declared or roles[fields["status"]] == "status"
+    if not is_headed and 2 * sum(bool(row.text(fields["title"])) for row in rows) <= len(rows):
+        return Objection.NO_TITLE  # the panels of a leaflet, or the bars of a chart
     return RagStructure(header, rows, columns, fields, period_columns(columns, ratings))
 
 

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.boxes import join_boxes
 from agendaparse.extractors.rag_tables.continuation import TableParts
-from agendaparse.extractors.rag_tables.legend import Key
+from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
-from agendaparse.extractors.rag_tables.sections import split_at_new_headers
-from agendaparse.extractors.rag_tables.structure import RagStructure, box_structure, read_structure
+from agendaparse.extractors.rag_tables.sections import KEY_HEADING, split_at_key, split_at_new_headers
+from agendaparse.extractors.rag_tables.structure import (
+    RagStructure,
+    box_structure,
+    read_structure,
+)
 from agendaparse.extractors.rag_tables.totals import Totals, read_totals
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
@@ -24,7 +28,7 @@ _STAMP = regex.compile(r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|", 
 _CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
 _FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
 _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
-_KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
+
 
 MAX_HEADING = 25  # words
 MAX_DATE_HEADING = 60  # characters of a heading that only gives a date
@@ -77,7 +81,9 @@ class _TableGroup:
 def find_tables(items: Sequence[Item], key: Key) -> list[FoundRagTable | Totals]:
     """The RAG tables and the printed totals among a paper's blocks and tables, in order."""
     found: list[FoundRagTable | Totals] = []
-    for candidate in _candidates(items, key):
+    candidates = _candidates(items, key)
+    by_header = {one.structure.header.columns: one.structure for one in candidates if one.structure is not None}
+    for candidate in candidates:
         structure, parts = candidate.structure, [candidate.table]
         if len(candidate.boxes) > 1:
             parts = [table for table, _ in candidate.boxes]
@@ -87,11 +93,26 @@ def find_tables(items: Sequence[Item], key: Key) -> list[FoundRagTable | Totals]
             structure = read_structure(candidate.parts.joined(), key)
         if structure is None and candidate.structure is not None:  # the later parts were another table after all
             structure, parts = candidate.structure, [candidate.table]
+        if structure is None and by_header:
+            structure = _read_like_neighbour(candidate.table, by_header, key)
         if structure is not None:
             found.append(FoundRagTable(structure, candidate.headings, parts))
         else:
             found.extend(totals for part in parts for totals in read_totals(part))
     return found
+
+
+def _read_like_neighbour(
+    table: Table, by_header: Mapping[tuple[str, ...], RagStructure], key: Key
+) -> RagStructure | None:
+    """Read a table that shows too little by itself ("Complete" in every row), if a RAG table has the same headers."""
+    neighbour = by_header.get(find_header(table).columns)
+    if neighbour is None or not (header := neighbour.status.header):
+        return None
+    structure = read_structure(table, replace(key, status_headers=frozenset({header})))
+    return (
+        structure if structure and any(one.status not in (None, "grey") for one in structure.status.readings) else None
+    )
 
 
 def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
@@ -117,7 +138,8 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
             last_boxes.boxes.append((item, structure))
         else:
             continued = bool(candidates) and _continue(candidates[-1], item, between, key)
-            if not continued and (structure is not None or not _resume(candidates, item, headings, key)):
+            is_headed = structure is not None and any(structure.header.columns)
+            if not continued and (is_headed or not _resume(candidates, item, headings, key)):
                 candidates.append(_TableGroup(item, structure, headings))
         between = []
     return candidates
@@ -125,7 +147,7 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
 
 def _with_tables_split(items: Sequence[Item]) -> Iterator[Item]:
     for item in items:
-        yield from split_at_new_headers(item) if isinstance(item, Table) else (item,)
+        yield from split_at_new_headers(split_at_key(item)[0]) if isinstance(item, Table) else (item,)
 
 
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
@@ -144,7 +166,7 @@ def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], ke
     if candidate.boxes or len(between) > 1 or not all(map(_is_group_heading, between)):
         return False
     candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
-    if candidate.parts is None or read_totals(table):
+    if candidate.parts is None or read_totals(table) or is_key_strip(table):
         return False
     return candidate.parts.add(table, between[0] if between else None)
 
@@ -163,7 +185,7 @@ def _could_be_furniture(block: Block) -> bool:
 
 
 def _is_group_heading(block: Block) -> bool:
-    return _is_heading(block) and not _KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
+    return _is_heading(block) and not KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
 
 
 def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
@@ -190,4 +212,4 @@ def _is_front_matter(text: str) -> bool:
         around = _AS_AT.sub("", text[: dates[0].start]) + text[dates[0].end :]
         if not any(map(str.isalpha, around)):
             return True
-    return is_committee(text) or _KEY_HEADING.match(text) is not None
+    return is_committee(text) or KEY_HEADING.match(text) is not None

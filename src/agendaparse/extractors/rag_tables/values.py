@@ -26,6 +26,7 @@ _TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cy
 _ENDS_IN_TOTAL = regex.compile(r".*\b(?:sub-?)?total", regex.IGNORECASE)
 _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
+MIN_CONTRADICTIONS = 2  # rows whose words and colour disagree; one is a slip
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
 
 Values = dict[ColumnRole, str | None]
@@ -81,7 +82,11 @@ def read_rows(structure: RagStructure) -> tuple[list[RowValues], list[Finding]]:
     refs = repair_refs([(one.get("ref") or "", one["group"]) for one in values])
     reader = _RowReader(structure)
     rows = (reader.read(row, one, ref) for row, one, ref in zip(structure.rows, values, refs, strict=True))
-    return [row for row in rows if row is not None], reader.findings
+    found = [row for row in rows if row is not None]
+    if (conflicts := sum(one.code == "status-conflict" for one in reader.findings)) >= MIN_CONTRADICTIONS:
+        message = f"In {conflicts} of {len(found)} rows, the status contradicts the colour of its cell."
+        return found, [*reader.findings, Finding("status-column-conflict", message, structure.status.cells)]
+    return found, reader.findings
 
 
 def _row_values(structure: RagStructure) -> list[Values]:
@@ -167,7 +172,7 @@ class _RowReader:
     def _read_status(self, row: BodyRow, column: int | None) -> CellStatus | None:
         if column is None:
             return None
-        return read_cell(row.cells.get(column), self._key, header=self._structure.header.columns[column])
+        return self._structure.columns[column].read(row.cells.get(column))
 
     def _status(self, row: BodyRow, values: Values, name: str) -> CellStatus | None:
         """Read the row's status. One found in another column is removed from that column's value."""
@@ -187,7 +192,7 @@ class _RowReader:
 
     def _with_tint(self, reading: CellStatus, row: BodyRow) -> CellStatus:
         """Among coloured ratings, pale grey or blue on the status cell alone is a rating too: a grey "Ongoing"."""
-        column = self._structure.columns[self._fields["status"]]
+        column = self._structure.status
         fill = row.cells[column.index].fill
         colour = name_colour(fill)
         if colour is None or sum(cell.fill == fill for cell in row.cells.values()) > 1:
@@ -240,7 +245,7 @@ class _RowReader:
         names = self._structure.header.columns
         cells = {role: period.cells.get(names[n]) for role, n in self._fields.items() if names[n]}
         actual, target = cells.get("actual"), cells.get("target")
-        reading = read_cell(cells.get("status", actual), self._key, header=names[self._fields["status"]])
+        reading = self._structure.status.read(cells.get("status", actual))
         return PeriodValues(
             label=period.label,
             actual=_result_text(actual.text) if actual else None,
@@ -309,6 +314,8 @@ def _result_text(text: str | None) -> str | None:
 
 def _unknown_status(text: str | None, fields: dict[ColumnRole, int]) -> str | None:
     """The text of a status cell whose meaning is unknown; None for a symbol, a result or commentary."""
-    if not text or fields["status"] == fields.get("actual"):
+    if not text or any(
+        column == fields["status"] for role, column in fields.items() if role not in ("status", "direction")
+    ):
         return None
-    return text if has_words(text) and len(text.split()) <= MAX_STATUS_WORDS else None
+    return text if (has_words(text) or text.isupper()) and len(text.split()) <= MAX_STATUS_WORDS else None

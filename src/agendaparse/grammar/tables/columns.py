@@ -199,6 +199,7 @@ _UNIT = regex.compile(
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _LETTERS = regex.compile(r"\p{L}+")
+_RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|traffic light)", regex.IGNORECASE)
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, ColumnRole] = {fold(word): role for role, words in HEADERS.items() for word in words}
 _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) | frozenset(
@@ -251,6 +252,11 @@ def column_role(header: str) -> ColumnRole | None:
 def is_known_header(header: str) -> bool:
     """Whether a header has a role and consists only of the usual header words."""
     return column_role(header) not in (None, "period") and not names_subject(header)
+
+
+def names_rag(header: str) -> bool:
+    """Whether a header says "RAG" or "traffic light", which only a status can be."""
+    return _RAG.search(header) is not None
 
 
 def is_tick(text: str) -> bool:

@@ -1,0 +1,199 @@
+"""Reasons why a table with red, amber and green cells does not rate its rows."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import Enum
+from itertools import pairwise
+
+from agendaparse.extractors.common.printed_tables import BodyRow
+from agendaparse.extractors.rag_tables.cells import fill_name
+from agendaparse.extractors.rag_tables.columns import RANK, RagColumn
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.words import PARTIES
+from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.status_keys import defined_status
+from agendaparse.grammar.text import fold
+
+_SEVERITY: dict[str | None, int] = {"green": 0, "amber": 1, "red": 2}
+_DEFINES = regex.compile(r"\b(?:definitions?|meanings?|means|descriptors?|criteri(?:a|on)|legend)\b|^key$", regex.I)
+_SUBJECT = regex.compile(r"\b(?:risk|project|scheme|indicator|measure|kpi)s?(?: name| title| description)?$", regex.I)
+_MEMBER = regex.compile(r"(?:councillor|cllr|member|candidate)s?\b\.?(?:$| (?-i:\p{Lu}))", regex.I)
+_RANGE = regex.compile(r"\b\d{1,3}%? ?(?:[-–]|to) ?\d{1,3}%?(?:\)|$)")  # "High (15-25)"
+
+MIN_KEY_ROWS, MAX_KEY_ROWS = 3, 7
+MIN_CRITERIA = 3  # subjects, unless a header calls them criteria
+CRITERIA_SHARE = 0.75  # of the rows; a page break may cut the rows of a subject
+MAX_CODE = 3  # capitals that stand for a department
+MIN_HEAT_COLUMNS = 3
+MAX_SHADES = 10  # of ratings; a colour scale has more
+MAX_BLANK_PERIODS = 4  # with gaps; a timetable has more
+
+
+class Objection(Enum):
+    """Why a table gives no RAG rows. Each value completes a sentence of the diagnostic."""
+
+    KEY = "it is a key to the ratings"
+    CRITERIA = "it lists the criteria for each rating"
+    TOTALS = "it counts ratings"
+    HEAT_MAP = "it is a heat map"
+    TIMETABLE = "it is a timetable"
+    CATEGORIES = "its colours tell categories apart"
+    ASPECTS = "several columns are coloured, and none is an overall rating"
+    HIGHLIGHTS = "its colours only highlight some cells"
+    RIVAL_COLUMNS = "more than one column may be the status"
+    COLOURED_NAMES = "the colours of its names may be ratings or categories"
+    NO_COLUMN = "no column has a current rating in enough rows"
+    NO_TITLE = "no column names what is rated"
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether it says what the table is. Otherwise the table may be a RAG table that could not be read."""
+        return self not in (Objection.RIVAL_COLUMNS, Objection.COLOURED_NAMES, Objection.NO_COLUMN, Objection.NO_TITLE)
+
+
+def objection_to(
+    chosen: Sequence[RagColumn], columns: Sequence[RagColumn], rows: Sequence[BodyRow]
+) -> Objection | None:
+    """The reason why the chosen columns are not the status of their rows, or None."""
+    status = chosen[0]
+    others = [c for c in columns if c not in chosen]
+    if not any(c.role in ("lead", "due", "target", "actual") for c in others):  # these belong to a real measure
+        if all(_is_key(c, others) for c in chosen):
+            return Objection.KEY
+        if _lists_criteria(status, others, rows):
+            return Objection.CRITERIA
+    if status.role == "status" or any(reading.named for c in chosen for reading in c.grades if reading.raw != "Green"):
+        return None
+    if _is_timetable(chosen, columns, len(rows)):
+        return Objection.TIMETABLE
+    if _has_other_colours(status) or _is_about_members(status, columns) or _follows_groups(status, others, rows):
+        return Objection.CATEGORIES
+    return _coloured_names(status, others)
+
+
+def is_heat_map(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
+    """Whether rated columns are a colour scale, or a matrix that goes from green in one corner to red in the other."""
+    if len(rated) < MIN_HEAT_COLUMNS or any(c.role in ("target", "lead", "due", "commentary") for c in columns):
+        return False
+    if len({cell.fill for c in rated for cell in c.cells}) > MAX_SHADES:
+        return not any(c.role == "status" for c in rated)
+    grid = [[reading.status for reading in c.grades] for c in rated]
+    if any(c.period for c in rated) or any(c.role == "title" for c in columns) or len(grid[0]) < MIN_HEAT_COLUMNS:
+        return False
+    return len({*map(tuple, grid)}) >= MIN_HEAT_COLUMNS and all(map(_is_ordered, (*grid, *zip(*grid, strict=False))))
+
+
+def _is_ordered(statuses: Sequence[str | None]) -> bool:
+    """Whether grades run from green to red, or from red to green."""
+    steps = [_SEVERITY[status] for status in statuses if status in _SEVERITY]
+    return sorted(steps) in (steps, steps[::-1])
+
+
+def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
+    """Whether each rating occurs once, beside its definition or its count."""
+    statuses = [reading.status for reading in status.readings]
+    samples = {(cell.text, cell.fill, one.status) for cell in status.cells if (one := status.read(cell))}
+    if not 1 < len(samples) == len(statuses) <= MAX_KEY_ROWS:
+        return False
+    texts = [c for c in others if c.is_text]
+    if any(_SUBJECT.search(c.header) and not _holds_levels(c) for c in texts):
+        return False
+    if not texts and any(c.role is None and not c.is_numeric and c.texts for c in others):
+        return False  # codes name the rows
+    if not texts or _holds_levels(texts[0]):
+        return _is_ordered(statuses) or len({*statuses}) == len(statuses) or not status.texts
+    if len(statuses) < MIN_KEY_ROWS and any(c.header for c in texts):
+        return False
+    if status.index < texts[0].index:
+        return _is_ordered(statuses) or len({sample[1:] for sample in samples}) == len(statuses)
+    is_scale = sorted(status.texts) == [str(n + 1) for n in range(len(statuses))]
+    has_ranges = any(2 * sum(bool(_RANGE.search(text)) for text in c.texts) > len(statuses) for c in (status, *others))
+    return _is_ordered(statuses) and (has_ranges or is_scale or any(_DEFINES.search(c.header) for c in texts))
+
+
+def _holds_levels(column: RagColumn) -> bool:
+    """Whether a column's texts name or define ratings: "High", "On track", "Within 5% of target"."""
+    named = sum(bool(RANK.fullmatch(text) or read_status(text, leading=False)) for text in column.texts)
+    return 2 * named > len(column.texts) or GRADES.issubset(map(defined_status, column.texts))
+
+
+def _lists_criteria(status: RagColumn, others: Sequence[RagColumn], rows: Sequence[BodyRow]) -> bool:
+    """Whether each subject has a row for each rating that it could get, always in the same order."""
+    texts = [c for c in others if c.is_text]
+    if not texts or any(_SUBJECT.search(c.header) for c in texts[1:]):
+        return False
+    subjects: dict[str, list[int]] = {}
+    name = ""
+    for row in rows:
+        name = (row.text(texts[0].index) if len(texts) > 1 else row.group) or name
+        if (reading := status.read(row.cells.get(status.index))) and reading.status in _SEVERITY:
+            subjects.setdefault(name, []).append(_SEVERITY[reading.status])
+    if len(subjects) < (2 if any(_DEFINES.search(c.header) for c in texts) else MIN_CRITERIA):
+        return False
+    return any(
+        sum(
+            len(steps)
+            for steps in subjects.values()
+            if steps[1:] and all((b - a) * sign > 0 for a, b in pairwise(steps))
+        )
+        >= CRITERIA_SHARE * len(status.grades)
+        for sign in (1, -1)
+    )
+
+
+def _is_timetable(chosen: Sequence[RagColumn], columns: Sequence[RagColumn], rows: int) -> bool:
+    """Whether filled periods are a Gantt chart: they name stages, have gaps, or have one colour in each row."""
+    periods = [c for c in columns if c.role == "period"]
+    if len(periods) < 2 or chosen[0] not in periods or any(c.is_numeric for c in chosen):
+        return False
+    if any(reading.source != "colour" for c in chosen for reading in c.grades):
+        return False
+    fills = {(cell.row, cell.fill) for c in chosen for cell in c.cells}
+    is_uniform = len(chosen) > 1 and len(fills) == len(dict(fills))
+    has_gaps = any(0 < len(c.cells) < (rows if len(periods) > MAX_BLANK_PERIODS else rows - 1) for c in periods)
+    return is_uniform or has_gaps or not all(c.holds_ratings or c.is_prose for c in chosen)
+
+
+def _has_other_colours(status: RagColumn) -> bool:
+    """Whether red, amber and green are only part of a palette. One more colour may mean "complete"."""
+    unexplained = (cell for cell in status.cells if not ((one := status.read(cell)) and one.raw))
+    others = {*map(fill_name, unexplained)} - {None, "grey", *GRADES, *status.key.colours}
+    return len(others) > 1 or (bool(others) and len({cell.fill for cell in status.cells}) == len(status.cells))
+
+
+def _is_about_members(status: RagColumn, columns: Sequence[RagColumn]) -> bool:
+    """Whether the rows are councillors or parties, so that colours show politics, votes or attendance."""
+    names = next((c for c in columns if c.is_text), status)
+    if _MEMBER.fullmatch(names.header) or 2 * sum(bool(_MEMBER.match(text)) for text in names.texts) > len(names.texts):
+        return True
+    return any(len({*map(fold, c.texts)}.intersection(PARTIES)) > 1 for c in columns if not c.is_prose)
+
+
+def _follows_groups(status: RagColumn, others: Sequence[RagColumn], rows: Sequence[BodyRow]) -> bool:
+    """Whether fills only repeat a grouping column or the group headings: one colour for each department."""
+    if (status.texts and status.holds_ratings and status.role != "ref") or any(cell.drawings for cell in status.cells):
+        return False
+    fills = [row.cells[status.index].fill if status.index in row.cells else None for row in rows]
+    groupings = [[row.text(c.index) for row in rows] for c in others if c.role == "group" and not c.holds_ratings]
+    groupings.append([row.group or "" for row in rows])
+    return any(
+        1 < len({*names}) == len({*fills}) == len({*zip(names, fills, strict=True)}) < len(rows) for names in groupings
+    )
+
+
+def _coloured_names(status: RagColumn, others: Sequence[RagColumn]) -> Objection | None:
+    """The objection to a column in which each name has its colour. A verdict ("Limited") follows what it judges."""
+    names, pairs = {*status.texts}, {(cell.text, cell.fill) for cell in status.cells if cell.text}
+    if not status.is_text or status.holds_ratings or len(pairs) > len(names):
+        return None
+    if not status.repeats and len(names) > len({fill for _, fill in pairs}):
+        return None
+    if status.role == "group" and "outcome" not in fold(status.header):
+        return Objection.CATEGORIES
+    is_first = not any(c.is_text and not c.repeats and c.index < status.index for c in others)
+    if not is_first and not all(name.isupper() and len(name) <= MAX_CODE for name in names):
+        return None
+    has_codes = 2 * sum(map(str.isupper, status.texts)) > len(status.texts)
+    return Objection.CATEGORIES if has_codes and not GRADES.issubset(status.lights) else Objection.COLOURED_NAMES

@@ -1,0 +1,48 @@
+"""Explain why tables with red, amber and green cells gave no RAG rows."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from agendaparse.document import Table
+from agendaparse.extractors.rag_tables.cells import light_in
+from agendaparse.extractors.rag_tables.legend import NO_KEY, is_key_strip, read_key
+from agendaparse.extractors.rag_tables.objections import Objection
+from agendaparse.extractors.rag_tables.ratings import MIN_ASPECTS
+from agendaparse.extractors.rag_tables.structure import structure_or_objection
+from agendaparse.extractors.rag_tables.totals import read_totals
+
+DOUBTFUL_SHARE = 0.25  # of the rows, coloured in one column that may be a status after all
+
+
+def with_reasons(tables: Sequence[Table]) -> Iterator[tuple[Table, Objection]]:
+    """Each of a paper's tables with its reason. Names that are categories in one table are so in the later ones."""
+    categories: set[tuple[str, int | None]] = set()
+    for table in tables:
+        names = {(cell.text, cell.fill) for cell in table.cells if cell.text and light_in(cell)}
+        reason = Objection.CATEGORIES if len({fill for _, fill in names & categories}) > 1 else _reason(table)
+        if reason is Objection.CATEGORIES:
+            categories |= names
+        yield table, reason
+
+
+def _reason(table: Table) -> Objection:
+    """The reason why a table with red, amber and green cells is not a RAG table."""
+    if read_totals(table):
+        return Objection.TOTALS
+    found = structure_or_objection(table, NO_KEY)
+    if isinstance(found, Objection) and found.is_certain:
+        return found
+    if is_key_strip(table) or read_key([table]) != NO_KEY:
+        return Objection.KEY
+    if isinstance(found, Objection) and found is not Objection.NO_COLUMN:
+        return found
+    lights = [(cell.column, light) for cell in table.cells if cell.colspan == 1 and (light := light_in(cell))]
+    counts, varieties = (Counter(column for column, _ in pairs) for pairs in (lights, {*lights}))
+    if sum(variety > 1 for variety in varieties.values()) >= MIN_ASPECTS:
+        return Objection.ASPECTS
+    may_be_rated = any(
+        varieties[column] > 1 and counts[column] >= DOUBTFUL_SHARE * len(table.rows) for column in counts
+    )
+    return Objection.NO_COLUMN if may_be_rated else Objection.HIGHLIGHTS
