@@ -122,7 +122,8 @@ def _sentences(item: OutlineItem, meeting: MeetingBody) -> Iterator[tuple[Decisi
             is_taken = text.rstrip(".") in wording or any(low < end and start < high for low, high in cued)
             if is_taken or evidence is Evidence.DOUBTFUL:
                 continue
-            decision = Decision(Cue("resolved", start, start), block, text, index, index + 1, basis="narrative")
+            cue = Cue("noted" if evidence is Evidence.NOTING else "resolved", start, start)
+            decision = Decision(cue, block, text, index, index + 1, basis="narrative")
             if end >= len(block.text) and _goes_on(text, body[index + 1 : index + 2]):
                 continue_below(decision, body, paragraph_starts(item.paragraphs))
                 decision.clauses = find_clauses(decision.text, block, decision.continuation)

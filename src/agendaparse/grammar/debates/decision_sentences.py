@@ -71,6 +71,7 @@ _CLAUSE_VERB = regex.compile(
     )\b""",
     _FLAGS,
 )
+_INTENTION = regex.compile(r"\b(?:need\w*|required|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b")
 _PRONOUN = regex.compile(
     r"""(?:.*\s)? (?: this | these | they | which | all | motion
                     | th(?:is|e|ese)\ (?:\w+\ )?(?:recommendations?|proposals?|suggestion|resolution) )
@@ -223,7 +224,7 @@ def _complement(one: Predicate) -> tuple[str | None, str]:
 def _evidence_of_complement(one: Predicate) -> Evidence:
     """Judge "agreed to ...", "agreed that ..." and "agreed" alone."""
     kind, text = _complement(one)
-    if one.form == "fragment" and not _PRONOUN.fullmatch(one.subject):
+    if one.form == "fragment" and not (_PRONOUN.fullmatch(one.subject) or one.subject.endswith(",")):
         return _evidence_of_object(one)
     if kind == "none":
         if one.rest.rstrip("-– ").endswith(":"):
@@ -232,7 +233,9 @@ def _evidence_of_complement(one: Predicate) -> Evidence:
     if kind == "view":
         return Evidence.DECISION if "recommendation" in text or "propos" in text else Evidence.NONE
     if kind == "clause" and one.verb != "resolve" and _is_view(text):
-        return Evidence.DOUBTFUL if one.verb == "decide" or one.is_impersonal else Evidence.NONE
+        if one.is_impersonal and (one.verb == "decide" or _INTENTION.search(text)):  # nearly a formula
+            return Evidence.DECISION
+        return Evidence.DOUBTFUL if one.verb == "decide" else Evidence.NONE
     if one.verb == "resolve" and kind is None and one.is_impersonal and not text.startswith(("to ", "not ")):
         return Evidence.DOUBTFUL  # "it was resolved the next day"
     if one.verb == "vote" and not text.startswith(("to ", "not to ")):
@@ -267,10 +270,12 @@ def _evidence_of_object(one: Predicate) -> Evidence:
         return Evidence.DECISION if is_comment and one.agent == "body" else Evidence.NONE
     if one.verb not in {"agree", "accept", "pass", *_DISPOSE, *_ACT, *_APPOINT}:
         return Evidence.NONE
-    if kind == "none" if is_active else _PRONOUN.fullmatch(one.subject):
+    has_no_object = kind == "none" if is_active else _PRONOUN.fullmatch(one.subject) is not None
+    if has_no_object or (not one.subject and text.startswith(("as ", "for ", "subject ", "with ", "until ", "to "))):
         return Evidence.ASSENT if one.verb in {"agree", "accept", "adopt", *_DISPOSE} else Evidence.NONE
     if one.verb in ("accept", "pass"):
         return Evidence.DECISION if is_business and not text.startswith(("to ", "on ", "round")) else Evidence.NONE
+    is_business = is_business or (one.verb in ("agree", "approve") and "£" in one.subject)
     if is_business or one.agent is not None or (one.form == "passive" and one.verb in {"agree", *_DISPOSE}):
         return Evidence.DECISION
-    return Evidence.DOUBTFUL if one.verb in {"adopt", *_DISPOSE} else Evidence.NONE
+    return Evidence.DOUBTFUL if one.verb in {"adopt", *_DISPOSE} and not has_open_bracket(one.subject) else Evidence.NONE

@@ -95,6 +95,9 @@ _NOUN_PHRASE_START = regex.compile(
     r"(?r)\b(?:the|an?|as|of|for|with|by|on|in|its|their|any|no|if|once|when|unless|until)\s+", _FLAGS
 )
 _OBJECT_START = regex.compile(r"\s*(?:that|to|the|an?|this|it|with|he|she|they|his|her|there)\b", _FLAGS)
+_NOUN_START = regex.compile(  # "new co-opted | members"
+    r"\s(?!(?:for|as|and|at|by|in|on|but|subject|until|pending|without|nem|prop\w*|\w+ly)\b)\p{Ll}"
+)
 _PERSON = regex.compile(rf"\W*(?:{ANY_TITLE}|[Hh]e|[Ss]he|[Tt]hey|(?:[Tt]he\s)?(?:Chair\w*|Clerk|[Oo]fficers?))\b")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 
@@ -108,7 +111,8 @@ _SUBORDINATOR = regex.compile(
 )
 _REPORTING = regex.compile(
     r"""\b(?: said | stated | explained | advised | informed | reported | reminded | replied | responded | commented
-            | told | recalled | clarified | pointed\ out | felt | thought | believed | understood | queried
+            | told | recalled | clarified | pointed\ out | felt | believed | understood | queried
+            | (?<!\b(?:some|much|careful)\ )thought
             | (?:\w{2,20}(?:ed|ing)|heard|notes?)(?=,?\ that\b|:)
             | (?:noted|confirmed|added)(?=\ (?:the|it|this|s?he)\b) )\b""",
     _FLAGS,
@@ -265,7 +269,7 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "fragment"
     if _OBJECT_START.match(rest) or (_PERSON.match(subject) and not printed.endswith(("elected", "opted", "pointed"))):
         return "active"
-    return "modifier" if _FINITE_VERB.search(subject) else "fragment"
+    return "modifier" if _FINITE_VERB.search(subject) or _NOUN_START.match(rest) else "fragment"
 
 
 def _agent(collective: regex.Match[str] | None) -> tuple[Agent, str | None]:
@@ -288,7 +292,8 @@ def _is_earlier(verb: str, group: set[str], before: str, rest: str) -> bool:
 
 def _embedding(before: str, clause_start: int, form: Form, *, is_own: bool) -> Status:
     """Whether a clause depends on another. The meeting's own act ends reported speech: "... and it was agreed"."""
-    if _REPORTING.search(before, clause_start if is_own else 0):
+    reporting = list(_REPORTING.finditer(before, clause_start if is_own else 0))
+    if reporting and not (is_own and _FINITE_VERB.search(before, reporting[-1].end())):
         return "reported"
     clause = before[clause_start:]
     # "That the fee be waived" is the main clause of a decision.

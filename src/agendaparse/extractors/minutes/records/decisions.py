@@ -63,6 +63,8 @@ def _clauses(decision: Decision, text: str, ctx: Context) -> tuple[ResolutionCla
 def _classify(decision: Decision, text: str) -> tuple[DecisionKind, str | None]:
     """Return the kind of a text under the decision's cue, and the body that it recommends to."""
     kind = decision_kind(text, decision.cue.verb)
+    if decision.basis == "narrative" and decision.cue.verb != "noted" and kind == "noted" and "note" not in text:
+        return "resolved", None  # "A quote was received and it was agreed to buy"
     if kind != "recommended":
         return kind, None
     cue = decision.first.text[decision.cue.start : decision.cue.end]
