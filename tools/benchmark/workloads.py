@@ -17,7 +17,7 @@ from tests.readers.pdf.build import pdf_of, small_objects
 LONG_PACK_PAGES = 300
 CROWDED_PAGE_OBJECTS, SPREAD_PAGES = 30_000, 30
 MAX_SHORT_PAGES, SHORT_PAPERS = 5, 30
-ROUNDS = ("round 7", "round 9")
+ROUNDS = {"borough papers": "round 7", "borough reports": "round 9"}
 REAL_PACKS = {
     "district pack, landscape tables": "sevenoaks-2019-12-10/",
     "county supplement, wide tables": "kent-budget-amendments-2025-02-13/",
@@ -62,7 +62,7 @@ def find_workloads(folder: Path) -> tuple[list[Workload], Workload]:
     """Return the long packs and rounds, which share no file, and the short papers. The long pack is put in `folder`."""
     pdfs = [paper for paper in papers() if paper.path.suffix == ".pdf" and not paper.wide]
     groups = {name: [one.path for one in pdfs if one.name.startswith(case)] for name, case in REAL_PACKS.items()}
-    groups |= {name: [one.path for one in pdfs if one.suite == name] for name in ROUNDS}
+    groups |= {name: [one.path for one in pdfs if one.suite == suite] for name, suite in ROUNDS.items()}
     workloads = [Workload(name, list(filter(page_count, files))) for name, files in groups.items() if files]
 
     used = {FIRST_IN_LONG_PACK, *WARM_UP, *(file for files in groups.values() for file in files)}
