@@ -112,5 +112,5 @@ $(VENV)/installed: $(BUILT_FROM) | $(VENV)/bin/python
 
 # An extra of pyproject.toml, with pinned versions: installed-test, installed-dev or installed-docs.
 $(VENV)/installed-%: $(BUILT_FROM) constraints.txt | $(VENV)/bin/python
-	$(INSTALL_PINNED) --editable '.[$*]'
+	$(INSTALL_PINNED) --no-compile --editable '.[$*]'
 	touch $@ $(VENV)/installed
