@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 import agendaparse
-from agendaparse.checks.quality import with_quality
+from agendaparse.checks.quality import reassessed, with_quality
 from agendaparse.corrections import Change, correct
 from agendaparse.display.console import render_text
 from agendaparse.display.summary import print_summary
@@ -64,6 +64,23 @@ def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():
     pack = with_quality(AgendaPack(source=SOURCE, sections=sections, diagnostics=diagnostics))
     assert pack.quality.reasons == ("page-unreadable", "field-missing", "table-uncertain")
     assert [section.quality.needs_review for section in pack.sections] == [False, True]
+
+
+def test_a_warning_flags_only_its_own_section_in_a_file_without_pages():
+    later = MINUTES.replace("4 June", "2 July").replace("proposed by Councillor Cole", "proposed by Councillor Zeller")
+    pack = agendaparse.parse(f"{MINUTES}\nThe meeting closed at 8.00 pm.\n\n{later}".encode(), form="markdown")
+    stored = AgendaPack.from_json(pack.to_json())
+    assert stored == pack
+    for one in (pack, reassessed(stored)):
+        assert [section.quality.reasons for section in one.sections] == [(), ("mover-not-present",)]
+
+
+def test_a_warning_does_not_flag_the_same_page_of_another_file():
+    cited = [(Where(page=1, file=name),) for name in ("a.pdf", "b.pdf")]
+    sections = tuple(Section(kind="report", first_page=1, last_page=1, where=where) for where in cited)
+    warning = Diagnostic(code="field-missing", message="", where=cited[0])
+    pack = with_quality(AgendaPack(source=SOURCE, sections=sections, diagnostics=(warning,)))
+    assert [section.quality.needs_review for section in pack.sections] == [True, False]
 
 
 def test_a_merged_pack_has_the_reasons_of_all_its_files():

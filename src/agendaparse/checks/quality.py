@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from agendaparse.checks.coverage import Coverage, total_coverage
 from agendaparse.diagnostics import CATALOGUE, Severity
-from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
+from agendaparse.models import AgendaPack, Diagnostic, Quality, Section, Where
+from agendaparse.models.common import layout_page
 
 # The warnings that most often mean wrong facts, in that order; `tests/gate/review_flag.py` gives the rate of each.
 # Errors come before them and other warnings after.
@@ -27,10 +28,12 @@ def with_quality(pack: AgendaPack, coverages: Sequence[Coverage] = ()) -> Agenda
         pack: A pack with all its diagnostics.
         coverages: The coverage of each section; empty if it was not measured.
     """
-    serious = [one for one in pack.diagnostics if one.severity != "info"]
+    serious = warnings_in(pack.diagnostics)
+    measured = zip(
+        pack.sections, by_section(serious, pack), coverages or [Coverage()] * len(pack.sections), strict=True
+    )
     sections = tuple(
-        section.model_copy(update={"quality": assess(_concerning(section, serious), coverage.share)})
-        for section, coverage in zip(pack.sections, coverages or [Coverage()] * len(pack.sections), strict=True)
+        section.model_copy(update={"quality": assess(own, coverage.share)}) for section, own, coverage in measured
     )
     return pack.model_copy(update={"sections": sections, "quality": assess(serious, total_coverage(coverages).share)})
 
@@ -41,10 +44,8 @@ def reassessed(pack: AgendaPack) -> AgendaPack:
         return pack
     serious = warnings_in(pack.diagnostics)
     sections = tuple(
-        section.model_copy(update={"quality": assess(_concerning(section, serious), section.quality.coverage)})
-        if section.quality
-        else section
-        for section in pack.sections
+        section.model_copy(update={"quality": assess(own, section.quality.coverage)}) if section.quality else section
+        for section, own in zip(pack.sections, by_section(serious, pack), strict=True)
     )
     return pack.model_copy(update={"sections": sections, "quality": assess(serious, pack.quality.coverage)})
 
@@ -82,9 +83,41 @@ def seriousness(code: str, severity: Severity | None = None) -> int:
     return _MOST_SERIOUS.index(code) if code in _MOST_SERIOUS else len(_MOST_SERIOUS)
 
 
-def _concerning(section: Section, diagnostics: Sequence[Diagnostic]) -> list[Diagnostic]:
-    """The diagnostics that cite a page of the section. Those that cite no page may concern any section."""
-    if section.kind == "blank":
-        return []
-    cited = ((one, [citation.page for citation in one.where if citation.page is not None]) for one in diagnostics)
-    return [one for one, pages in cited if not pages or any(page in section.pages for page in pages)]
+def by_section(diagnostics: Iterable[Diagnostic], pack: AgendaPack) -> list[list[Diagnostic]]:
+    """For each section of a pack, the diagnostics that concern it."""
+    found: list[list[Diagnostic]] = [[] for _ in pack.sections]
+    for diagnostic in diagnostics:
+        for index in sections_of(diagnostic, pack.sections):
+            found[index].append(diagnostic)
+    return found
+
+
+def sections_of(diagnostic: Diagnostic, sections: Sequence[Section]) -> list[int]:
+    """The indexes of the sections that a diagnostic concerns.
+
+    These are the sections that it cites. A stored result without pages no longer shows which those are, but they have
+    the code among their reasons. Failing that, it may concern any section of its file.
+    """
+    files = {where.file for where in diagnostic.where if where.file}
+    candidates = {index: one for index, one in enumerate(sections) if not files or _file_of(one) in files}
+    cited = {_section_at(where, candidates) for where in diagnostic.where}
+    indexes = (
+        [index for index in candidates if index in cited]
+        or [index for index, one in candidates.items() if one.quality and diagnostic.code in one.quality.reasons]
+        or candidates
+    )
+    return [index for index in indexes if sections[index].kind != "blank"]
+
+
+def _section_at(where: Where, sections: Mapping[int, Section]) -> int | None:
+    """The index of the last section that starts on or before a cited page."""
+    page, found = layout_page(where), None
+    for index, section in sections.items():
+        start = layout_page(section.where[0]) if section.where else section.first_page
+        if page and start and start <= page and where.file in (None, _file_of(section)):
+            found = index
+    return found
+
+
+def _file_of(section: Section) -> str | None:
+    return section.where[0].file if section.where else None

@@ -138,6 +138,22 @@ class Where(Model):
     )
     file: str | None = Field(default=None, description="In a merged pack, the file it is from; else null.")
 
+    # Layout puts a source without pages on synthetic ones. Their numbers mean nothing outside the parse, so this is not
+    # a field: it is not stored, copied or compared.
+    __slots__ = ("_synthetic_page",)
+
+
+def on_synthetic_page(page: int | None, label: str | None) -> Where:
+    """The evidence in a source without pages, from which the checks can still tell its section."""
+    where = Where(page=None, label=label)
+    object.__setattr__(where, "_synthetic_page", page)
+    return where
+
+
+def layout_page(where: Where) -> int | None:
+    """The PDF page of the evidence or, during the parse of a source without pages, its synthetic page."""
+    return where.page or getattr(where, "_synthetic_page", None)
+
 
 Evidence = Annotated[
     tuple[Where, ...],

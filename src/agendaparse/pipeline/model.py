@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from agendaparse.checks.quality import by_section, sections_of, warnings_in
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.document import DocumentLayout
 from agendaparse.model_reader.confidential import is_withheld
@@ -203,12 +204,13 @@ def _merge(
     """Merge each paper's readings, and note on its section what the model chose."""
     pack, cite = rules.unchecked.pack, context_of(rules.split.layout).cite_each
     papers, found = [], list(diagnostics)
-    for paper, own in zip(rules.split.papers, by_paper(pack), strict=True):
+    warnings = by_section(warnings_in(rules.pack.diagnostics), rules.pack)
+    for paper, own, own_warnings in zip(rules.split.papers, by_paper(pack), warnings, strict=True):
         use, answer = uses.get(paper.first_page), answers.get(paper.first_page)
         if answer is not None:
             use = _with_parts(use, answer.model, ())
         if answer is not None and answer.reading is not None and len(own.minutes) + len(own.reports) <= 1:
-            flagged = _flagged_parts(rules.pack, own.sections[0])
+            flagged = {part for one in own_warnings for part in CATALOGUE[one.code].parts}
             merged = merge_paper(own, answer.reading, answer.entries, cite, flagged)
             own, use = merged.pack, _with_parts(use, answer.model, merged.parts)
             found += merged.diagnostics
@@ -218,22 +220,10 @@ def _merge(
     return pack.model_copy(update={"diagnostics": (*kept, *found)})
 
 
-def _flagged_parts(pack: AgendaPack, section: Section) -> set[str]:
-    """The parts of a paper on which the rules' result has a warning."""
-    warnings = (one for one in pack.diagnostics if one.severity != "info" and _concerns(one, section))
-    return {part for one in warnings for part in CATALOGUE[one.code].parts}
-
-
 def _is_about_replaced_part(diagnostic: Diagnostic, sections: Sequence[Section]) -> bool:
     """Whether the rules were unsure of a part that the result has from the model. Any such part confirms the kind."""
-    uses = (one.model for one in sections if one.model and one.model.parts and _concerns(diagnostic, one))
+    uses = (use for index in sections_of(diagnostic, sections) if (use := sections[index].model) and use.parts)
     return any(part in ("kind", *use.parts) for use in uses for part in CATALOGUE[diagnostic.code].parts)
-
-
-def _concerns(diagnostic: Diagnostic, section: Section) -> bool:
-    """A diagnostic that cites no page may concern any section."""
-    page = diagnostic.where[0].page if diagnostic.where else None
-    return page is None or page in section.pages
 
 
 def _with_parts(use: ModelUse | None, name: str, parts: Sequence[str]) -> ModelUse:

@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.document import Block, Box, Cell, Line, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
-from agendaparse.models.common import Where
+from agendaparse.models.common import Where, on_synthetic_page
 from agendaparse.models.diagnostic import Diagnostic
 
 Citable = Block | Cell | Table | Line
@@ -112,8 +112,8 @@ class Context:
         known = self._citations.get((page, box))
         if known is None:  # many records share a location: a paragraph, its decision, the mover
             label = None if page is None else self.labels.get(page)
-            measured = self.paged and self.measured
-            known = Where(page=page if self.paged else None, label=label, bbox=box if measured else None)
+            bbox = box if self.measured else None
+            known = Where(page=page, label=label, bbox=bbox) if self.paged else on_synthetic_page(page, label)
             self._citations[page, box] = known
         return known
 
