@@ -145,6 +145,7 @@ class MinuteItem(BaseModel):
     declarations: list[Declaration] | None = None
     motions: list[Motion] | None = None
     resolutions: list[Resolution] | None = None
+    narrative_decisions: list[Pointer] | None = None
     actions: list[Action] | None = None
     applications: list[Application] | None = None
 

@@ -161,6 +161,16 @@ class NumberedText:
         """The entry that holds the word with this index."""
         return self.entries[bisect_right(self._offsets, self.bounds[word][0]) - 1]
 
+    def start_of(self, word: int) -> Position:
+        """The first character of the word with this index."""
+        index = bisect_right(self._offsets, self.bounds[word][0]) - 1
+        return Position(self.entries[index].number, self.bounds[word][0] - self._offsets[index])
+
+    def end_of(self, word: int) -> Position:
+        """The character after the word with this index."""
+        (entry, offset), (first, end) = self.start_of(word), self.bounds[word]
+        return Position(entry, offset + end - first)
+
     def span(self, start: int, end: int) -> Span | None:
         """The span between two offsets in `text`; None if that would join texts that are not printed together."""
         first, last = (bisect_right(self._offsets, offset) - 1 for offset in (start, end - 1))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
-from typing import Any, Literal, NamedTuple, cast, get_args
+from typing import Any, Generic, Literal, NamedTuple, TypeVar, cast, get_args
 
 from agendaparse import models
 from agendaparse.grammar.applications.outcomes import read_outcome
@@ -18,19 +18,30 @@ from agendaparse.grammar.debates.votes import VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import parse_role
 from agendaparse.model_reader import answer
 from agendaparse.model_reader.ground import values
+from agendaparse.model_reader.ground.interests import ground_declarations
 from agendaparse.model_reader.ground.values import Grounder
 from agendaparse.model_reader.text import Position, Span
 
-ItemField = Literal["declarations", "motions", "resolutions", "actions", "applications"]
+ItemField = Literal["declarations", "motions", "resolutions", "narrative_decisions", "actions", "applications"]
 ABSENT = ("apologies", "absent")
 
+R = TypeVar("R", bound=models.Record)
 
-class Placed(NamedTuple):
+
+class Placed(NamedTuple, Generic[R]):
     """A record, with the first and last position of the text that it was cut from."""
 
-    record: models.Record
+    record: R
     start: Position
     end: Position
+
+    def overlaps(self, other: Placed[Any]) -> bool:
+        """Whether two records share some text."""
+        return self.start < other.end and other.start < self.end
+
+    def changed(self, **fields: object) -> Placed[R]:
+        """A copy whose record has other values."""
+        return Placed(self.record.model_copy(update=fields), self.start, self.end)
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +58,7 @@ class ItemDraft:
     heading: models.MinuteItem | None
     start: Position
     end: Position
-    records: dict[ItemField, list[Placed]] = field(default_factory=dict)
+    records: dict[ItemField, list[Placed[Any]]] = field(default_factory=dict)
 
 
 def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) -> Iterator[models.Attendance]:
@@ -128,26 +139,30 @@ def join_windows(windows: Sequence[Sequence[ItemDraft]]) -> list[ItemDraft]:
     return [once[start] for start in sorted(once)]
 
 
-def _is_between(placed: Placed, covered: Position | None, until: int | None) -> bool:
+def _is_between(placed: Placed[Any], covered: Position | None, until: int | None) -> bool:
     return (covered is None or placed.start >= covered) and (until is None or placed.start.entry < until)
 
 
-def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[Placed]]:
-    readers: dict[ItemField, Callable[[Any, Grounder], Placed | None]] = {
-        "declarations": _declaration,
+def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[Placed[Any]]]:
+    readers: dict[ItemField, Callable[[Any, Grounder], Placed[Any] | None]] = {
         "motions": _motion,
         "resolutions": _resolution,
+        "narrative_decisions": _narrative_decision,
         "actions": _action,
         "applications": ground_application,
     }
-    return {
-        name: list(dict.fromkeys(placed for one in given if (placed := read(one, ground))))
+    found = {
+        name: [read(one, ground) for one in given]
         for name, read in readers.items()
         if (given := getattr(item, name)) is not None
     }
+    if item.declarations is not None:
+        declared = ground_declarations(item.declarations, ground)
+        found["declarations"] = [_placed(record, ground, *spans) for record, spans in declared]
+    return {name: list(dict.fromkeys(filter(None, placed))) for name, placed in found.items()}
 
 
-def _placed(record: models.Record, ground: Grounder, *spans: Span | None) -> Placed | None:
+def _placed(record: models.Record, ground: Grounder, *spans: Span | None) -> Placed[Any] | None:
     """Cite a record. One for which no pointer was found is dropped."""
     found = [span for span in spans if span is not None]
     if not found:
@@ -156,22 +171,13 @@ def _placed(record: models.Record, ground: Grounder, *spans: Span | None) -> Pla
     return Placed(cited, min(span.start for span in found), max(span.end for span in found))
 
 
-def _declaration(one: answer.Declaration, ground: Grounder) -> Placed | None:
-    person, name = ground.person(one.name)
-    interest = ground.span(one.interest)
-    if person is None:
-        return None
-    record = models.Declaration(person=person, who=person.raw, interest=interest.text if interest else None)
-    return _placed(record, ground, name, interest)
-
-
-def _action(one: answer.Action, ground: Grounder) -> Placed | None:
+def _action(one: answer.Action, ground: Grounder) -> Placed[Any] | None:
     text = ground.span(one.text)
     owner, owner_words = ground.value(one.owner, values.title)
     return _placed(models.Action(text=text.text, owner=owner), ground, text, owner_words) if text else None
 
 
-def ground_application(one: answer.Application, ground: Grounder) -> Placed | None:
+def ground_application(one: answer.Application, ground: Grounder) -> Placed[Any] | None:
     """An application, if its reference or its site is printed."""
     reference, reference_words = ground.value(one.reference, values.title)
     site, site_words = ground.value(one.site, values.title)
@@ -189,7 +195,7 @@ def ground_application(one: answer.Application, ground: Grounder) -> Placed | No
     return _placed(record, ground, reference_words, site_words, proposal, decision)
 
 
-def _motion(one: answer.Motion, ground: Grounder) -> Placed | None:
+def _motion(one: answer.Motion, ground: Grounder) -> Placed[Any] | None:
     text = ground.span(one.text)
     proposer, proposer_name = ground.person(one.mover)
     seconder, seconder_name = ground.person(one.seconder)
@@ -222,22 +228,33 @@ def _vote(one: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, lis
     return models.Vote(**sides, unanimous=unanimous is not None, where=ground.where(*spans)) if spans else None, spans
 
 
-def _resolution(one: answer.Resolution, ground: Grounder) -> Placed | None:
+def _resolution(one: answer.Resolution, ground: Grounder) -> Placed[Any] | None:
     cue, span = ground.span(one.cue), ground.span(one.text)
     if cue is None or span is None:
         return None
-    opening = opening_cue(f"{cue.text.rstrip(':')}:", emphasised=True)
+    record = resolution_of(span.text, "cue", cue.text, clauses_in(span, ground))
+    start = cue.start if cue.end.entry + 1 == span.start.entry else span.start  # a column's header is further up
+    return Placed(record, start, span.end).changed(where=ground.where(span, cue))
 
-    def classify(text: str) -> tuple[models.ResolutionKind, str | None]:
-        kind = decision_kind(text, opening.verb if opening else "resolved")
-        return kind, name_case(recommended_to(f"{cue.text} {text}") or "") or None if kind == "recommended" else None
 
-    clauses = []
-    for clause in clauses_in(span, ground):
-        kind, to = classify(clause.text)
-        clauses.append(models.ResolutionClause(**dict(clause), kind=kind, to=to))
-    kind, to = classify(span.text)
-    return _placed(models.Resolution(kind=kind, to=to, text=span.text, clauses=tuple(clauses)), ground, span, cue)
+def _narrative_decision(pointer: str, ground: Grounder) -> Placed[Any] | None:
+    span = ground.span(pointer)
+    return span and _placed(resolution_of(span.text, "narrative", clauses=clauses_in(span, ground)), ground, span)
+
+
+def resolution_of(
+    text: str, basis: models.ResolutionBasis, cue: str = "", clauses: Sequence[models.Clause] = ()
+) -> models.Resolution:
+    """A decision without its evidence. The grammar reads its kind, and that of each clause."""
+    opening = opening_cue(f"{cue.rstrip(':')}:", emphasised=True)
+
+    def classify(words: str) -> dict[str, Any]:
+        kind = decision_kind(words, opening.verb if opening else "resolved")
+        to = name_case(recommended_to(f"{cue} {words}") or "") if kind == "recommended" else None
+        return {"kind": kind, "to": to or None}
+
+    classified = tuple(models.ResolutionClause(**dict(one), **classify(one.text)) for one in clauses)
+    return models.Resolution(text=text, basis=basis, clauses=classified, **classify(text))
 
 
 def clauses_in(span: Span, ground: Grounder) -> list[models.Clause]:

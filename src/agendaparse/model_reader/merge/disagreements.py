@@ -1,8 +1,8 @@
 """Report where the two readers disagree on a decision, a vote, a status or a field of the heading.
 
-Two values that contradict each other are a warning, and so is a decision that only one reader has: these were mostly
-the model's errors. Other differences are `info` (`docs/accuracy.md` has the counts). The merge lowers a warning to
-`info` where the rules flagged their own part or left it empty.
+Two values that contradict each other are a warning, and so is a formal decision that only one reader has: these were
+mostly the model's errors. Other differences are `info` (`docs/accuracy.md` has the counts). The merge lowers a
+warning to `info` where the rules flagged their own part or left it empty.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from agendaparse import models
+from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground.minutes import ABSENT
 from agendaparse.model_reader.merge.records import aligned, name_key, same_items, text_key
@@ -18,7 +19,8 @@ from agendaparse.model_reader.text import words_of
 
 QUOTED_CHARS = 60
 
-Worded = Sequence[models.Resolution] | Sequence[models.Recommendation]
+WordedRecord = models.Resolution | models.Recommendation
+Worded = Sequence[WordedRecord]
 
 
 def on_attendance(ours: Sequence[models.Attendance], rules: Sequence[models.Attendance]) -> Iterator[models.Diagnostic]:
@@ -57,7 +59,20 @@ def on_texts(subject: str, ours: Worded, rules: Worded) -> Iterator[models.Diagn
         pair = None if first is None else ours[first], None if second is None else rules[second]
         if None in pair or words_of(pair[0].text if pair[0] else "") != words_of(pair[1].text if pair[1] else ""):
             texts = [_quoted(one.text) if one else None for one in pair]
-            yield _diagnostic(subject, texts[0], texts[1], next(one.where for one in pair if one), serious=None in pair)
+            is_serious = _is_unconfirmed(pair[0], pair[1], rules) or _is_unconfirmed(pair[1], pair[0], ours)
+            yield _diagnostic(subject, texts[0], texts[1], next(one.where for one in pair if one), serious=is_serious)
+
+
+def _is_unconfirmed(one: WordedRecord | None, partner: WordedRecord | None, others: Worded) -> bool:
+    """Whether the other reader lacks a recommendation or a formal decision, even as a decision without a cue."""
+    if one is None or not _is_formal(one) or (partner is not None and _is_formal(partner)):
+        return False
+    informal = (other.text for other in others if not _is_formal(other))
+    return not any(repeats(one.text, text) or repeats(text, one.text) for text in informal)
+
+
+def _is_formal(one: WordedRecord) -> bool:
+    return not isinstance(one, models.Resolution) or one.basis == "cue"
 
 
 def on_field(name: str, ours: object, rules: object, where: tuple[models.Where, ...]) -> models.Diagnostic:

@@ -261,9 +261,11 @@ def _length(records: Sequence[models.Record]) -> int:
 
 
 def _size(records: Sequence[models.Record]) -> int:
-    """The number of records, with the decisions under minutes."""
+    """The number of records, with the formal decisions under minutes. The others may be the rules' in both readings."""
     items = (one for one in records if isinstance(one, models.MinuteItem))
-    return len(records) + sum(max(len(item.resolutions), len(item.motions)) for item in items)
+    return len(records) + sum(
+        max(sum(one.basis == "cue" for one in item.resolutions), len(item.motions)) for item in items
+    )
 
 
 def _is_same(value: object, other: object) -> bool:

@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import TypeVar
 
 from agendaparse import models
-from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, pair_resolutions
+from agendaparse.grammar.attendance.interests import InterestDetails
 from agendaparse.model_reader.ground import Cite, ItemDraft
+from agendaparse.model_reader.merge.decisions import LOCATING_WORDS, file_decisions, merged_decisions
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
 
 KEY_WORDS = 3  # at the start of a title or text, by which two readings of it are matched
 MAX_LEAD_IN_WORDS = 5
-LOCATING_WORDS = 8  # by which a record of the rules is found in the text
 
 R = TypeVar("R", bound=models.Record)
 Worded = TypeVar("Worded", models.Resolution, models.Recommendation)
@@ -90,20 +90,22 @@ def completed_items(
     """Build the model's minutes.
 
     A minute that the rules read with the same extent keeps everything of theirs that the answer does not speak of. Any
-    other gets the blocks under its heading as paragraphs, and the rules' tables that are printed there.
+    other gets the blocks under its heading as paragraphs, and the rules' tables and uncued decisions there.
     """
     partners = same_items([draft.heading for draft in drafts], rules)
     unmatched = [item for index, item in enumerate(rules) if index not in partners.values()]
-    tables = _filed([table for item in unmatched for table in item.tables], drafts, entries)
+    text = NumberedText(entries)
+    tables = _filed([table for item in unmatched for table in item.tables], drafts, text)
     partly = aligned(_title_keys([draft.heading for draft in drafts]), _title_keys(rules))
+    decisions = file_decisions(rules, drafts, {theirs: ours for ours, theirs in partly.items()}, text)
     items = []
     for index, draft in enumerate(drafts):
+        like = rules[partly[index]] if index in partly else models.MinuteItem()
         if index in partners:
-            base = rules[partners[index]]
+            base = like
         else:
             end = drafts[index + 1].start if index + 1 < len(drafts) else None
             spans = _spans_between(entries, draft.end, end)
-            like = rules[partly[index]] if index in partly else models.MinuteItem()
             base = models.MinuteItem(
                 agenda_item=like.agenda_item,
                 group=like.group,
@@ -112,44 +114,52 @@ def completed_items(
                 tables=tuple(tables.get(index, ())),
                 where=_by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans))),
             )
-        items.append(_with_draft(base, draft))
+        resolutions = merged_decisions(draft, decisions.get(index, ()), text, like if index in partners else None)
+        items.append(_with_draft(base, draft, resolutions, like.declarations))
     return tuple(items)
 
 
-def _with_draft(base: models.MinuteItem, draft: ItemDraft) -> models.MinuteItem:
+def _with_draft(
+    base: models.MinuteItem,
+    draft: ItemDraft,
+    resolutions: Sequence[models.Resolution],
+    rules_declarations: Sequence[models.Declaration],
+) -> models.MinuteItem:
     heading = draft.heading or models.MinuteItem()
-    records: dict[str, object] = {name: tuple(one.record for one in found) for name, found in draft.records.items()}
-    item = base.model_copy(update={"number": heading.number, "title": heading.title, "level": heading.level, **records})
-    resolutions = zip(
-        with_rules_lead_ins(item.resolutions, base.resolutions), _motion_indexes(item, base, draft), strict=True
-    )
-    return item.model_copy(
+    given = dict(base) | {name: tuple(one.record for one in found) for name, found in draft.records.items()}
+    return base.model_copy(
         update={
-            "resolutions": tuple(one.model_copy(update={"motion_index": index}) for one, index in resolutions),
-            "motions": completed(item.motions, base.motions, lambda one: name_key(one.proposer), "label", "struck"),
-            "actions": completed(item.actions, base.actions, lambda one: text_key(one.text), "due"),
+            "number": heading.number,
+            "title": heading.title,
+            "level": heading.level,
+            "declarations": tuple(_with_rules_details(given["declarations"], rules_declarations)),
+            "resolutions": tuple(_with_rules_cues(resolutions, base.resolutions)),
+            "motions": completed(given["motions"], base.motions, lambda one: name_key(one.proposer), "label", "struck"),
+            "actions": completed(given["actions"], base.actions, lambda one: text_key(one.text), "due"),
+            "applications": given["applications"],
         }
     )
 
 
-def _motion_indexes(item: models.MinuteItem, base: models.MinuteItem, draft: ItemDraft) -> list[int | None]:
-    """The motion that each resolution records. Only the model's records have positions to pair them by."""
-    if not item.motions or not item.resolutions:
-        return [None] * len(item.resolutions)
-    if "motions" in draft.records and "resolutions" in draft.records:
-        motions = [
-            PrintedMotion(at.start.entry, at.end.entry, one.kind, one.outcome, one.text, one.proposer is not None)
-            for one, at in zip(item.motions, draft.records["motions"], strict=True)
-        ]
-        placed = zip(item.resolutions, draft.records["resolutions"], strict=True)
-        return pair_resolutions(
-            motions, [PrintedResolution(at.start.entry, at.end.entry, one.text) for one, at in placed]
-        )
-    # One list is the rules', so their links hold for the records that both readers have.
-    texts = aligned(*([text_key(one.text) for one in found.resolutions] for found in (item, base)))
-    movers = aligned(*([(name_key(one.proposer), one.outcome) for one in found.motions] for found in (base, item)))
-    theirs = (base.resolutions[texts[at]].motion_index if at in texts else None for at in range(len(item.resolutions)))
-    return [None if index is None else movers.get(index) for index in theirs]
+def _with_rules_cues(
+    resolutions: Sequence[models.Resolution], rules: Sequence[models.Resolution]
+) -> Iterator[models.Resolution]:
+    """Keep the rules' record of a decision for which they found a cue. It stays linked to the model's motion."""
+    kept = with_rules_lead_ins(resolutions, [one for one in rules if one.basis == "cue"])
+    for ours, one in zip(resolutions, kept, strict=True):
+        yield one.model_copy(update={"motion_index": ours.motion_index})
+
+
+def _with_rules_details(
+    declarations: Sequence[models.Declaration], rules: Sequence[models.Declaration]
+) -> Iterator[models.Declaration]:
+    """Prefer the rules' details, which take in lead-ins and headers, if they give a member as many declarations."""
+    for one in declarations:
+        key = name_key(one.person)
+        ours, theirs = ([each for each in found if name_key(each.person) == key] for found in (declarations, rules))
+        partner = theirs[ours.index(one)] if len(ours) == len(theirs) else one
+        details = {name: getattr(partner, name) for name in InterestDetails._fields}
+        yield one.model_copy(update={name: value for name, value in details.items() if value not in (None, ())})
 
 
 def _spans_between(entries: Sequence[Entry], start: Position, end: Position | None) -> list[Span]:
@@ -172,13 +182,11 @@ def _paragraph(span: Span, cite: Cite) -> models.MinuteParagraph:
 
 
 def _filed(
-    tables: Sequence[models.Table], drafts: Sequence[ItemDraft], entries: Sequence[Entry]
+    tables: Sequence[models.Table], drafts: Sequence[ItemDraft], text: NumberedText
 ) -> dict[int, list[models.Table]]:
     """File each table under the minute in which its first cell is printed."""
     filed: dict[int, list[models.Table]] = {}
-    if not tables:
-        return filed
-    text, starts, word = NumberedText(entries), [draft.start.entry for draft in drafts], 0
+    starts, word = [draft.start.entry for draft in drafts], 0
     for table in tables:
         words = words_of(" ".join(table.rows[0] if table.rows else table.columns))[:LOCATING_WORDS]
         word = next((start for start in text.occurrences(words) if start > word), word)

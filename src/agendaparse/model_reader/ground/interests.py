@@ -1,0 +1,69 @@
+"""Ground declarations of interest. The model points at a name and an interest, and the grammar reads the details."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from agendaparse.grammar.attendance.interests import read_interest
+from agendaparse.grammar.names.parse import find_people
+from agendaparse.grammar.names.person import same_person
+from agendaparse.grammar.sentences import sentences
+from agendaparse.model_reader import answer
+from agendaparse.model_reader.ground.values import Grounder
+from agendaparse.model_reader.text import Position, Span
+from agendaparse.models import Declaration, Person
+
+
+class _Pointed(NamedTuple):
+    person: Person
+    name: Span
+    interest: Span | None
+
+    @property
+    def spans(self) -> list[Span]:
+        return [self.name, self.interest] if self.interest else [self.name]
+
+
+def ground_declarations(
+    given: Sequence[answer.Declaration], ground: Grounder
+) -> Iterator[tuple[Declaration, list[Span]]]:
+    """Yield each declaration of a minute whose name is printed, with the spans that it is cut from."""
+    found = ((*ground.person(one.name), ground.span(one.interest)) for one in given)
+    pointed = [_Pointed(person, name, interest) for person, name, interest in found if person and name]
+    for one in pointed:
+        kind, items, withdrew = read_interest(" ".join(_own_words(one, pointed)))
+        interest = one.interest.text if one.interest else None
+        record = Declaration(
+            person=one.person, who=one.person.raw, interest=interest, kind=kind, items=items, withdrew=withdrew
+        )
+        yield record, one.spans
+
+
+def _own_words(one: _Pointed, everyone: Sequence[_Pointed]) -> Iterator[str]:
+    """The sentences of a declaration, and the rest of their paragraphs up to one about somebody else.
+
+    Of a sentence that also holds another declaration, only the interest is read. Members who declare together share it.
+    """
+    others = [span for other in everyone if not _is_joint(one, other) for span in other.spans if span != one.name]
+    fragments = [fragment for span in one.spans for fragment in span.fragments]
+    for number, entry in sorted({fragment.entry.number: fragment.entry for fragment in fragments}.items()):
+        is_own = False
+        for offset, sentence in sentences(entry.text):
+            start, end = Position(number, offset), Position(number, offset + len(sentence))
+            is_pointed, is_shared = (any(at.start < end and start < at.end for at in s) for s in (one.spans, others))
+            is_own = not is_shared and (is_pointed or (is_own and _may_be_about(sentence, one.person, everyone)))
+            if is_own:
+                yield sentence
+            elif one.interest and start <= one.interest.start < end:
+                yield one.interest.text
+
+
+def _is_joint(one: _Pointed, other: _Pointed) -> bool:
+    return one == other or (one.interest is not None and one.interest == other.interest)
+
+
+def _may_be_about(sentence: str, person: Person, everyone: Sequence[_Pointed]) -> bool:
+    """Whether a sentence names nobody else, with a title or as one who declares."""
+    named = [*find_people(sentence), *(one.person for one in everyone if one.person.name in sentence)]
+    return all(same_person(one.name, person.name) for one in named)

@@ -1,0 +1,193 @@
+"""Give each of the model's minutes every decision, once.
+
+An answer lists the decisions with a cue apart from those in narrative. Where it does not speak of one kind, as answers
+from before version 0.5 never do of narrative, the rules' decisions of that kind are kept. A carried motion that no
+other decision records is then added. Two records are the same decision if they are cut from the same text.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from agendaparse.grammar.debates.decision_sentences import names_business
+from agendaparse.grammar.debates.pairing import (
+    PrintedMotion,
+    PrintedResolution,
+    deciding_motions,
+    is_conduct_of_debate,
+    pair_resolutions,
+    repeats,
+)
+from agendaparse.grammar.sentences import sentences
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, resolution_of
+from agendaparse.model_reader.text import NumberedText, Position, words_of
+from agendaparse.models import MinuteItem, Motion, Resolution, ResolutionBasis
+
+LOCATING_WORDS = 8  # by which a record of the rules is found in the text
+_DECIDING_FIELDS: tuple[ItemField, ...] = ("motions", "resolutions", "narrative_decisions")
+
+Decision = Placed[Resolution]
+
+
+def file_decisions(
+    rules: Sequence[MinuteItem], drafts: Sequence[ItemDraft], headings: Mapping[int, int], text: NumberedText
+) -> dict[int, list[Decision]]:
+    """Find the rules' decisions in the text, and file each under the model's minute in which it is printed.
+
+    The model may list a decision or motion under another minute, such as the parent of a sub-item. The rules' record of
+    it then goes there too, so that the two are compared.
+
+    Args:
+        rules: The rules' minutes.
+        drafts: The model's minutes.
+        headings: For each heading that both have, its index in `rules` → its index in `drafts`.
+        text: The paper's text.
+    """
+    filed: dict[int, list[Decision]] = {}
+    starts, shared = [draft.start for draft in drafts], sorted(headings)
+    owners = {
+        entry: index
+        for index, draft in enumerate(drafts)
+        for name in _DECIDING_FIELDS
+        for one in draft.records.get(name, ())
+        if bisect_right(starts, one.start) - 1 != index
+        for entry in range(one.start.entry, one.end.entry + 1)
+    }
+    start = Position(0, 0)
+    for index, item in enumerate(rules):
+        later = bisect_right(shared, index)
+        limit = starts[headings[shared[later]]] if later < len(shared) else None
+        start = heading = starts[headings[index]] if index in headings else _find(item.title, text, start, limit)[0]
+        for one in item.resolutions:
+            first, end = _find(one.text, text, start, limit)
+            if first == end:  # a motion's wording may be printed before the decision that is listed above it
+                first, end = _find(one.text, text, heading, limit)
+            owner = owners.get(first.entry, max(0, bisect_right(starts, first) - 1))
+            filed.setdefault(owner, []).append(Placed(one, first, end))
+            start = max(start, end)
+    return filed
+
+
+def _find(printed: str | None, text: NumberedText, start: Position, end: Position | None) -> tuple[Position, Position]:
+    """The first place between two positions that has a text, or else its first words. Failing that, `start` twice."""
+    words = words_of(printed or "")
+    for wanted in (words, words[:LOCATING_WORDS]):
+        found = text.occurrences(wanted)
+        for first in found[bisect_left(found, start, key=text.start_of) :][:1]:
+            if end is None or text.start_of(first) < end:
+                return text.start_of(first), text.end_of(min(first + len(words), len(text.words)) - 1)
+    return start, start
+
+
+def merged_decisions(
+    draft: ItemDraft, rules: Sequence[Decision], text: NumberedText, same: MinuteItem | None
+) -> list[Resolution]:
+    """Return the decisions of a minute in printed order, linked to its motions.
+
+    Args:
+        draft: The model's minute.
+        rules: The rules' decisions that are printed in it.
+        text: The paper's text.
+        same: The rules' minute with the same extent, if there is one. Its motions are kept if the answer is silent.
+    """
+    motions: Sequence[Placed[Motion]] = draft.records.get("motions", ())
+    own = [one for one in rules if same and one.record in same.resolutions]
+    has_rules_motions = same is not None and "motions" not in draft.records
+    found = list(draft.records.get("resolutions", _with_basis(own, "cue")))
+    if "narrative_decisions" in draft.records:
+        found += _unless_among(draft.records["narrative_decisions"], found)
+    else:
+        found += _unless_among(_rules_narrative(rules, motions, has_rules_motions), found)
+    if has_rules_motions:
+        found += _unless_among(_with_basis(own, "motion"), found)
+        found = list(_with_rules_links(found, own))
+    else:
+        found = _with_motions(found, motions, _with_basis(rules, "motion"), text)
+    return [one.record for one in sorted(found, key=lambda one: one.start)]
+
+
+def _with_basis(decisions: Iterable[Decision], basis: ResolutionBasis) -> list[Decision]:
+    return [one for one in decisions if one.record.basis == basis]
+
+
+def _unless_among(decisions: Iterable[Decision], others: Sequence[Decision]) -> list[Decision]:
+    return [one for one in decisions if not any(map(one.overlaps, others))]
+
+
+def _rules_narrative(
+    rules: Sequence[Decision], motions: Sequence[Placed[Motion]], has_rules_motions: bool
+) -> Iterator[Decision]:
+    """The rules' narrative decisions, and those of their motions in which the model sees no motion."""
+    failed = [one for one in motions if one.record.outcome in ("lost", "withdrawn")]
+    for one in rules:
+        if one.record.basis == "narrative" and not any(one.record.text in (at.record.text or "") for at in failed):
+            yield one
+        elif one.record.basis == "motion" and not has_rules_motions and not any(_is_of(one, at) for at in motions):
+            yield one.changed(basis="narrative")
+
+
+def _is_of(decision: Decision, motion: Placed[Motion]) -> bool:
+    """Whether the rules made a decision of this motion. Without its wording, they may quote the block before it."""
+    if motion.record.text is None:
+        return decision.start.entry <= motion.end.entry and motion.start.entry <= decision.end.entry + 1
+    return decision.overlaps(motion)
+
+
+def _with_rules_links(decisions: Sequence[Decision], rules: Sequence[Decision]) -> Iterator[Decision]:
+    """Link each decision to the motion that the rules give for the same text.
+
+    The words of a resolution that repeats its motion are found at the motion, so the same words count too.
+    """
+    free = list(rules)
+    for one in decisions:
+        words = words_of(one.record.text)[-LOCATING_WORDS:]
+        same = [*filter(one.overlaps, free), *(at for at in free if words_of(at.record.text)[-len(words) :] == words)]
+        if same:
+            free.remove(same[0])
+        yield one.changed(motion_index=same[0].record.motion_index if same else None)
+
+
+def _with_motions(
+    decisions: Sequence[Decision], motions: Sequence[Placed[Motion]], rules: Sequence[Decision], text: NumberedText
+) -> list[Decision]:
+    """Link decisions to the model's motions, and add one for each carried motion that none records."""
+    printed = [
+        PrintedMotion(start.entry, end.entry, one.kind, one.outcome, one.text, one.proposer is not None)
+        for one, start, end in motions
+    ]
+    links = pair_resolutions(printed, [PrintedResolution(at.entry, end.entry, one.text) for one, at, end in decisions])
+    linked = [one.changed(motion_index=index) for one, index in zip(decisions, links, strict=True)]
+    added: list[Decision] = []
+    for index in deciding_motions(printed):
+        motion = motions[index]
+        if index in links or any(_may_record(one, motion) for one in linked):
+            continue
+        wording = motion.record.text
+        same = (one for one in rules if _is_of(one, motion) and (not wording or repeats(wording, one.record.text)))
+        decision = next(iter(_unless_among(same, [*linked, *added])), None) or _decision_of(motion, text)
+        if not is_conduct_of_debate(decision.record.text):
+            added.append(decision.changed(motion_index=index))
+    return [*linked, *added]
+
+
+def _may_record(decision: Decision, motion: Placed[Motion]) -> bool:
+    """Whether a decision may be the record of a motion that it is not linked to."""
+    resolution, wording = decision.record, motion.record.text
+    if resolution.motion_index is not None and not resolution.clauses:  # each clause may have had its own vote
+        return False
+    if wording and names_business(wording):
+        return decision.end > motion.start and repeats(wording, resolution.text)
+    return resolution.basis == "cue" or _is_of(decision, motion)
+
+
+def _decision_of(placed: Placed[Motion], text: NumberedText) -> Decision:
+    """The decision that a motion makes: its wording, or else the sentence that records it and what that refers to."""
+    motion, start, end = placed
+    wording = motion.text
+    if wording is None:
+        paragraph = text.entries[start.entry - text.entries[0].number].text
+        *earlier, wording = (sentence for offset, sentence in sentences(paragraph) if offset <= start.offset)
+        if earlier and not names_business(wording):
+            wording = f"{earlier[-1]} {wording}"
+    return Placed(resolution_of(wording, "motion"), start, end).changed(where=motion.where)
