@@ -189,6 +189,19 @@ def test_a_record_that_an_earlier_version_added_gets_the_new_fields(browser: Any
     assert [one.items for one in corrected_item(browser, pack, tmp_path).declarations] == [("4",)]
 
 
+def test_an_added_decision_that_is_now_found_is_saved_once_with_its_vote(browser: Any, tmp_path: Path) -> None:
+    value = {"text": "Members agreed to let the old pier for ten years."}
+    added = {"action": "add", "path": "minutes[0].items[0].resolutions", "value": value}
+    saved = {"sha256": "0" * 64, "changes": [added | {"record": {"number": "2", "title": "Pier"}}]}
+    (tmp_path / "old.json").write_text(json.dumps(saved), "utf-8")
+    found = {"text": f"After a long debate on its repairs, {value['text']}", "basis": "narrative", "motion_index": 0}
+    pack = open_item(browser, tmp_path, tmp_path / "old.json", resolutions=[found], motions=[{"outcome": "carried"}])
+    assert "in narrative" in revealed(browser, "resolutions[0]").text
+    assert "change-strike" in revealed(browser, "resolutions[0]").get_attribute("class")
+    (kept,) = corrected_item(browser, pack, tmp_path).resolutions
+    assert (kept.text, kept.basis, kept.motion_index) == (value["text"], "narrative", 0)
+
+
 def test_the_colours_of_a_table_are_shown_and_corrected(browser: Any, tmp_path: Path) -> None:
     table = {"title": "Works", "rows": [["Pier", "", "Late"]], "colours": [[None, "green", "red"]]}
     pack = open_item(browser, tmp_path, tables=[table])

@@ -195,3 +195,18 @@ def test_a_pack_stored_without_its_text_is_written_from_its_records() -> None:
 def test_web_addresses_have_no_backslashes(text: str, expected: str) -> None:
     assert syntax.inline(text) == expected
     assert re.sub("<[^>]*>", "", MarkdownIt().renderInline(expected)) == escape(text, quote=False)
+
+
+def test_a_decision_without_a_cue_is_written_once() -> None:
+    item = MinuteItem(
+        title="The accounts were approved",
+        paragraphs=[{"text": "Ash moved that the pier be let. Carried."}],
+        resolutions=[
+            {"text": "The accounts were approved.", "basis": "narrative"},
+            {"text": "that the pier be let.", "basis": "motion"},
+            {"text": "to buy a boat", "basis": "motion"},
+        ],
+    )
+    assert item.to_markdown().split("\n\n") == [
+        "# The accounts were approved", "Ash moved that the pier be let. Carried.", "**Decided:** to buy a boat\n",
+    ]  # fmt: skip

@@ -156,8 +156,7 @@ function scalarFields(record) {
       name !== "where" &&
       !isEmpty(value) &&
       !(Array.isArray(value) && typeof value[0] === "object") &&
-      name !== "source" &&
-      name !== "basis",
+      name !== "source",
   );
   return Object.fromEntries(
     kept.map(([name, value]) => [

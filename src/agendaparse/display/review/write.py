@@ -18,6 +18,7 @@ from agendaparse.api import read_layout
 from agendaparse.arguments import checks_types
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
+from agendaparse.corrections.score import Verdict
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.parts import describe_model, describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
@@ -110,9 +111,19 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
             change, steps = verdict.change, verdict.found.steps
             if change.action != "strike":
                 steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
-            changes.append({"action": change.action, "steps": steps, "value": change.value})
+            changes.append({"action": change.action, "steps": steps, "value": _value_of(verdict)})
+            changes += [{"action": "strike", "steps": one.steps, "value": None} for one in verdict.replaces]
     follows = (*saved.follows, saved.saved) if saved else ()
     return {"changes": changes, "settled": resolved, "follows": follows}
+
+
+def _value_of(verdict: Verdict) -> object:
+    """The saved value. An added decision that replaces a parsed one takes the fields that it lacks from that one."""
+    value = verdict.change.value
+    if len(verdict.replaces) != 1 or not isinstance(value, dict):
+        return value
+    parsed = verdict.replaces[0].record
+    return value | {name: parsed[name] for name in ("basis", "motion_index", "where") if value.get(name) in (None, [])}
 
 
 def _render_html(

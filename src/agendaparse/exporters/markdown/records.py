@@ -58,16 +58,21 @@ def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
             yield from md.table(table)
             printed += cells
     for resolution in item.resolutions:
-        if not all(md.comparable(text) in printed for text in _texts(resolution)):
-            yield md.labelled(f"{resolution.kind.capitalize()}:", resolution.text)
+        if not _is_printed(resolution, md.comparable(item.title or ""), printed):
+            word = "decided" if resolution.kind == "resolved" and resolution.basis != "cue" else resolution.kind
+            yield md.labelled(f"{word.capitalize()}:", resolution.text)
     for action in item.actions:
         details = [action.text, action.owner, action.due]
         if missing := [text for text in details if text and md.comparable(text) not in printed]:
             yield md.labelled("Action:", "; ".join(missing))
 
 
-def _texts(resolution: Resolution) -> list[str]:
-    return [clause.text for clause in resolution.clauses] or [resolution.text]
+def _is_printed(resolution: Resolution, title: str, body: str) -> bool:
+    """Whether a minute's text has a decision. One without a cue may start in the heading, or with a row's label."""
+    texts = [md.comparable(one.text) for one in resolution.clauses] or [md.comparable(resolution.text)]
+    if resolution.basis == "cue":
+        return all(text in body for text in texts)
+    return all(text[len(text) // 4 :] in title + body for text in texts)
 
 
 def rag_table_blocks(table: RagTable) -> Iterator[str]:
