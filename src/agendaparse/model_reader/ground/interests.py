@@ -29,8 +29,8 @@ def ground_declarations(
     given: Sequence[answer.Declaration], ground: Grounder
 ) -> Iterator[tuple[Declaration, list[Span]]]:
     """Yield each declaration of a minute whose name is printed, with the spans that it is cut from."""
-    found = ((*ground.person(one.name), ground.span(one.interest)) for one in given)
-    pointed = [_Pointed(person, name, interest) for person, name, interest in found if person and name]
+    found = ((ground.person(one.name), ground.span(one.interest)) for one in given)
+    pointed = [_Pointed(person, name, interest) for (person, name), interest in found if person and name]
     for one in pointed:
         kind, items, withdrew = read_interest(" ".join(_own_words(one, pointed)))
         interest = one.interest.text if one.interest else None
@@ -51,12 +51,16 @@ def _own_words(one: _Pointed, everyone: Sequence[_Pointed]) -> Iterator[str]:
         is_own = False
         for offset, sentence in sentences(entry.text):
             start, end = Position(number, offset), Position(number, offset + len(sentence))
-            is_pointed, is_shared = (any(at.start < end and start < at.end for at in s) for s in (one.spans, others))
-            is_own = not is_shared and (is_pointed or (is_own and _may_be_about(sentence, one.person, everyone)))
+            continues = is_own and _may_be_about(sentence, one.person, everyone)
+            is_own = (continues or _any_between(one.spans, start, end)) and not _any_between(others, start, end)
             if is_own:
                 yield sentence
             elif one.interest and start <= one.interest.start < end:
                 yield one.interest.text
+
+
+def _any_between(spans: Sequence[Span], start: Position, end: Position) -> bool:
+    return any(span.start < end and start < span.end for span in spans)
 
 
 def _is_joint(one: _Pointed, other: _Pointed) -> bool:
@@ -65,5 +69,6 @@ def _is_joint(one: _Pointed, other: _Pointed) -> bool:
 
 def _may_be_about(sentence: str, person: Person, everyone: Sequence[_Pointed]) -> bool:
     """Whether a sentence names nobody else, with a title or as one who declares."""
-    named = [*find_people(sentence), *(one.person for one in everyone if one.person.name in sentence)]
-    return all(same_person(one.name, person.name) for one in named)
+    named = [one.name for one in find_people(sentence)]
+    named += [one.person.name for one in everyone if one.person.name in sentence]
+    return all(same_person(name, person.name) for name in named)

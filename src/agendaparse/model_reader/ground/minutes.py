@@ -238,8 +238,9 @@ def _resolution(one: answer.Resolution, ground: Grounder) -> Placed[Any] | None:
 
 
 def _narrative_decision(pointer: str, ground: Grounder) -> Placed[Any] | None:
-    span = ground.span(pointer)
-    return span and _placed(resolution_of(span.text, "narrative", clauses=clauses_in(span, ground)), ground, span)
+    if (span := ground.span(pointer)) is None:
+        return None
+    return _placed(resolution_of(span.text, "narrative", clauses=clauses_in(span, ground)), ground, span)
 
 
 def resolution_of(
