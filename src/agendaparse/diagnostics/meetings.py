@@ -132,7 +132,7 @@ ENTRIES = (
     CatalogueEntry(
         "vote-outcome-mismatch",
         "warning",
-        "A motion's outcome is not what a simple majority of its votes gives. Both are returned.",
+        "A motion's outcome is not what a simple majority gives. If both counts are printed, `outcome` is null.",
         "Read the vote on the page given in `where`. The motion may have needed more than a simple majority.",
         parts=("items",),
     ),
@@ -146,8 +146,15 @@ ENTRIES = (
     CatalogueEntry(
         "motion-outcome-conflict",
         "warning",
-        "The minutes give a second, different outcome for a motion. The first is used.",
+        "The minutes give a second, different outcome for a motion, so `outcome` is null.",
         "Read the debate on the page given in `where`. Another motion may have been missed.",
+        parts=("items",),
+    ),
+    CatalogueEntry(
+        "application-outcome-conflict",
+        "warning",
+        "An application is both granted and refused, so `outcome` is null.",
+        "Read `outcome_raw` and the page given in `where`. It may have been granted only in part.",
         parts=("items",),
     ),
 )

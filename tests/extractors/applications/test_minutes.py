@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.extractors.minutes.build import minutes_of, table
+from agendaparse.extractors.common.context import Context
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 
 PLANNING = "# Elmbury Borough Council Planning Committee"
 LICENSING = "# Elmbury Borough Council Licensing Sub-Committee"
@@ -208,3 +209,24 @@ def test_a_parish_only_comments(text, wording):
 )
 def test_items_that_only_mention_applications_have_none(title, text, meeting):
     assert applications(title, text, meeting=meeting) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "RESOLVED that permission be granted for the porch and be refused for the garage.",
+        f"Councillor Roe moved that permission be refused. The motion was carried.\n{GRANTED}",
+    ],
+)
+def test_opposite_outcomes_give_none_and_a_warning(text):
+    ctx = Context()
+    opening = f"{PLANNING}\nPresent: Councillors Roe and Lee\n**1. Apologies**\nNone."
+    minutes = read_minutes(paper_of(opening, "**2. 31/00412/FUL - 4 Mill Lane**", text), ctx)
+    assert [one.outcome for one in minutes.items[1].applications] == [None]
+    assert "application-outcome-conflict" in [one.code for one in ctx.diagnostics]
+
+
+def test_a_recommendation_accepted_in_the_narrative():
+    text = "The scheme was recommended for refusal.\nMembers approved the recommendation."
+    title = "31/00412/FUL - Goat shed and log store, 4 Mill Lane, Overton"
+    assert summary(title, text) == [("31/00412/FUL", "4 Mill Lane, Overton", "refused")]

@@ -66,6 +66,7 @@ class ApplicationText(NamedTuple):
     outcome: ApplicationOutcome | None
     outcome_raw: str | None
     sources: list[Block | Cell]
+    conflicts: bool = False  # whether it has no outcome because the paper both grants and refuses it
 
 
 def heading_references(line: FieldLine, *, is_title: bool = False) -> list[ApplicationNumber]:
@@ -173,8 +174,9 @@ class Draft:
         found = []
         for reference in references:
             own = _own_outcome(reference, decisions) if reference and len(self.references) > 1 else None
-            outcome, raw = own or stated or (None, None)
-            found.append(ApplicationText(reference.text if reference else None, site, proposal, outcome, raw, sources))
+            outcome, raw, conflicts = own or stated or (None, None, False)
+            number = reference.text if reference else None
+            found.append(ApplicationText(number, site, proposal, outcome, raw, sources, conflicts))
         return found
 
 

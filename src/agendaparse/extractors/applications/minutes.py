@@ -13,6 +13,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, SUBJECT_MATTER
 from agendaparse.grammar.applications.outcomes import (
     StatedOutcome,
+    accepts_recommendation,
+    are_opposite,
     decision_sentences,
     follows_officers,
     is_about_application,
@@ -101,7 +103,7 @@ def label_applications(
         if _is_application(draft, stated, powers, on_topic=on_topic):
             applications = draft.applications(stated, " ".join(decisions))
             only_comments = powers.consultee and not (stated and stated.outcome)
-            found += [one._replace(outcome=None) if only_comments else one for one in applications]
+            found += [one._replace(outcome=None, conflicts=False) if only_comments else one for one in applications]
     return _merge_duplicates(found)
 
 
@@ -201,21 +203,20 @@ def _decided_outcome(draft: Draft, decisions: Sequence[str], carried: Sequence[s
         line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
     ]
     outcomes = [stated for text in (*cued, *decisions) if (stated := read_decision(text)) is not None]
+    moved = [one for one in map(read_decision, carried) if one is not None and one.outcome]
     if outcomes:
-        return next((one for one in reversed(outcomes) if one.outcome), outcomes[-1])
+        last = next((one for one in reversed(outcomes) if one.outcome or one.conflicts), outcomes[-1])
+        is_contradicted = moved and all(are_opposite(one.outcome, last.outcome) for one in moved)
+        return StatedOutcome(None, last.raw, conflicts=True) if is_contradicted else last
     narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])
-    accepted = next((text for text in decisions if follows_officers(text)), None)
-    if accepted is not None:
+    accepted = next(filter(follows_officers, decisions), None)
+    if accepted is None and (found := moved[-1] if moved else read_narrative(narrative)):
+        return found
+    if accepted := accepted or next(filter(follows_officers, carried), None) or accepts_recommendation(narrative):
         advised = (read_outcome(line.text) for line in draft.remarks if line.field == "recommendation")
-        return StatedOutcome(
-            next(filter(None, advised), None) or recommended_outcome(narrative), _first_sentence(accepted)
-        )
-    moved = next((one for one in map(read_decision, reversed(carried)) if one is not None and one.outcome), None)
-    return (
-        moved
-        or read_narrative(narrative)
-        or (StatedOutcome(None, _first_sentence(decisions[-1])) if decisions else None)
-    )
+        outcome = next(filter(None, advised), None) or recommended_outcome(narrative)
+        return StatedOutcome(outcome, _first_sentence(accepted))
+    return StatedOutcome(None, _first_sentence(decisions[-1])) if decisions else None
 
 
 def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
@@ -272,7 +273,7 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
         powers.regulatory or SUBJECT_MATTER.search(stated.raw)
     )
     is_about_one = names_application or (powers.regulatory and site is not None and proposal is not None)
-    if stated.outcome is None:
+    if stated.outcome is None and not stated.conflicts:
         return is_about_one and address > 0
     return is_about_one or (powers.regulatory and address > 1)
 

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from agendaparse.extractors.applications import ApplicationText
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import Application
 
 
-def extract_applications(printed: Iterable[ApplicationText], ctx: Context) -> tuple[Application, ...]:
-    """Build the applications of a minute or a report."""
+def extract_applications(printed: Sequence[ApplicationText], ctx: Context) -> tuple[Application, ...]:
+    """Build the applications of a minute or a report, and report those with opposite outcomes."""
+    for one in printed:
+        if one.conflicts:
+            name = one.reference or one.site or "without a reference"
+            message = f"Application {name} is both granted and refused, so it has no outcome."
+            ctx.add_diagnostic("application-outcome-conflict", message, one.sources)
     return tuple(
         Application(
             reference=one.reference,

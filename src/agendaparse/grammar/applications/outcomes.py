@@ -1,4 +1,8 @@
-"""The outcome of an application, from the wording of a decision, a recommendation or the narrative of a minute."""
+"""The outcome of an application, from the wording of a decision, a recommendation or the narrative of a minute.
+
+The outcome is that of the main verb, as `predicates` analyses it. A verb that only describes the application, the
+officers' advice or a fallback does not count: "that the request to grant a licence be refused".
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,11 @@ from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import CONSULTEE
+from agendaparse.grammar.debates.predicates import Predicate, find_predicates
+from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import contains_any
 
 ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
@@ -16,41 +24,79 @@ _CLAUSE_BREAK = regex.compile(  # "...; 2. That", "... granted. (b) That", "RESO
 )
 _OPENING = regex.compile(r"^(?:\(?\w{1,3}[.)]\s+|that\b[\s,:]*)+", regex.IGNORECASE)
 _RECOMMENDATION = r"(?:the\ )?(?:[\w'’]+\ ){0,3}recommendations?"
-_VERDICT = r"(?:refus|approv|grant|permit)\w*"
 
-# Wording that uses the same verbs for something else. It is blanked before the outcome is looked for.
-_NOT_THE_OUTCOME = regex.compile(
-    rf"""  \b(?:contrary\ to|against|notwithstanding|despite|reject\w*|overturn\w*|not\ (?:to\ )?accept\w*)
-           \ {_RECOMMENDATION}(?:\ (?:to|of|for|that\ .{{0,40}}?\bbe)\ {_VERDICT})?  # against advice to refuse
-         | \b(?:overturn|revers|not\ (?:to\ )?uph[oe]ld)\w*\ the\ [^.;]{{0,60}}?\b(?:to\ refuse|refusal)\b  # on review
-         | \b(?:authority|powers?|delegation|dispensation)\ (?:be|is|was)\ (?:granted|approved)
-         | \b(?:be\ )?grant(?:ed)?\ (?:delegated\ )?(?:authority|powers?)       # be granted delegated authority
-         | \b(?:recommendations?|minutes|report|request)\ (?:\w+\ ){{0,6}}?(?:be|was|were)\ approved
-         | \b(?:grant|approve)\w*,?\ (?:\w+\ ){{0,6}}or\ (?:to\ )?(?:refuse|reject)\b.*        # options left open
-         | \bapproved\ (?:plans?|drawings?|details|scheme) | \bpermitted\ (?:development|hours)
-         | \breasons?\ for\ (?:refusal|approval) | \bprior\ approval | \bfor\ (?:the\ )?(?:grant|approval)\ of
-         | \bdefer\w*(?=\ (?:and\ (?:be\ )?)?delegat|\ (?:to\ [^.;]{{0,60}}\ )?for\ approval)  # defer and delegate
-         | \b(?:objections?|representations?|motion|amendment)\ (?:\w+\ ){{0,3}}withdrawn
-         | \b(?:if|unless|whether|in\ the\ event|should\ the|failing|otherwise)\b.*  # refuse if no deed is signed""",
-    _FLAGS,
-)
-_OUTCOMES = regex.compile(
-    r"""\b(?:
-        (?P<refused> refus(?:e|ed|al)\b(?!\ (?:collection|stor|bin)) | reject(?:ed)?\b | counter[\ -]notice
-            | not\ (?:to\ |be\ )?(?:grant|approv|permit)\w* | gwrthod\w*
-            | dismiss\w*\ the\ (?:notice\ of\ )?review )
-      | (?P<granted> grant(?:ed|s)?\b | approv(?:e|ed|es|al)\b | permit(?:ted)?\b(?<!(?:\ban?|trading|machine)\ permit)
-            | (?:permission|consent|licen[cs]e|certificate)\ (?:\w+\ )?(?:be|is)\ (?:given|issued|renewed|varied)
-            | development\ (?:\S+\ )?be\ authorised | conditional\ (?:permission|consent) | ^permission\W*$
-            | would\ be\ acceptable\ subject\ to | caniat[aá]u\b | cymeradwyo\b )
-      | (?P<deferred> defer(?:red|ral|ment)?\b | adjourn(?:ed)?\b | postponed?\b | gohirio\b
+_VERBS: dict[str, ApplicationOutcome] = {
+    "grant": "granted", "approve": "granted", "permit": "granted", "refuse": "refused", "reject": "refused",
+    "defer": "deferred", "adjourn": "deferred", "postpone": "deferred", "withdraw": "withdrawn",
+}  # fmt: skip
+_VERBS_OF_RESOLVING = ("agree", "resolve", "decide", "determine", "vote")
+_OPPOSITES = frozenset({"granted", "refused"})
+_AS_VERDICT = r"""  # what a noun for the outcome follows: "Delegated approval", "recommended for refusal"
+    (?: ^\W{0,4} | [:–-]\s
+      | \b(?:recommend\w{0,6}|delegated?|conditional|planning|full|outline|agreed|moved|proposed|issue)\s
+      | (?<!\b(?:reasons?|grounds?|application|request)\ )\b(?:for|favour\ of)\  )"""
+_IDIOMS = regex.compile(  # outcomes without a verb of deciding
+    rf"""\b(?:
+        (?P<refused> (?<={_AS_VERDICT})(?P<noun>refusal) | counter[\ -]notice(?!\ (?:\w+\ )?not\b) | gwrthod\w*
+            | dismiss\w*\ the\ (?:notice\ of\ )?review
+            | (?:permission|consent|licen[cs]e)\ (?:not\ be|be\ not)\ (?:given|issued|renewed|varied) )
+      | (?P<granted> (?:permission|consent|approval|licen[cs]e|certificate)\ (?:(?!to\ |not\ )\w+\ )?(?:be|is)
+              \ (?:given|issued|renewed|varied)
+            | (?<={_AS_VERDICT})(?P<noun>approval) | (?P<noun>conditional\ (?:permission|consent)) | ^permission(?=\W*$)
+            | (?P<noun>grant)(?=\ of\ [^.;]{{0,60}}\ be\ delegated)
+            | development\ (?:\S+\ )?be\ authorised | would\ be\ acceptable\ subject\ to | caniat[aá]u | cymeradwyo )
+      | (?P<deferred> (?<={_AS_VERDICT})(?P<noun>defer(?:ral|ment)) | gohirio
             | continue\ (?:consideration|the\ application) | (?:application|consideration|item)\ be\ continued
-            | (?:undertake|hold|carry\ out|for)\ an?\ (?:\w+\ )?site\ (?:visit|inspection)
+            | (?P<noun>(?:undertake|hold|carry\ out|for)\ (?:an?|the)\ (?:[\w-]+\ )?site\ (?:visit|inspection))
             | site\ (?:visit|inspection)\ be\ (?:held|undertaken|arranged) )
-      | (?P<withdrawn> withdrawn\b )
-    )""",
+    )\b""",
     _FLAGS,
 )
+
+# The words around a verb which show that it is not the outcome. `(?r)` matches backwards from the verb.
+_DESCRIBES_NOUN = regex.compile(
+    r"""(?r)\b(?:
+        (?<!(?<!\bnot\ (?:\w+\ )?)\b(?:in\ favour\ of|voted\ for|agreed|supported)\ (?:the|an?)\ (?:officer\S{0,3}\ )?)
+        (?: recommendations? | advice | request | motion | proposal | grounds? | reasons?
+          | (?<=\b(?:overturn|revers|not\ )[^.;]{0,60})decision | decision(?=[^.;]{0,80}\ be\ (?:overturned|reversed)) )
+        (?:\ (?:of|by|from)(?:\ (?!be\b|and\b)[\w'’]+){1,6})? \ (?:not\ )?(?:to|of|for)  # the officer's advice to
+      | (?:contrary\ to|against|notwithstanding|despite)(?:\ [\w'’]+){1,4}\ that(?:\ (?!be\b)\w+){1,5}\ be
+      | (?:an?|the)\ application\ to
+      | (?:application|request)(?:\ (?!be\b)\S{1,30}){0,12}\ for(?:\ (?!be\b)\S{1,30}){1,8}\ to\ be
+    )\ """,
+    _FLAGS,
+)
+_OTHER_THING = r"""
+    (?: authority | powers? | delegation | dispensation | recommendations? | minutes | report | objections?
+      | representations? | motion | amendment | request\ (?:to|for\ an?)\ (?:defer|adjourn|speak)\w* )\b"""
+_OTHER_SUBJECT = regex.compile(
+    rf"(?:^|\b(?:that|and)\ |,\ )(?:(?!(?:to|in|with|as|of|on|for|under|\w+ing)\ )[\w'’]+\ ){{0,3}}{_OTHER_THING}"
+    r"(?:\ (?:to|of|for|from|by|in)\b(?:(?!\ and\ |\ be\ )[^,]){0,80})?$",
+    _FLAGS,
+)
+_OTHER_OBJECT = regex.compile(
+    rf"\ (?:(?:the|delegated|planning|officer[s'’]*)\ ){{0,3}}{_OTHER_THING}|\ (?:collection|stor|bins?\b)", _FLAGS
+)
+_DELEGATED = regex.compile(r"\ (?:and\ (?:be\ )?)?delegat | \ (?:to\ [^.;]{0,60}\ )?for\ approval", _FLAGS)
+_AUXILIARY_BEFORE = regex.compile(r"(?r)\b(?:be|been|has|is|are|was|were|to|and)\ (?:(?:not|hereby|\w+ly)\ )?", _FLAGS)
+_MAIN_VERB_NEXT = regex.compile(  # "the licence granted| to Mr Roe be suspended"
+    r"\ (?:to|in|on|at|by|under|for)(?:\ (?!(?:to|and|that|subject|with)\b)\S+){1,10}\ be\ ", _FLAGS
+)
+_OPEN_CHOICE = regex.compile(r"\b(?:grant|approve)\w*,?\ (?:\w+,?\ ){0,8}or\ (?:to\ )?(?:refuse|reject)\w*", _FLAGS)
+_OFFERS_OPTIONS = regex.compile(
+    r"\b(?: options | (?:following|such)\ (?:of\ the\ )?steps | (?:either|may|can)(?=\W*$|:) )\b", _FLAGS
+)
+_ASKS_TO_CONSIDER = regex.compile(  # with the application as it is described, up to any advice
+    r"""\b(?:consider|determine)s?\ (?:an?|the|this)\s
+    (?: (?!\b(?:and|then)\ (?:to\ )?(?:grant|approve|refuse|reject|resolve|defer)) . )*""",
+    _FLAGS,
+)
+_FALLBACK = regex.compile(
+    r"\b(?:if|unless|whether|in\ the\ event|should\ (?:the|an?)|failing(?!\ to)|otherwise)\b", _FLAGS
+)
+_DECLINED_BEFORE = regex.compile(r"(?r)\b(?:no|not\ (?:to\ )?\w+\ an?)\ ", _FLAGS)  # "not to serve a| counter notice"
+_REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", _FLAGS)
+_TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", _FLAGS)
 _ADVISORY = regex.compile(
     r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected
             | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
@@ -69,22 +115,15 @@ _OVERTURNED = regex.compile(r".*\b(?:not|contrary|against|overturn\w*)\b.*", reg
 _RECOMMENDED = regex.compile(
     r"\brecommend(?:ed|ation|ing)\b(?: (?:was|is|remained))?(?= (?:for|to|that|of|\w+al)\b)", regex.I
 )
-_REPORTS_DECISION = regex.compile(
-    r"""  \b(?:committee|members|board|panel|body)\b,?\ (?:\w+ly\ |then\ |therefore\ )?
-          (?:agreed|resolved|decided|voted|determined|granted|approved|refused|deferred)\b      # The Committee granted
-        | \bit\ was\ (?:\w+ly\ )?(?:agreed|resolved|decided)\b                                  # It was agreed to defer
-        | \b(?:application|item|permission|consent|licen[cs]e)\b(?:\ \S*\d\S*)?
-          \ (?:was|(?:has|had)\ been(?=\ withdrawn|\ deferred)|is|be(?=\ \w+ed\b))\ (?:\w+ly\ |therefore\ |now\ )?
-          (?:granted|approved|refused|deferred|withdrawn|permitted)\b                   # The item was withdrawn
-        | ^\W*(?:application\ |permission\ )?(?:granted|approved|refused|deferred|withdrawn|permitted)\b""",
+_ACCEPTANCE = regex.compile(r"(?<=^ (?:to|for) .{1,80}) (?:be|was) approved", regex.I)  # of advice "to refuse"
+_THIS_APPLICATION = regex.compile(  # as the subject of a narrative
+    r"""(?:^|,\ |\b(?:that|vote)\ )
+    (?:(?:the|this|above|planning|full|outline|temporary|premises|listed|building)\ ){0,4}
+    (?:application|item|permission|consent|licen[cs]e|consideration)\b""",
     _FLAGS,
 )
-_NOT_DECIDED_HERE = regex.compile(
-    r"""\b(?: previous(?:ly)? | earlier | last\ meeting | at\ (?:its|the)\ (?:\w+\ )?meetings?
-            | (?:in|on)\ [\w\ ]{0,16}\d{4}
-            | on\ appeal | recommend(?:ed|ing) | moved | proposed\ (?:by|that) | urged | asked | requested | said
-            | stated | felt | considered\ that | if )\b""",
-    _FLAGS,
+_HISTORY = regex.compile(
+    r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", _FLAGS
 )
 _MOVED = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
 _VOTE_RESULT = regex.compile(r"\b(?:(?P<lost>lost|fell|defeated|failed|not carried)|carried)\b", regex.IGNORECASE)
@@ -96,6 +135,15 @@ class StatedOutcome(NamedTuple):
 
     outcome: ApplicationOutcome | None
     raw: str
+    conflicts: bool = False  # whether it is None because the application is both granted and refused
+
+
+class _Verdict(NamedTuple):
+    """Words for an outcome. A noun or a participle is weak, since it may be part of the subject of a later verb."""
+
+    is_weak: bool
+    start: int
+    outcome: ApplicationOutcome
 
 
 def decision_sentences(text: str) -> Iterator[str]:
@@ -105,10 +153,69 @@ def decision_sentences(text: str) -> Iterator[str]:
 
 
 def read_outcome(sentence: str) -> ApplicationOutcome | None:
-    """The first outcome that a sentence names."""
-    match = _OUTCOMES.search(_NOT_THE_OUTCOME.sub(" ", sentence))
-    outcomes: tuple[ApplicationOutcome, ...] = ("refused", "granted", "deferred", "withdrawn")
-    return next((outcome for outcome in outcomes if match[outcome]), None) if match else None
+    """The outcome that the main verb of a decision gives; None if it has none, or gives opposite ones."""
+    return _read_sentence(sentence).outcome
+
+
+def are_opposite(*outcomes: ApplicationOutcome | None) -> bool:
+    """Whether some outcomes both grant and refuse."""
+    return _OPPOSITES.issubset(outcomes)
+
+
+def _read_sentence(sentence: str) -> StatedOutcome:
+    verdicts = sorted(_verdicts(sentence))
+    if not verdicts:
+        return StatedOutcome(None, sentence)
+    main = verdicts[0]
+    terms = _TERMS.search(sentence, main.start)
+    end = terms.start() if terms else len(sentence)
+    if are_opposite(*(one.outcome for one in verdicts if one.is_weak == main.is_weak and one.start < end)):
+        return StatedOutcome(None, sentence, conflicts=True)
+    return StatedOutcome(main.outcome, sentence)
+
+
+def _verdicts(sentence: str) -> Iterator[_Verdict]:
+    """Yield the outcomes that a sentence states, without an open choice or a refusal "if no deed is signed"."""
+    sentence = _OPEN_CHOICE.sub(lambda choice: "~" * len(choice[0]), sentence)
+    fallback = _FALLBACK.search(sentence)
+    end = fallback.start() if fallback else len(sentence)
+    reasons = [mark.start() for mark in _REASON.finditer(sentence, 0, end)]
+    for verdict in (*_verbs(sentence), *_idioms(sentence)):
+        is_fallback = fallback and verdict.outcome == "refused" and not (reasons and reasons[-1] > verdict.start)
+        if verdict.start < end and not is_fallback and not _DESCRIBES_NOUN.match(sentence, 0, verdict.start):
+            yield verdict
+
+
+def _verbs(sentence: str) -> Iterator[_Verdict]:
+    for verb in find_predicates(sentence):
+        outcome = _VERBS.get(verb.verb)
+        if outcome is None or verb.form == "modifier" or _acts_on_something_else(verb, sentence):
+            continue
+        is_main = not verb.subject or _AUXILIARY_BEFORE.match(sentence, 0, verb.start) is not None
+        if not is_main and verb.form != "operative" and _MAIN_VERB_NEXT.match(verb.rest):
+            continue
+        is_weak = not (is_main or verb.agent in ("members", "body")) or verb.status in ("earlier", "subordinate")
+        is_history = verb.status == "earlier" and verb.subject and outcome in _OPPOSITES and _HISTORY.search(sentence)
+        if verb.status == "denied":
+            yield from [_Verdict(is_weak, verb.start, "refused")] if outcome == "granted" else []
+        elif verb.status != "conditional" and not is_history:
+            yield _Verdict(is_weak, verb.start, outcome)
+
+
+def _acts_on_something_else(verb: Predicate, sentence: str) -> bool:
+    """Whether a verb is like "authority be granted", "reject the recommendation" or "defer and delegate"."""
+    if _OTHER_OBJECT.match(verb.rest) or (verb.verb == "defer" and _DELEGATED.match(verb.rest)):
+        return True
+    is_participle = sentence[verb.start : verb.end].lower().removesuffix("s") != verb.verb
+    return is_participle and verb.form != "active" and _OTHER_SUBJECT.search(verb.subject) is not None
+
+
+def _idioms(sentence: str) -> Iterator[_Verdict]:
+    for match in _IDIOMS.finditer(sentence):
+        if not (is_denied(sentence, match.start()) or _DECLINED_BEFORE.match(sentence, 0, match.start())):
+            outcome = next(one for one in _VERBS.values() if match[one])
+            is_whole_verdict = match.start() == 0 and _TERMS.match(sentence, match.end() + 1) is not None
+            yield _Verdict(bool(match["noun"]) and not is_whole_verdict, match.start(), outcome)
 
 
 def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | None:
@@ -118,8 +225,14 @@ def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | N
         text: A resolution, or the value of a "Decision" or "Recommendation" field.
         recommending: Whether it is an officer's recommendation, in which "recommend refusal" is the outcome.
     """
+    if recommending and (options := _OFFERS_OPTIONS.search(text)) is not None:
+        listed = (one.outcome for part in decision_sentences(text[options.end() :]) for one in _verbs(part))
+        text = text[: options.start()] if are_opposite(*listed) else text
     for sentence in decision_sentences(text):
-        outcome, advice = read_outcome(sentence), _ADVISORY.search(sentence)
+        outcome, _, conflicts = _read_sentence(_ASKS_TO_CONSIDER.sub("", sentence) if recommending else sentence)
+        if outcome is None and not conflicts and follows_officers(sentence):
+            outcome = recommended_outcome(sentence)  # "to accept the recommendation to refuse"
+        advice = _ADVISORY.search(sentence)
         if (
             advice is not None
             and not recommending
@@ -128,8 +241,8 @@ def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | N
             later = read_outcome(sentence[advice.end() :])
             if later is None or advice.group().lower().startswith(("recommend", "would")):
                 return StatedOutcome(None, sentence)
-        if outcome is not None:
-            return StatedOutcome(outcome, sentence)
+        if outcome is not None or conflicts:
+            return StatedOutcome(outcome, sentence, conflicts)
     return None
 
 
@@ -138,25 +251,60 @@ def read_narrative(text: str) -> StatedOutcome | None:
     found: StatedOutcome | None = None
     moved: StatedOutcome | None = None
     for sentence in decision_sentences(text):
-        if _MOVED.search(sentence):
-            moved = read_decision(sentence) or moved
+        if (cue := _MOVED.search(sentence)) is not None:
+            proposed = read_decision(sentence[cue.end() :]) or read_decision(sentence)
+            moved = proposed._replace(raw=sentence) if proposed else moved
         if (result := _VOTE_RESULT.search(sentence)) is not None and moved is not None:
             found, moved = found if result["lost"] else moved, None
-        elif _REPORTS_DECISION.search(sentence) and not _NOT_DECIDED_HERE.search(sentence):
+        elif any(_decides_application(verb, sentence) for verb in find_predicates(sentence, past_only=True)):
             found = read_decision(sentence) or found
     return found
 
 
+def _decides_application(verb: Predicate, sentence: str) -> bool:
+    """Whether a verb in a narrative is this meeting's decision, or the news that the application is not before it."""
+    if verb.form == "modifier" or verb.verb not in (*_VERBS, *_VERBS_OF_RESOLVING):
+        return False
+    is_this = _THIS_APPLICATION.search(verb.subject) is not None
+    if is_this and verb.verb in ("withdraw", "defer") and sentence.endswith(" been ", 0, verb.start):
+        return verb.status not in ("denied", "conditional") and not _HISTORY.search(sentence)
+    if (
+        verb.status != "stated"
+        or sentence.endswith("should be ", 0, verb.start)
+        or (verb.agent == "other" and verb.verb != "withdraw")
+    ):
+        return False
+    if verb.verb in ("adjourn", "reject", "permit") and verb.form == "active" and not is_about_application(verb.rest):
+        return False  # "The Committee adjourned at noon"
+    if verb.form == "active" or verb.is_impersonal:
+        return verb.agent != "other" and not CONSULTEE.search(verb.body or "")
+    return verb.verb in _VERBS and (is_this or not verb.subject) and not _HISTORY.search(sentence)
+
+
+def accepts_recommendation(text: str) -> str | None:
+    """The sentence of a narrative in which the meeting accepts the officers' recommendation."""
+    for sentence in filter(follows_officers, decision_sentences(text)):
+        for verb in find_predicates(sentence, past_only=True):
+            is_own = verb.status == "stated" and verb.form in ("active", "passive") and verb.agent != "other"
+            if is_own and verb.verb in ("accept", "adopt", "approve", "endorse", *_VERBS_OF_RESOLVING):
+                return sentence
+    return None
+
+
 def read_comment(text: str) -> str | None:
     """The first sentence with a consultee's comment, or with the decision that it was notified of."""
-    return next((one for one in decision_sentences(text) if _ADVISORY.search(one) or read_outcome(one)), None)
+    return next((one for one in decision_sentences(text) if _ADVISORY.search(one) or _names_outcome(one)), None)
+
+
+def _names_outcome(sentence: str) -> bool:
+    verbs = (verb for verb in find_predicates(sentence) if verb.verb in _VERBS and verb.form != "modifier")
+    return any(verbs) or any(_idioms(sentence)) or contains_any(sentence.lower(), ("refusal", "approval"))
 
 
 def recommended_outcome(text: str) -> ApplicationOutcome | None:
     """The outcome that a narrative says officers recommended: "The application was recommended for approval"."""
-    advised = (
-        sentence[match.end() :] for sentence in decision_sentences(text) if (match := _RECOMMENDED.search(sentence))
-    )
+    matches = filter(None, map(_RECOMMENDED.search, decision_sentences(text)))
+    advised = (_ACCEPTANCE.sub("", match.string[match.end() :].removeprefix(" of")) for match in matches)
     return next(filter(None, map(read_outcome, advised)), None)
 
 

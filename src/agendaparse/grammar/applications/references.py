@@ -42,7 +42,7 @@ LEAD_IN = r"""(?:
 """The words that introduce a reference, for a verbose pattern: "Planning Application No."."""
 _INTRODUCED = regex.compile(rf"\b{LEAD_IN}[\s:.–—(-]*$", regex.IGNORECASE | regex.VERBOSE)
 _OTHER_NUMBER = regex.compile(
-    r"\b(?:reports?|minutes?|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?)"
+    r"\b(?:reports?|minutes?|item(?= n)|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?)"
     r"(?: (?:nos?|numbers?|ref))?[\s.:]*$",
     regex.IGNORECASE,
 )

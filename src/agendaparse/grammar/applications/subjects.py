@@ -131,6 +131,10 @@ def _split_segment(text: str) -> Subject:
         split = _PROPOSAL_AFTER_SITE.search(text) or _SENTENCE_AFTER_SITE.search(text)
         if split is not None and _is_name(text[: split.start()]):
             return Subject(clean(text[: split.start()]), clean(text[split.end() :]))
+        works, _, address = text.partition(", ")
+        is_works = _is_in_sentence_case(works) and not (address_score(works) or _SITE_AFTER_PROPOSAL.search(text))
+        if is_works and address_score(address) > 1 and _is_name(address):
+            return Subject(clean(address), works)
         if _is_name(text):
             return Subject(text)
     for split in (*_SITE_AFTER_PROPOSAL.finditer(text), *_AFTER_LICENCE.finditer(text)):
@@ -138,6 +142,11 @@ def _split_segment(text: str) -> Subject:
         if _is_name(site) and (address_score(site) or len(site.split()) <= MAX_NAME_WORDS):
             return Subject(clean(site), clean(text[: split.start()]))
     return Subject(None, text) if starts_proposal(text) or _MENTIONS_WORKS.search(text) else Subject()
+
+
+def _is_in_sentence_case(text: str) -> bool:
+    """Whether a phrase has several words and only one capital, as a description does: "Hay store and stable"."""
+    return text.count(" ") > 1 and text[1:].islower()
 
 
 def _is_name(text: str) -> bool:
