@@ -25,6 +25,9 @@ MIN_READ_SHARE = 0.75  # of the cues
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "for the motion", "for the amendment")
 _NAME_AFTER = regex.compile(r"(?:\ by)?[\s:.–(-]{1,4}(?<![.]\s)\p{Lu}")  # seconded by Councillor Brook
 _NAME_BEFORE = regex.compile(r"(?r)(?!It|This|The)\b\p{Lu}[\w’'-]{1,30}\ (?:\w{2,20}ly\ )?")  # Brook formally seconded
+_REFERENCE_BEFORE = regex.compile(  # "On a motion from Cllr Ash, |seconded"
+    r"(?r)\b[Oo]n (?:a|the) (?:motion|amendment) (?:from|of|(?:moved|proposed) by) [^;]{3,50}"
+)
 _OUTCOME = regex.compile(
     r"""
       \b(?:CARRIED|LOST)\b
@@ -102,7 +105,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
 
 def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     seconded = sum(motion.seconder is not None for motion in item.motions)
-    if (cues := sum(_is_named(cue, text) for text in texts for cue in find_seconder_cues(text))) > seconded:
+    if (cues := _count_secondings(texts)) > seconded:
         yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
     elif (cues := sum(map(_is_declared, texts))) and not (item.motions or item.resolutions):
         yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, 0)
@@ -116,6 +119,13 @@ def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterat
     for motion in item.motions:
         if motion.proposer and motion.seconder and motion.proposer.name == motion.seconder.name:
             yield implausible("seconder", motion.seconder.name, "is also the proposer", motion.where)
+
+
+def _count_secondings(texts: Sequence[str]) -> int:
+    """Count the named seconders. Those in a reference to a motion may be the same as the others."""
+    named = [(text, cue.start) for text in texts for cue in find_seconder_cues(text) if _is_named(cue, text)]
+    recalled = sum(_REFERENCE_BEFORE.match(text, 0, start) is not None for text, start in named)
+    return max(recalled, len(named) - recalled)
 
 
 def _is_named(cue: MoveCue, text: str) -> bool:

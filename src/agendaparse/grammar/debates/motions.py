@@ -70,12 +70,15 @@ _QUESTION = r"""
           | alternative | friendly | closure | counter | budget | report
           | officers?['’]?s? | her | his | their | its )\s+ ){0,4}
     (?: amendment | motion | recommendations? | proposal | proposition | resolution | closure | adoption
-      | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+and\b|$) )\b"""
+      | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+(?:and|to\s(?:the|a)\svote)\b|$) )\b"""
 _QUESTION_NEXT = regex.compile(rf",?\s+(?:as\s+)?{_QUESTION}", _FLAGS)
+_ACT_NEXT = regex.compile(  # says what is moved, unlike "adoption of the report": "approval of the accounts"
+    rf"\s(?:the\s)?(?:approval|adoption|acceptance|refusal|deferral|nomination)\sof\s(?!{_QUESTION})", _FLAGS
+)
 _QUESTION_BEFORE = regex.compile(  # "A motion to let the hall was", "The amendment was"
     rf"""(?P<question>\b{_QUESTION}|\b(?:report|item)\b)
     (?: \s(?P<wording>(?:to|that)\s.{{3,400}}?) | (?!,\s(?:the|it)\s)[^.]{{0,60}}? )
-    ,? \s(?:was|were|had\sbeen) \s(?:\w+\s){{0,2}}$""",
+    (?P<verb>,?\s(?:was|were|had\sbeen)) \s(?:\w+\s){{0,2}}$""",
     _FLAGS,
 )
 _NO_SUBJECT_BEFORE = regex.compile(  # "It was moved by", "Amendment: moved by"
@@ -96,7 +99,7 @@ _ANNOUNCES = regex.compile(
 _WORDING = regex.compile(
     r"""
     (?:\)(?=\s(?:that|to)\s)|[\s,;:]*) \s? (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
-    (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal)s?\b[^:“"]{0,120}?)?
+    (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal|resolution)s?\b[^:“"]{0,120}?)?
     (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|[“"]|\b[fb]od\b|\by\s+dyl)
       | (?=\bto\s)(?<!\b(?:put|referred|votes?,?|by\s\w+)\s) )          # not "put to the vote", "by 4 to 2"
     (?P<wording>.+)""",
@@ -125,6 +128,7 @@ _OUTCOME_AS_PREDICATE = regex.compile(  # "to let the hall was lost"
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
+    r"|,?\s(?:which(?:\smotion|\samendment)?|and|but),?\s(?:(?:up)?on\sbeing|when)\sput\b.*"
     r"|,?\s+(?:but|and),?\s[^.]{0,40}\b(?:(?:a|no)\s+seconder|(?:not|nobody|one)\s+seconded)\b.*"
     r"|[,;]\s(?i:all\s(?:in\sfavour|agreed)|carried(?:\sunanimously|\sby\s[^.]{3,40})?)\.?$"
 )
@@ -168,6 +172,7 @@ class Move:
         aim: What the motion would do, if the statement says so without its wording: "moved refusal".
         group: The political group whose amendment it is, if the statement says so.
         subject: The words before a passive cue, which may name a nominee: "Cllr Ash was".
+        is_appended: Whether it names nothing that is moved, and so may refer to the statement before it.
     """
 
     start: int
@@ -184,6 +189,7 @@ class Move:
     is_seconding: bool = False
     approved: bool = False
     subject: str = ""
+    is_appended: bool = False
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -269,7 +275,7 @@ def _move(text: str, pair: Movers) -> Move | None:
     word = mover.cue.word if mover.cue is not None and mover.cue.form in ("noun", "pair") else ""
     called = f"{word or (subject['question'] if subject else '')} {between}"
     wording, follows = _wording(mover, between, rest, text[end:].strip(), is_alone=seconder is None)
-    wording = wording or (subject["wording"] if subject and not follows else None)
+    wording = wording or (_wording_in_subject(subject) if subject and not follows else None)
     named = question_named(_WORDING_START.split(f"{called} {rest}", maxsplit=1)[0][:OBJECT_WINDOW])
     recalled = _refers_back(text, mover) or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
@@ -282,7 +288,14 @@ def _move(text: str, pair: Movers) -> Move | None:
     return Move(
         start, end, proposer, seconded_by, kind, wording, follows, formal, recalled, aim, group,
         approved=approved, subject=before if is_passive else "",
+        is_appended=not (wording or follows or subject or _QUESTION_NEXT.match(between or rest)),
     )  # fmt: skip
+
+
+def _wording_in_subject(subject: regex.Match[str]) -> str | None:
+    """Return what "A motion to let the hall was" or "Approval of the lease was" says is moved."""
+    names_act = _ACT_NEXT.match(f" {subject.group()}") is not None
+    return subject["wording"] or (subject.string[subject.start() : subject.start("verb")] if names_act else None)
 
 
 def _is_formal(text: str, mover: Act, before: str, subject: regex.Match[str] | None) -> bool | None:
@@ -373,6 +386,8 @@ def _wording(mover: Act, between: str, rest: str, tail: str, *, is_alone: bool) 
         after = _wording_after_movers(rest, is_subject=form == "noun")
     is_active = form in ("verb", "offer") and mover.cue is not None and mover.start < mover.cue.start
     wording = _wording_after_movers(between) or after
+    if wording is None and is_active and not announced and _ACT_NEXT.match(between or rest):
+        wording = _OUTCOME_AS_CLAUSE.sub("", between or rest).strip(" ,;")
     has_object = is_active and not (is_alone and (announced or _is_agreed_next(rest, 0)))
     if wording is None and has_object:  # "proposed selling the pier"
         words = _OUTCOME_AS_CLAUSE.sub("", rest) if is_alone else between

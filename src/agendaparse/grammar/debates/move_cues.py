@@ -42,7 +42,7 @@ _CUE = regex.compile(
       | (?P<mover_verb> moved | motioned | (?:counter[\s-]?)?pro-?posed | nominated | cynigiwyd | cynigiodd
                       | (?:moves|proposes)(?=\s(?:(?:that|to|the)\b|(?-i:\p{{Lu}}))) )
       | (?P<mover_label> proposer | mover | prop | cynigydd | (?-i:P)(?=:.{{3,40}}\b(?-i:S):) )
-      | (?P<mover_participle> (?<=\bin\s)(?:moving|proposing)(?=\s(?:the|h\w\w|their)\s) )
+      | (?P<mover_participle> (?<=\b(?:in|formally)\s)(?:moving|proposing)(?=\s(?:the|it|h\w\w|their)\s) )
       | (?P<mover_offer> {_WILLING}\sto\s(?:move|propose)(?!\s(?:on|to|forward)\b) )
       | (?P<mover_synonym> {_SUBMITTED}(?=\s(?:\w{{1,12}}\s){{1,2}}{_NOUN}\b)
                          | {_SUBMITTED}(?<=\b{_NOUN}\b(?:[^.;]{{0,160}}\swas(?:\s\w+)?)?\s{_SUBMITTED}) )
@@ -55,7 +55,7 @@ _CUE = regex.compile(
 _STAND_IN = regex.compile(
     rf"""\b(?: (?P<mover_noun>{_NOUN}) | (?P<mover_participle>proposing|moving)
              | (?P<mover_synonym>approved|accepted(?!\s\w+\s(?:nomination|position|post)\b)|adopted|recommended
-                               |suggested|put) )\b""",
+                               |suggested|put|requested(?=\san\samendment)) )\b""",
     _FLAGS,
 )
 _ADVERBS = r"(?:(?:\w{2,20}ly|then|also|further|therefore|thereafter|thereupon|first)\s){0,2}"
@@ -72,7 +72,9 @@ _OTHER_SENSE = regex.compile(
       moved \s (?: on | onto | into | away | out | forward | back | up | down | off | closer | house | here | there
                  | from(?!\sthe\schair) | to\s(?:the|an?|item|agenda|(?-i:\p{Lu}\p{Ll})|\d) )\b
     | moved \s [^.]{0,40}? \b(?:up|down)\sthe\sagenda
-    | moved \s(?:the|an?)\s (?!motion|amendment|recommend|propos|resol) \w{2,20}\s (?:to\sthe|from|into|back|off)\b
+    | moved \s(?:the|an?)\s (?!motion|amendment|recommend|propos|resol) \w{2,20}\s
+      (?:to\sthe(?!\svote)|from|into|back|off)\b
+    | moved \s a\spoint\sof\sorder
     | seconded \s (?:to\s(?:(?:the|an?)\b|(?-i:\p{Lu}\p{Ll}))|from\s(?!the\schair))
     """,
     _FLAGS,

@@ -35,14 +35,13 @@ _KEYWORDS = """Seconded Seconder Second Sec Proposed Proposer Prop Moved Mover V
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     rf"\b(?:{regex.any_of([*_KEYWORDS, *(word.upper() for word in _KEYWORDS if len(word) > 3)])}|ACTION|THAT|S(?=:))\b"
 )
-_OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the Council, "
-    r"""
+_MEMBER_POST = r"""  # "the Lord Mayor", "the Cabinet Member for Parks and Leisure"
     (?:[Tt]he\s+)? (?:Right\s+\p{Lu}\p{L}+\s+)? (?:[Tt]he\s+)? (?:\p{Lu}[\p{L}'’]{1,30}+[\s-]{1,3}){0,4}
-    (?:Mayor|Provost|Leader|Chair(?:man|woman|person)?|Conven[eo]r|(?:Cabinet|Executive)\s+Member|Portfolio\s+Holder)
-    (?:\s+(?:of|for)\s+(?:the\s+)?\p{Lu}\p{L}+(?:(?:,|\s+and|\s+&)?\s+\p{Lu}\p{L}+){0,6})?
-    (?:\s*\(|,\s*)$""",
-    regex.VERBOSE,
-)
+    (?:Mayor|Provost|Leader|Chair(?:man|woman|person)?|Conven[eo]r|(?:Cabinet|Executive|Lead)\s+Member|Portfolio\s+Holder)\b
+    (?P<remit>\s+(?:of|for)\s+(?:the\s+)?\p{Lu}[\p{L}'’-]+(?:(?:,|\s+and|\s+&)?\s+\p{Lu}[\p{L}'’-]+){0,6})?"""
+_POST = regex.compile(_MEMBER_POST, regex.VERBOSE)
+_POST_AT_END = regex.compile(rf"\b{_MEMBER_POST}$", regex.VERBOSE)
+_OFFICE_BEFORE_NAME = regex.compile(rf"{_MEMBER_POST}(?:\s*\(|,\s*)$", regex.VERBOSE)
 _OFFICE = regex.compile(rf"{OFFICE}(?!\s+(?:of|for)\b(?!\sthe\s(?:[Cc]ouncil|[Mm]eeting)\b))")
 _OFFICE_AT_END = regex.compile(rf"(?<![\p{{L}}-]|\p{{Lu}}\p{{Ll}}+\s(?<!The\s)){OFFICE}$")
 _WORD = r"(?:\p{Lu}\.\s?){0,3}\p{Lu}[\p{L}'’-]{0,30}+"
@@ -59,7 +58,7 @@ _BETWEEN_MOVERS = regex.compile(r"[,/&]|\band\b|\s[-–—]\s")
 # The words between a cue and its person.
 _ADVERB = r"(?:\w{2,20}ly(?<!\b(?-i:\p{Lu})\w*)|then|also|further|had|has|therefore|thereafter|thereupon|first|now)"
 _BY = regex.compile(
-    rf"""[\s:,]*+ (?:{_ADVERB}\s|(?:was\s)?made\s|standing\s)?
+    rf"""[\s:,]*+ (?:{_ADVERB}\s|(?:was\s)?made\s|standing\s|for\s(?:adoption|approval)\s)?
     (?:by|from|gan|(?<=(?:motion|amendment|proposal|proposition|nomination)\s)of|in\sthe\snames?\sof)
     (?:\b|(?=(?-i:\p{{Lu}}))) [\s:,.–(-]*+ (?:y\s)?""",
     _FLAGS,
@@ -314,6 +313,8 @@ class _Paragraph:
     def name_from(self, start: int) -> _Name | None:
         """Return the free name that starts at an offset."""
         person = next((one for one in self._people if one.start <= start < one.end), None)
+        if person is None and (post := _POST.match(self._text, start)) and (holder := self._holder(post)):
+            person = next((one for one in self._people if start < one.start <= post.end() + len(", ")), holder)
         if person is None and (office := _OFFICE.match(self._text, start)) is not None:
             titled = (one for one in self._people if office.end() < one.start <= office.end() + len(", "))
             person = next(titled, None) or holder_of(office, self._attending)
@@ -326,12 +327,28 @@ class _Paragraph:
         """Return the free name that ends at an offset."""
         person = next((one for one in self._people if one.start < end <= one.end), None)
         start = max(0, end - NAME_WINDOW)
+        if person is None and (post := _POST_AT_END.search(self._text, max(0, end - OFFICE_WINDOW), end)) is not None:
+            named = (one for one in self._people if one.end + len(", ") == post.start() and self._text[one.end] == ",")
+            subjects = (one for one in named if self._is_subject(_Name(one, True)))  # "Cllr Ash, the Leader"
+            person = next(filter(self._is_free, subjects), None) or self._holder(post)
         if person is None and (office := _OFFICE_AT_END.search(self._text, start, end)) is not None:
             person = holder_of(office, self._attending)
         if person is not None:
             return _Name(person, True) if self._is_free(person) else None
         match = _NAME_AT_END.search(self._text, start, end)
         return self._untitled(match, from_start=False) if match is not None else None
+
+    def _holder(self, post: regex.Match[str]) -> PersonText | None:
+        """Return the attendee who has a post, or else the post as a name. A plain office is left to `holder_of`."""
+        printed = post.group()
+        if not (post["remit"] or printed.endswith(("Member", "Holder"))):
+            return None
+        title = printed.lower().removeprefix("the ")
+        holders = [one for one in self._attending if (one.position or "").lower() == title]
+        if not holders and (office := _OFFICE.match(printed)) is not None:  # "the Chair of the Council"
+            holders = [one for one in [holder_of(office, self._attending)] if one.name != office.group()]
+        holder = holders[0] if len(holders) == 1 else PersonText(name=printed)
+        return replace(holder, raw=printed, start=post.start(), end=post.end(), role=None, position=None)
 
     def _untitled(self, match: regex.Match[str], *, from_start: bool) -> _Name | None:
         """Return the name among capitalised words, without the posts and common words around it.

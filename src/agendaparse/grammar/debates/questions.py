@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Literal
+from functools import lru_cache
+from typing import Literal, cast
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.outcomes import read_decision
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
@@ -21,6 +23,7 @@ _STEMS = (  # one of these is in every name for a question
 _QUESTION = regex.compile(
     r"""
     \b(?: (?P<amendment> (?<!\b(?:following|after|with|without)\s(?:one|an?|any)\s(?:\w+\s)?)(?<!without\s)
+              (?<!\b(?:defeat|loss|withdrawal)\sof\sthe\s)
               (?: amendment | (?<=\b(?:both|all)\s(?:\w+\s){0,2})amendments | gwelliant | addendum
                 | counter[\s-]?(?:motion|proposal) ) )
         | (?P<substantive> substantive(?!\s+recommendation) )
@@ -50,7 +53,7 @@ _PART = regex.compile(
 )
 _ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth")
 _NUMBERED = regex.compile(
-    rf"\b(?i:(?P<word>{'|'.join(_ORDINALS)})\s+amendment)\b"
+    rf"\b(?i:(?P<word>{'|'.join(_ORDINALS)})\s+(?:amendment|motion|proposal))\b"
     r"|\b(?i:amendment\s+(?:no\.?\s*)?)(?P<label>[1-9]|[A-H])\b(?!\s*(?i:votes?|members?|for\b|to\s+\d))"
 )
 _MOVER = regex.compile(
@@ -77,6 +80,7 @@ _AIM = regex.compile(
         | (?P<defer> defer ) )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_AIMS: dict[str | None, Aim] = {"granted": "grant", "refused": "refuse", "deferred": "defer"}
 _INACTION = regex.compile(  # in the main clause: "not to sell", "that the pier not be sold", "to take no action"
     r"""(?: \W*(?:not\sto|to\snot) | [^,;.]{0,80}?\b(?:not\sbe|be\snot|no\s(?:further\s)?action) )\b""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -96,7 +100,7 @@ class QuestionReference:
         kind: What it calls the question.
         paragraph: The number of the paragraph in which the question was moved.
         mover: The printed name of the mover.
-        ordinal: Which amendment it is, counted from 1.
+        ordinal: Which amendment or rival motion it is, counted from 1.
         part: The words that name a part of a motion which is voted on separately.
         aim: What the question would do: "the motion to refuse".
         group: The political group whose amendment it is.
@@ -150,12 +154,13 @@ def question_named(text: str) -> QuestionKind | None:
     return next(kind for kind in _KINDS if match[kind]) if match is not None else None
 
 
+@lru_cache(maxsize=256)  # each motion is compared with each vote and resolution
 def aim_of(text: str) -> Aim | None:
-    """Return whether a motion or a decision grants, refuses or defers, by the first word that says so."""
-    match = _AIM.search(_CONTRARY.sub("", text))
-    if match is None:
-        return None
-    return "grant" if match["grant"] else "refuse" if match["refuse"] else "defer"
+    """Return whether a motion or a decision grants, refuses or defers. Of several such words, the main verb counts."""
+    aims = [cast("Aim", match.lastgroup) for match in _AIM.finditer(_CONTRARY.sub("", text))]
+    if len(set(aims)) > 1 and (stated := read_decision(text)) is not None and stated.outcome in _AIMS:
+        return _AIMS[stated.outcome]
+    return aims[0] if aims else None
 
 
 def declines(decision: str, motion: str) -> bool:

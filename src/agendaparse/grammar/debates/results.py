@@ -90,7 +90,8 @@ _NO_SECONDER = regex.compile(NO_SECONDER, _FLAGS)
 _CLAUSE_BREAK = regex.compile(
     rf"""
       (?:[,;]|\b(?:and|but|whereupon|so))\s+(?:(?:then|so|therefore|accordingly),?\s+)?
-      (?=the\s+(?:\w+\s+)?{_QUESTION}\b | (?:up)?on\s+(?:\w+\s+){{0,3}}?being\s+put | the\s+\w+\s+(?:then\s+)?put\b)
+      (?=the\s+(?:\w+\s+)?{_QUESTION}\b | (?:up)?on\s+(?:\w+\s+){{0,3}}?being\s+put | the\s+\w+\s+(?:then\s+)?put\b
+        | (?:\w+\s+){{0,3}}voted\s+on\s+the\s)
     | (?<=substantive\smotion),?\s+(?:which|and)\s+(?=(?:this\s+|it\s+)?was\s)
     """,
     _FLAGS,
@@ -212,29 +213,13 @@ _ELECTED = regex.compile(  # "Cllr Ash was duly elected", "... and thus appointe
     (?:\s(?:\w{2,20}ly|then|thus|therefore|declared))* \s(?P<verb>(?:re-?)?(?:elected|appointed)|co-?opted)\b""",
     regex.VERBOSE,
 )
-_QUESTION_DECIDED = r"the\s+(?P<question>(?:\w+\s+){0,2}?(?:motion|amendment))\b"
+_QUESTION_DECIDED = r"the\s+(?P<question>(?:\w+\s+){0,2}?(?:motion|amendment)|proposal(?=\sbe\sagreed))\b"
 _DECIDES_QUESTION = regex.compile(
     rf"""
       (?P<lost> to\s+reject | (?:not\s+to|to\s+not)\s+(?:adopt|accept|approve|support) )\s+{_QUESTION_DECIDED}
     | that\s+{_QUESTION_DECIDED}\s+
       (?: (?P<lost> (?:be|is|was)\s+not | not\s+be )\b                  # that the motion be not carried
         | (?:be|is|was)\s+(?P<verb>\w+) )                               # that the motion be withdrawn
-    """,
-    _FLAGS,
-)
-_APPROVAL_BEFORE = regex.compile(
-    r"""
-      (?:^|[.;:]\s)
-      (?: (?: (?:(?:the|these)\s+)?
-              (?:minutes\s+|(?:[^.;:]|\.(?=\d)){1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?)?
-              (?:approved|agreed|accepted|adopted|confirmed)\b          # The minutes were approved
-            | [^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?
-              (?:(?:re-?)?elected|(?:re-?)?appointed|co-?opted)\b       # Cllr Ash was elected
-          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;:]\s*|\s[-–—]\s*|\s(?:having\sbeen|being|on\s(?:a|the))\s)
-        | (?:the\s+)?(?:council|committee|PC|members|councillors|all|it\s+was)\s+(?:\w+ly\s+)?
-          (?:agreed|approved|resolved)\s+                               # Members agreed
-      )$
-    | ^(?:it\s+was\s+)?(?:\w+ly\s+)?(?:approved|agreed|accepted|adopted|carried|resolved)[\s.:–(-]+$
     """,
     _FLAGS,
 )
@@ -252,7 +237,7 @@ class VoteResult:
         put: Whether it says that the question was put to the vote.
         accepted: Whether it says that the mover of the motion accepted an amendment, so that no vote was needed.
         decided: What was done with an application, where the clause says that instead of "carried" or "lost".
-        on_division: Whether it calls the vote a division.
+        on_division: Whether it is worded like a single vote between a motion and an amendment.
         unseconded: Whether it only says that nobody seconded the question.
     """
 
@@ -320,11 +305,6 @@ def outcome_in_decision(decision: str) -> tuple[QuestionKind | None, Outcome] | 
     return (question_named(match["question"]), outcome) if outcome is not None else None
 
 
-def approved_before(text: str, start: int) -> bool:
-    """Return whether the text before the movers reports an approval: "Approved (proposed Cllr Ash ..."."""
-    return _APPROVAL_BEFORE.search(text, 0, start) is not None
-
-
 def _asserted(sentence: str) -> str:
     """Blank out quotations, the wording of motions and reported speech, keeping the offsets of the rest."""
     if contains_any(sentence, _ANNOUNCING_VERBS) and _ANNOUNCED.search(sentence):
@@ -372,7 +352,8 @@ def _parse_clause(clause: str, start: int) -> VoteResult | None:
     after_seconder = contains_any(lower, ("seconde", *_QUESTION_STEMS)) and _AFTER_SECONDER.search(clause) is not None
     if not (voted or vote or after_seconder or _DECLARED.search(clause) or "substantive" in lower):
         return None
-    result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
+    on_division = "a division" in clause or ("show of hands" in lower and "votes to" in lower)
+    result = VoteResult(start, end, reference_in(clause), vote=vote, put=put, on_division=on_division)
     result = _with_outcome(result, clause)
     if "elected" in lower and (elected := _ELECTED.search(clause)) is not None:
         result = replace(result, reference=replace(result.reference, nominee=elected["surname"]))

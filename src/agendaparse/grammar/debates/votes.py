@@ -156,6 +156,8 @@ _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weake
         \b(?: (?P<lost> lost | died | fell | falls | fallen | failed | defeated | negatived | unsuccessful
                 | voted\s+down | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
                   (?:carr(?:y|ied)|agreed|approved|pass(?:ed)?|supported|adopted|accepted|successful)
+                | (?<=\b(?:voted|agreed|decided)\b[^.;]{0,40})
+                  (?:to\sreject|not\sto\s(?:accept|support))(?=\sthe\s(?:motion|amendment)\b)
                 | gwrthodwyd | collwyd | syrthiodd )
             | (?P<carried> carried | cariwyd ) )\b""",
         regex.IGNORECASE | regex.VERBOSE,

@@ -139,14 +139,14 @@ def test_a_tally_that_contradicts_an_outcome_goes_to_the_next_question():
 @pytest.mark.parametrize(
     ("text", "kept", "code"),
     [
-        ("For: 1\nAgainst: 4\nThe motion was carried.", "original Ash carried 1-4", "vote-outcome-mismatch"),
-        ("The motion was lost.\nFor: 4\nAgainst: 1", "original Ash lost 4-1", "vote-outcome-mismatch"),
+        ("For: 1\nAgainst: 4\nThe motion was carried.", "original Ash 1-4", "vote-outcome-mismatch"),
+        ("The motion was lost.\nFor: 4\nAgainst: 1", "original Ash 4-1", "vote-outcome-mismatch"),
         ("For (3): Councillors Ash and Elm\nAgainst (1): Councillor Fir", "original Ash carried 3-1", "vote-count-mismatch"),
         ("For (2): Councillors Ash and Elm\nAgainst (1): Councillor Elm", "original Ash carried 2-1", "voter-on-two-sides"),
-        ("The motion was carried.\nThe motion was lost.", "original Ash carried", "motion-outcome-conflict"),
+        ("The motion was carried.\nThe motion was lost.", "original Ash", "motion-outcome-conflict"),
     ],
 )  # fmt: skip
-def test_inconsistent_votes_are_kept_and_reported(text, kept, code):
+def test_inconsistent_votes_are_reported_and_a_contradicted_outcome_is_dropped(text, kept, code):
     ctx = Context()
     minutes = read_minutes(paper_of(OPENING, MOTION, text, "**2. ROADS**\nNothing."), ctx)
     assert [summary(motion) for motion in minutes.items[0].motions] == [kept]

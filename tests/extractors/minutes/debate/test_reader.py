@@ -143,12 +143,24 @@ def test_all_present_agreed():
 @pytest.mark.parametrize(
     ("text", "wording", "outcome"),
     [
-        ("The minutes were approved and signed.\nProposed: AA 2nd: BE", None, "carried"),
-        ("The minutes were approved and signed. Proposed: AA 2nd: BE", None, "carried"),
+        (
+            "The minutes were approved and signed.\nProposed: AA 2nd: BE",
+            "The minutes were approved and signed.",
+            "carried",
+        ),
+        (
+            "The minutes were approved and signed. Proposed: AA 2nd: BE",
+            "The minutes were approved and signed.",
+            "carried",
+        ),
         ("It was resolved that the clerk be paid Prop: CF 2nd: BE", "that the clerk be paid", "carried"),
         ("Members agreed proposed by AA seconded by BE that a bench be bought.", "that a bench be bought.", "carried"),
         ("RESOLVED (proposed Cllr Ash, seconded Cllr Elm) to buy a mower.", "to buy a mower.", "carried"),
-        ("Ben Elm was elected chairman, proposed by Cllr Ash, seconded by Cllr Fir.", None, "carried"),
+        (
+            "Ben Elm was elected chairman, proposed by Cllr Ash, seconded by Cllr Fir.",
+            "Ben Elm was elected chairman",
+            "carried",
+        ),
         ("It was moved by Cllr Ash that it be sold; seconded Cllr Elm; NOT CARRIED.", "that it be sold", "lost"),
         ("A proposal by Cllr Ash, seconded by Cllr Elm, to sell it was lost (2 for, 4 against).", "to sell it", "lost"),
         ("Cllr Ash proposed the fee be £9 and this was seconded by Cllr Elm. Carried.", "the fee be £9", "carried"),

@@ -266,7 +266,10 @@ def _motion(
     may_be_above = motion.is_moved and (end == head.end or not head.first(*_CAPTIONS))
     above = _wording_above(rows, free, head.start) if may_be_above else head.start
     tokens = list(head.tokens)
-    if end > head.end and (above == head.start or (closed and not head.first(Part.OUTCOME))):
+    prefers_below = (
+        closed and not head.first(Part.OUTCOME) and (_starts_wording(rows[head.end]) or not rows[above].caption)
+    )
+    if end > head.end and (above == head.start or prefers_below):
         tokens += _take_wording(motion, rows, head.end, end)
         motion.is_closed = closed
         if (agreed := head.first(Part.OUTCOME)) is not None and agreed.text.lower() == "agreed":
@@ -322,6 +325,8 @@ def _is_set_out(motion: MotionBlock, head: Sequence[_MotionRow], attending: Sequ
     if motion.proposer is None:
         return motion.is_closed and motion.outcome is not None and (motion.is_moved or motion.cue is not None)
     if motion.is_closed or (motion.cue is not None and motion.wording):
+        return True
+    if motion.wording and motion.start < head[0].index and may_be_caption(motion.head[0].text):
         return True
     with_movers = [row for row in head if row.parts - _CAPTIONS - {Part.OUTCOME, Part.SERIAL}]
     if len(with_movers) == 1 and any(move.proposer for move in find_moves(with_movers[0].block.text, attending)):

@@ -48,7 +48,7 @@ def label_debate(
     debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
     for event in join_ballots(EventReader(body, paragraphs, decisions, attending, set_out).read(heading)):
         debate.apply(event)
-    return debate.motions
+    return debate.finish()
 
 
 def link_decisions(body: Sequence[Block], decisions: Sequence[Decision], motions: Sequence[Question]) -> None:

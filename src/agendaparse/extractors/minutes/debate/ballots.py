@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from itertools import pairwise
 
-from agendaparse.extractors.minutes.debate.events import Ballot, Division, Event
+from agendaparse.extractors.minutes.debate.events import Ballot, Division, Event, Resolved
 from agendaparse.grammar.debates.questions import QuestionReference
 
 
 def join_ballots(events: Iterable[Event]) -> list[Event]:
-    """Return the events with each run of ballots that describe the same vote joined into one."""
+    """Return the events with each run of ballots that describe the same vote joined, and linked to what follows."""
     joined: list[Event] = []
     for event in events:
         last = joined[-1] if joined else None
@@ -25,6 +26,11 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
             joined[-1] = _with_counts(event, last) if _has_names(event) else _with_counts(last, event)
         else:
             joined.append(event)
+    for event, following in pairwise(joined):
+        if isinstance(event, Ballot) and isinstance(following, Resolved):
+            event.resolution = following.text
+        elif isinstance(event, Ballot) and isinstance(following, Ballot):
+            event.precedes_main_vote = following.reference.kind != "amendment" and following.result is not None
     return joined
 
 
@@ -82,6 +88,7 @@ def _is_same_question(first: Ballot, second: Ballot) -> bool:
         (a.ordinal, b.ordinal),
         (a.part, b.part),
         (a.group, b.group),
+        (a.aim, b.aim),
     )
     if any(x is not None and y is not None and x != y for x, y in details):
         return False
@@ -89,6 +96,8 @@ def _is_same_question(first: Ballot, second: Ballot) -> bool:
         return False
     if b.kind is None or a.kind == b.kind:
         return True
+    if first.outcome is not None and not (second.tally or second.outcome):  # it announces the next vote
+        return False
     if a.kind is None:
         return first.outcome is None or b.kind == "motion"
     if a.kind == "motion":  # "The motion was put" may refer to any question
@@ -116,5 +125,6 @@ def _most_specific(a: QuestionReference, b: QuestionReference) -> QuestionRefere
         ordinal=a.ordinal or b.ordinal,
         part=a.part or b.part,
         group=a.group or b.group,
+        aim=a.aim or b.aim,
         nominee=a.nominee or b.nominee,
     )

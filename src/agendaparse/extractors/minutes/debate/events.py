@@ -23,8 +23,11 @@ class Question:
         formal: Whether it is certainly a motion, and not a suggestion in the discussion.
         amended: Whether an amendment to it was carried or accepted.
         unseconded: Whether the minutes say that nobody seconded it, so that it cannot be put to the vote.
+        in_division: Whether it was voted on against rivals, so that it needs only the most votes.
         inferred: Whether its outcome follows from its tally, and is not declared.
         conflicts: The blocks that declare another outcome for it after it was decided.
+        contradicted: The outcome that the minutes declare, if it was dropped because of other evidence.
+        statement: The words that its movers are appended to, which are its wording if it has no other.
         resolved_at: The index of the block with the resolution that shows that it was carried.
     """
 
@@ -43,14 +46,22 @@ class Question:
     formal: bool = True
     amended: bool = False
     unseconded: bool = False
+    in_division: bool = False
     inferred: bool = False
     conflicts: list[Block] = field(default_factory=list)
+    contradicted: Outcome | None = None
+    statement: str | None = None
     resolved_at: int | None = None
 
     @property
     def aim(self) -> Aim | None:
         """Whether it would grant, refuse or defer."""
         return aim_of(self.text or "") or self.stated_aim
+
+    @property
+    def adopts_advice(self) -> bool:
+        """Whether its wording refers to a recommendation, so that "approve" may not be its aim."""
+        return "recommend" in (self.text or "").lower()
 
 
 @dataclass(slots=True)
@@ -98,9 +109,11 @@ class Ballot:
         put: Whether they say that it was put to the vote.
         decided: What was done with an application, if they say that instead of the outcome.
         with_movers: Whether it is in the sentence that names the movers, and so about their question.
-        on_division: Whether the minutes call it a division.
+        on_division: Whether it may be a single vote between a motion and an amendment.
         label: The number of the paragraph that it starts in.
         may_be_survey: Whether its counts could be the answers to a survey, and so do not show that there was a motion.
+        resolution: The decision that it leads to: "Resolved (by 4 votes to 1) to ...".
+        precedes_main_vote: Whether the next event is another vote, and not one on an amendment.
     """
 
     reference: QuestionReference = field(default_factory=QuestionReference)
@@ -113,6 +126,13 @@ class Ballot:
     label: str | None = None
     sources: list[Block] = field(default_factory=list)
     may_be_survey: bool = False
+    resolution: str = ""
+    precedes_main_vote: bool = False
+
+    @property
+    def result(self) -> Outcome | None:
+        """The outcome that is declared, or else that of a simple majority."""
+        return self.outcome or self.tally.majority
 
 
 @dataclass(slots=True)

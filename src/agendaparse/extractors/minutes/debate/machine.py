@@ -8,6 +8,7 @@ so no event requires an earlier one.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import reduce
 from operator import add
 
@@ -47,10 +48,14 @@ class Debate:
         self._last_resolved: Question | None = None  # carried by the latest resolution, which its vote may follow
         self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
 
-    @property
-    def motions(self) -> list[Question]:
-        """The questions so far, without suggestions that nobody seconded or voted on."""
-        return [question for question in self._questions if question.formal]
+    def finish(self) -> list[Question]:
+        """Return the questions, without suggestions that nobody took up and outcomes that the minutes contradict."""
+        motions = [question for question in self._questions if question.formal]
+        for motion in motions:
+            motion.text = motion.text or motion.statement
+            if motion.conflicts or self._counts_contradict(motion):
+                motion.contradicted, motion.outcome = motion.outcome, None
+        return motions
 
     def apply(self, event: Event) -> None:
         """Advance the debate by one event."""
@@ -132,6 +137,8 @@ class Debate:
         self._last_put = question
         self._end_debate_on(question)
         question.sources += ballot.sources
+        if ballot.outcome is None and ballot.result == "carried" and _rejects(ballot.resolution, question):
+            ballot = replace(ballot, tally=ballot.tally.reversed())
         question.tally.update(ballot.tally)
         question.formal = question.formal or _shows_motion(ballot, question)
         outcome = ballot.outcome or _outcome_of_decision(question, ballot.decided)
@@ -149,6 +156,13 @@ class Debate:
         is_unsure = tally.majority == "carried" and not self._simple_majority and tally.sides["noes"].size > 0
         return None if is_unsure else tally.majority
 
+    def _counts_contradict(self, question: Question) -> bool:
+        """Return whether printed counts give the opposite outcome. A list of names alone may have been misread."""
+        tally = question.tally
+        if question.in_division or not tally.contradicts(question.outcome) or self._majority(tally) is None:
+            return False
+        return None not in (tally.sides["ayes"].count, tally.sides["noes"].count)
+
     def _on_division(self, event: Division) -> None:
         """Record a division on each of its questions: the ayes are its own supporters, the noes all the others."""
         rivals: list[Question] = []
@@ -162,7 +176,7 @@ class Debate:
             if event.abstentions is not None:
                 question.tally.sides["abstentions"] = event.abstentions
             question.sources += event.sources
-            question.formal = True
+            question.formal = question.in_division = True
             question.outcome = "lost" if question not in leaders else "carried" if len(leaders) == 1 else None
         self._pending = [one for one in self._pending if one not in rivals or one.outcome is None]
         self._tied, self._last_put = leaders if len(leaders) > 1 else [], leaders[0]
@@ -177,7 +191,12 @@ class Debate:
         named, outcome = outcome_in_decision(event.text) or (None, None)
         if question is not None and outcome is not None and named == question.kind == "amendment":
             self._decide(question, outcome)
-        if question is None or question.kind == "amendment" or question.amended:
+        if (
+            question is None
+            or question.kind == "amendment"
+            or question.amended
+            or (named, outcome) == ("amendment", "lost")
+        ):
             return
         voted_on_later_motion = self._last_put is moved and moved is not question
         if question.kind != "procedural" and voted_on_later_motion and is_procedural(event.text):
@@ -187,6 +206,7 @@ class Debate:
             self._decide(question, outcome)
         elif not _decides_otherwise(event.text, question):
             self._decide(question, "carried")
+            question.formal = question.formal or outcome == "carried"  # "that the proposal be agreed"
             self._last_resolved, question.resolved_at = question, event.index
 
     # Changes of state
@@ -241,11 +261,27 @@ class Debate:
 
     def _question_resolved(self, text: str) -> Question | None:
         """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
-        stack = [one for one in reversed(self._pending) if not (_is_closure(one) or one.unseconded)]
-        if len(stack) > 1 and all(one.kind == "original" and _words_of(one) for one in stack):
-            words = set(folded_words(text))
-            return max(stack, key=lambda one: len(words & _words_of(one)) / len(words | _words_of(one)))
-        return stack[0] if stack else None
+        return self._closest_in_wording(text) or next(iter(self._resolvable()), None)
+
+    def _resolvable(self) -> list[Question]:
+        return [one for one in reversed(self._pending) if not (_is_closure(one) or one.unseconded)]
+
+    def _defeats_amendment(self, ballot: Ballot) -> bool:
+        """Return whether "the motion was lost" means the pending amendment, since the main motion is decided next."""
+        if ballot.result != "lost" or ballot.reference.kind not in ("motion", "substantive") or ballot.reference.aim:
+            return False
+        if not self._pending or self._pending[-1].kind != "amendment":
+            return False
+        return ballot.precedes_main_vote or self._closest_in_wording(ballot.resolution) is not None
+
+    def _closest_in_wording(self, resolution: str) -> Question | None:
+        """Return the rival motion that is most like a resolution, or the motion that it repeats unamended."""
+        stack, words = self._resolvable(), set(folded_words(resolution))
+        if words and stack and stack[0].kind == "amendment":
+            return next((one for one in stack if one.kind == "original" and _words_of(one) == words), None)
+        if len(stack) < 2 or not all(one.kind == "original" and _words_of(one) for one in stack):
+            return None
+        return max(stack, key=lambda one: len(words & _words_of(one)) / len(words | _words_of(one)))
 
     def _question_put(self, ballot: Ballot) -> Question | None:
         """Return the question that a ballot is about; None if the ballot is not a vote on any.
@@ -271,9 +307,9 @@ class Debate:
         for decided in filter(None, (self._last_resolved if ballot.tally else None, last)):
             if _matches_reference(decided, reference) and _restates(decided, ballot):
                 return decided
-        if ballot.tally.is_counted and not ballot.may_be_survey:
+        if (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not ballot.may_be_survey:
             kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
-            return self._push(Question(kind, label=ballot.label))
+            return self._push(Question(kind, label=ballot.label, stated_aim=reference.aim))
         return None
 
     def _candidates(self, ballot: Ballot) -> Iterator[Question]:
@@ -282,6 +318,13 @@ class Debate:
         if ballot.with_movers and self._last_named is not None:
             yield self._last_named
         yield from self._named(reference)
+        if _is_vote_on_resolution(ballot) and (closest := self._closest_in_wording(ballot.resolution)):
+            yield closest
+        if self._defeats_amendment(ballot):
+            yield self._pending[-1]
+        is_only_tally = bool(ballot.tally) and not (ballot.put or reference.kind or ballot.resolution)
+        if is_only_tally and (resolved := self._last_resolved) and not resolved.tally and _restates(resolved, ballot):
+            yield resolved  # the votes below a resolution
         if last is not None and last.inferred and not ballot.put and reference.kind in (None, last.kind):
             yield last  # the outcome that follows a tally
         stack = sorted(self._pending, key=lambda one: one.formal)[::-1]
@@ -308,6 +351,7 @@ class Debate:
         if reference.group is not None and (named := [one for one in questions if one.group == reference.group]):
             return sorted(named, key=lambda one: one not in self._pending)
         if reference.ordinal is not None:
+            questions = [one for one in questions if _matches_reference(one, reference)]
             numbered = questions[::-1][reference.ordinal - 1 : reference.ordinal]
             return [one for one in numbered if one in self._pending or one is self._last_put]
         return []
@@ -331,12 +375,18 @@ class Debate:
         new = event.question
         last = self._questions[-1] if self._questions else None
         was_announced = last in self._pending and last.kind == new.kind == "substantive" if last else False
-        if last is not None and last.proposer is None and (event.after_decision or was_announced):
+        was_seconded = (
+            event.recalled
+            and last is not None
+            and last in self._pending
+            and _is_same_person(last.seconder, new.seconder)
+        )
+        if last is not None and last.proposer is None and (event.after_decision or was_announced or was_seconded):
             return last
         for old in reversed(self._questions if event.recalled else self._pending[-1:]):
             if not _is_same_person(old.proposer, new.proposer):
                 continue
-            same_wording = not old.text or not new.text or old.text == new.text
+            same_wording = not old.text or (new.text or new.statement) in (None, old.text)
             if old.seconder is None and old.kind == new.kind and old in self._pending and same_wording:
                 return old
             same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
@@ -348,6 +398,8 @@ class Debate:
 
 def _matches_reference(question: Question, reference: QuestionReference) -> bool:
     """Return whether the minutes can call a question what the reference calls it."""
+    if _opposes(question, reference.aim):
+        return False
     if reference.kind == "motion":
         return question.kind != "amendment"
     return reference.kind in (None, question.kind)
@@ -359,7 +411,26 @@ def _is_consistent(question: Question, ballot: Ballot) -> bool:
         return False
     if _aims_differ(question.aim, ballot.decided) and (not ballot.tally or ballot.tally.majority == "carried"):
         return False  # such counts are those of the decision that was taken instead
+    if _is_vote_on_resolution(ballot) and question.kind == "original" and _opposes(question, aim_of(ballot.resolution)):
+        return False
     return question.tally.is_completed_by(ballot.tally)
+
+
+def _is_vote_on_resolution(ballot: Ballot) -> bool:
+    """Return whether a ballot names no question, and only gives the votes for the resolution after it."""
+    is_unnamed = ballot.reference.kind is None and not ballot.with_movers
+    return is_unnamed and bool(ballot.resolution and ballot.tally) and ballot.result == "carried"
+
+
+def _rejects(resolution: str, question: Question) -> bool:
+    """Return whether a resolution rejects a question, so that the votes for it are votes against the question."""
+    named, outcome = outcome_in_decision(resolution) or (None, None)
+    is_same_kind = _matches_reference(question, QuestionReference(named))
+    return outcome == "lost" and is_same_kind and outcome_in_decision(question.text or "") is None
+
+
+def _opposes(question: Question, aim: Aim | None) -> bool:
+    return _aims_differ(question.aim, aim) and not question.adopts_advice
 
 
 def _shows_motion(ballot: Ballot, question: Question) -> bool:
@@ -383,7 +454,7 @@ def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | N
 
     A motion that has its own wording, and does not only adopt a recommendation, would say that it is to refuse.
     """
-    has_own_wording = question.text is not None and "recommend" not in question.text.lower()
+    has_own_wording = question.text is not None and not question.adopts_advice
     if decided is None or (decided == "refuse" and question.aim is None and has_own_wording):
         return None
     return None if _aims_differ(question.aim, decided) else "carried"

@@ -26,24 +26,24 @@ from agendaparse.extractors.minutes.debate.events import (
 from agendaparse.extractors.minutes.debate.roll_calls import read_roll_call
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
 from agendaparse.extractors.minutes.debate.vote_tables import read_vote_table
-from agendaparse.extractors.minutes.debate.wording import wording_below
+from agendaparse.extractors.minutes.debate.wording import approved_before, statement_before, wording_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference
-from agendaparse.grammar.debates.results import VoteResult, approved_before, elected_after, find_results, outcome_after
+from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import last_sentence, sentences
 
 MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
 
 _STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|prop)\b", regex.IGNORECASE)
 _RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
-    r"\bsecond\w+\b.{0,160}?\band(?:\s+it\s+was)?(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
+    r"\bsecond\w+\b.{0,160}?\b(?:and|it\s+was)(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
 )
 
 
@@ -71,9 +71,11 @@ class EventReader:
         self._last_event = -1  # the index of the last block with a move or a vote
         self._last_move: int | None = None
         self._moved_in_heading = False
+        self._heading: Block | None = None
 
     def read(self, heading: Block | None) -> list[Event]:
         """Return the events in printed order."""
+        self._heading = heading
         index = self._read_heading(heading) if heading is not None else 0
         while index < len(self._body):
             self._attending = self._attending_from[max(at for at in self._attending_from if at <= index)]
@@ -93,6 +95,7 @@ class EventReader:
             _add_wording(question, motion.wording)
             if above is not None:
                 self._add_wording_above(question, index)
+            self._add_statement(question, "", index)
             _note_procedure(question)
             self._events.append(Moved(question, self._moved_in_heading, after_decision=above is not None))
             self._last_move = motion.end - 1
@@ -172,16 +175,18 @@ class EventReader:
         )
         before_moves = text[: moves[0].start] if moves else text
         self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, block)
+        free = 0  # the offset after the previous movers
         for move, following in zip_longest(moves, moves[1:]):
+            before, free = text[free : move.start], move.end
             own = [one for one in results if move.start < one.end <= (following.start if following else len(text))]
-            end = max(end, self._add_move(move, index, is_last=following is None, voted=bool(own)))
+            end = max(end, self._add_move(move, index, before, is_last=following is None, voted=bool(own)))
             self._add_results(own, text, block, move)
-            if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index)):
+            if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index, before)):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
         return end
 
-    def _add_move(self, move: Move, index: int, *, is_last: bool, voted: bool) -> int:
-        """Add the event for a move, and return the index after its wording."""
+    def _add_move(self, move: Move, index: int, before: str, *, is_last: bool, voted: bool) -> int:
+        """Add the event for a move that follows the words `before`, and return the index after its wording."""
         block = self._body[index]
         question = self._question(move, block)
         wording: Sequence[Block] = ()
@@ -195,6 +200,8 @@ class EventReader:
         else:
             after_decision = self._decision_above(index) is not None
             self._add_wording_above(question, index)
+            if move.is_appended and (before.strip() or move.start == len(before)):
+                self._add_statement(question, before, index)
             if 0 < len(wording) <= MAX_PROCEDURAL_BLOCKS:
                 _note_procedure(question)
             self._events.append(Moved(question, move.recalled or self._moved_in_heading, after_decision))
@@ -228,6 +235,17 @@ class EventReader:
             question.kind = motion.kind if motion.kind == "amendment" else question.kind
             _add_wording(question, motion.wording if question.text is None else ())
 
+    def _add_statement(self, question: Question, before: str, index: int) -> None:
+        """Note the statement that movers are appended to: in the words before them, or else in the line above."""
+        if question.text is not None or question.kind != "original":
+            return
+        above = self._body[index - 1] if index > 0 else self._heading
+        if any(map(str.isalpha, before)):
+            question.statement = statement_before(before)
+        elif above is not None and above.table is None and (statement := statement_before(above.text)):
+            question.statement = statement
+            question.sources[:0] = above.sources
+
     def _decision_above(self, index: int) -> Decision | None:
         """Return the decision whose movers a block names: "Resolved to pay." above "Proposed Cllr Ash ..."."""
         decision = self._decision_before.get(index)
@@ -236,12 +254,13 @@ class EventReader:
         own_movers = find_moves(decision.first.text, self._attending)
         return decision if _STARTS_WITH_MOVER.match(self._body[index].text) and not own_movers else None
 
-    def _implied_outcome(self, move: Move, text: str, index: int) -> Outcome | None:
+    def _implied_outcome(self, move: Move, text: str, index: int, before: str) -> Outcome | None:
         """Return an outcome that is a single word after the movers or the wording, or an approval before them."""
         after_wording = text[move.end :].partition(move.text)[2] if move.text else ""
         if outcome := outcome_after(text, move.end) or outcome_after(after_wording, 0):
             return outcome
-        if move.approved or approved_before(text, move.start) or elected_after(text, move.start, move.end):
+        lead_in = before if move.is_appended else last_sentence(before)
+        if move.approved or approved_before(lead_in) or elected_after(text, move.start, move.end):
             return "carried"
         if self._decision_above(index) is not None:
             return "carried"
@@ -249,7 +268,7 @@ class EventReader:
             return None
         above = self._body[index - 1]  # the movers have a line of their own
         about_another = self._last_move is not None and self._last_event == index - 1
-        approved = above.table is None and approved_before(f"{above.text} ", len(above.text) + 1)
+        approved = above.table is None and approved_before(above.text)
         return "carried" if approved and not about_another else None
 
     def _add_results(self, results: Sequence[VoteResult], text: str, block: Block, move: Move | None = None) -> None:

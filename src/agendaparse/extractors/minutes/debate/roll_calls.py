@@ -107,7 +107,8 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
     current: RollSide | None = None
     for index in range(start, len(body)):
         block = body[index]
-        if current is not None and (not block.text or _TITLE_ONLY.fullmatch(block.text)):  # or a page number
+        is_page_number = not block.text and not _TOTAL.fullmatch(block.full_text)
+        if current is not None and (is_page_number or _TITLE_ONLY.fullmatch(block.text)):
             continue
         lead, headings, tail = _headings_in(block, attending)
         if headings and (current is None or (not lead and _are_new(roll, headings))):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.debates.votes import Outcome, Side, VoteText, outcome_by_majority
@@ -83,6 +83,10 @@ class Tally:
         shared = [(side, other.sides[name]) for name, side in self.sides.items() if name in other.sides]
         named_twice = any(a.voters and b.voters for a, b in shared)
         return not named_twice and all(a.count == b.count or None in (a.count, b.count) for a, b in shared)
+
+    def reversed(self) -> Tally:
+        """Return a tally that has both sides as that of the opposite question."""
+        return replace(self, sides=self.sides | {"ayes": self.sides["noes"], "noes": self.sides["ayes"]})
 
     def update(self, other: Tally) -> None:
         """Add what another tally says about the same vote."""

@@ -1,4 +1,4 @@
-"""The wording of a motion, where it is printed in blocks of its own below the sentence that names the movers."""
+"""The wording of a motion, where it is printed below the movers or in the statement before them."""
 
 from __future__ import annotations
 
@@ -8,12 +8,56 @@ from agendaparse.document import Block
 from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.narrative import is_operative, is_proceedings
+from agendaparse.grammar.debates.predicates import find_predicates
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
-from agendaparse.grammar.sentences import is_finished
+from agendaparse.grammar.sentences import is_finished, last_sentence
+
+_APPROVING = frozenset("accept adopt agree appoint approve confirm co-opt decide elect ratify resolve".split())
+_NARRATED = ("active", "passive", "fragment")
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_LINK_TO_MOVERS = regex.compile(  # "The fee was approved|, and this was| proposed by"
+    r"""(?r) (?: [\s,;:(\[–—-]
+              | \b(?:and|this|which|was|were|duly|as|being|having\sbeen|(?:up)?on(?:\s(?:a|the))?)\b ){0,20}""",
+    _FLAGS,
+)
+_ONLY_OUTCOME = regex.compile(  # says nothing of what was moved: "This was agreed", "All approved"
+    r"(?:(?:it|this|they|all|the|motion|members|council|committee|was|were|in|favour|\w{2,12}(?:ed|ly))\b\W*){1,6}",
+    _FLAGS,
+)
+_PROPOSED = regex.compile(  # "It was proposed| that ...", "Motion| to ..."
+    r"(?:\b(?:proposed|suggested|recommended)|^(?:an?\s)?(?:motion|proposal))\s(?=(?:that|to)\s)", _FLAGS
+)
+
+
+def statement_before(text: str) -> str | None:
+    """Return the last sentence before some movers, if it proposes or decides something: "The fee was approved."."""
+    sentence = _sentence_before(text)
+    if " " not in sentence or has_move(sentence):
+        return None
+    if (proposed := _PROPOSED.search(sentence)) is not None:
+        return sentence[proposed.end() :]
+    is_wording = is_operative(sentence) or (approved_before(text) and _ONLY_OUTCOME.fullmatch(sentence) is None)
+    return sentence if is_wording else None
+
+
+def approved_before(text: str) -> bool:
+    """Return whether the last sentence before some movers says that the meeting approved something."""
+    sentence = _sentence_before(text)
+    return sentence.lower().strip(".") == "carried" or any(
+        one.status == "stated" or (one.status, one.form) == ("earlier", "fragment")  # "Minutes agreed on 4 May"
+        for one in find_predicates(sentence, past_only=True)
+        if one.verb in _APPROVING and one.form in _NARRATED and one.agent != "other"
+    )
+
+
+def _sentence_before(text: str) -> str:
+    link = _LINK_TO_MOVERS.match(text)
+    return last_sentence(text[: link.start() if link else None]).lstrip(" ,;.)]")
 
 
 def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announced: bool) -> list[Block]:

@@ -11,11 +11,17 @@ from agendaparse.models import Motion, Vote, VoteSide
 
 
 def extract_motions(questions: Sequence[Question], ctx: Context) -> tuple[Motion, ...]:
-    """Return a model for each question, and report those that the minutes decide twice."""
+    """Return a model for each question, and report those whose outcome the minutes contradict."""
     for question in questions:
         if question.conflicts:
-            message = f"A motion that was {question.outcome} is later given another outcome; the first is kept."
+            message = f"A motion that was {question.contradicted} is later given another outcome, so it has none."
             ctx.add_diagnostic("motion-outcome-conflict", message, question.conflicts)
+        elif question.contradicted:
+            ayes, noes = question.tally.sides["ayes"].count, question.tally.sides["noes"].count
+            message = (
+                f"A motion is called {question.contradicted} by {ayes} for and {noes} against, so it has no outcome."
+            )
+            ctx.add_diagnostic("vote-outcome-mismatch", message, question.sources)
     return tuple(_motion(question, ctx) for question in questions)
 
 
