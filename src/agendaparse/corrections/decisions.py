@@ -15,6 +15,7 @@ from agendaparse.grammar.debates.pairing import (
     STEM_LETTERS,
     PrintedMotion,
     PrintedResolution,
+    is_conduct_of_debate,
     pair_resolutions,
 )
 from agendaparse.grammar.text import words_in
@@ -110,7 +111,8 @@ def _is_derived(resolution: Json, written: Container[int]) -> bool:
 
 
 def _decides(motion: Json) -> bool:
-    return motion.get("outcome") == "carried" and motion.get("kind") not in ("amendment", "procedural")
+    is_business = motion.get("kind") != "amendment" and not is_conduct_of_debate(motion.get("text") or "")
+    return is_business and motion.get("outcome") == "carried"
 
 
 def _pair(item: Json, new_motions: Container[int], written: Mapping[int, str]) -> None:

@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
+from agendaparse.exporters.rowsets import PackRows, rows
 from tests.archive import small
 
 LET, SELL, PAINT = "that the pier be let", "that the pier be sold", "New paint was approved."
@@ -87,3 +88,14 @@ def test_a_timeline_has_each_interest_and_decision_once(archive):
 
 def test_a_carried_motion_is_one_hit(archive):
     assert [hit.kind for hit in archive.search('"pier be let"')] == ["resolution"]
+
+
+@pytest.mark.parametrize(("page", "expected"), [(1, [PAINT, LET]), (3, [LET]), (5, [PAINT, LET])])
+def test_a_declaration_between_decisions_concerns_the_later_ones(page, expected):
+    item = m.MinuteItem(
+        title="Harbour",
+        declarations=(declared("Ann Ash").model_copy(update={"where": small.at(page)}),),
+        resolutions=(m.Resolution(text=PAINT, where=small.at(2)), m.Resolution(text=LET, where=small.at(4))),
+    )
+    pack = small.pack("a.pdf", small.CABINET, small.DAYS[1], earlier_minutes=(m.Minutes(items=(item,)),))
+    assert [row["decision"] for row in rows(PackRows(pack), "interests")] == expected

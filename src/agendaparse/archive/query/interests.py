@@ -31,7 +31,7 @@ def combine_interests(
         file = files.get(declaration["pack"], PackFile())
         own = declaration | {"declaration": declaration["id"], "file": file.name, "url": file.url}
         own |= {"name": declaration["name"] or declaration["who"], "minute": None, "item_id": None}
-        found = [row for key in declaration["concerns"] or () for row in business.rows(key, declaration["person_id"])]
+        found = [row for key in declaration["concerns"] or () for row in business.rows(key, declaration)]
         rows += [own | row | {"id": f"{declaration['id']}/{index}"} for index, row in enumerate(found or [{}])]
     return pa.Table.from_pylist(rows, INTERESTS.schema)
 
@@ -58,25 +58,31 @@ class _Business:
         self._motions = _by_minute(rows["motions"])
         self._votes = {(row["record"], row["person_id"]): row["part"] for row in voters if row["person_id"]}
 
-    def rows(self, key: str, person: str | None) -> list[Row]:
-        """The columns about a minute, once for each of its decisions and of a person's other named votes."""
+    def rows(self, key: str, declaration: Row) -> list[Row]:
+        """The columns about a minute, once for each of its decisions and of the member's other named votes."""
         if (minute := self._minutes.get(self._same_as.get(key, key))) is None:
             return []
         about = {"minute": minute["id"], **{name: minute[name] for name in ("number", "title", "item_id", "matter_id")}}
-        return [about | row for row in self._questions(minute["id"], person)] or [about]
+        return [about | row for row in self._questions(minute["id"], declaration)] or [about]
 
-    def _questions(self, minute: str, person: str | None) -> Iterator[Row]:
+    def _questions(self, minute: str, declaration: Row) -> Iterator[Row]:
         motions = {
             row["id"]: {
                 "motion": row["id"], "motion_text": row["text"], "motion_outcome": row["outcome"],
-                "vote": self._votes.get((f"{row['id']}/vote", person)),
+                "vote": self._votes.get((f"{row['id']}/vote", declaration["person_id"])),
             }
             for row in self._motions[minute]
         }  # fmt: skip
         decisions = self._decisions[minute]
+        if declaration["minute"] == minute:  # in a minute of several subjects, it is made when its subject is reached
+            decisions = [row for row in decisions if not _is_above(row, declaration)] or decisions
         deciding = {row["motion"] for row in decisions}
         yield from (row for key, row in motions.items() if row["vote"] and key not in deciding)
         yield from ({"decision": row["text"], **motions.get(row["motion"], {})} for row in decisions)
+
+
+def _is_above(row: Row, other: Row) -> bool:
+    return bool(row["bbox"] and other["bbox"]) and (row["page"], row["bbox"][3]) < (other["page"], other["bbox"][1])
 
 
 def _by_minute(rows: Iterable[Row]) -> dict[str, list[Row]]:
