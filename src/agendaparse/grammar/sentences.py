@@ -8,7 +8,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
 
 _SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Rev|Prof|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
-_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|\p{{Lu}})"
+_NUMBER_OF = r"(?i:item|minute|motion|application)s?\snos?"
+_ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|{_NUMBER_OF}|\p{{Lu}})"
 _SENTENCE_END = regex.compile(
     rf"""
     (?=[.!?])

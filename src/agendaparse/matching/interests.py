@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.attendance.interests import ItemMention, find_item_mentions
+from agendaparse.grammar.attendance.interests import BEFORE_BUSINESS, ItemMention, find_item_mentions
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.matching.titles import Terms, is_procedural, terms_of, words_only
 from agendaparse.models import Declaration, MinuteItem, Minutes
@@ -26,12 +26,9 @@ _OTHER_MEETING = regex.compile(r"(?i)\b(?:(?:last|previous)\smeeting|meeting\s(?
 _REORDERED = regex.compile(r"(?i)\border\sof\s(?:the\s)?(?:business|agenda)|\bitem\b[^.]{0,60}\bbrought\sforward")
 _AGENDA_NUMBER = regex.compile(r"(?P<whole>[1-3]?\d)(?:\.\d\d?|[a-z]{1,4})?")  # 5, 5.2, 5a; not 2388 or 24/118
 _DIGITS = regex.compile(r"\d+")
-_BUSINESS = regex.compile(
-    r"(?i)\b(?:interests?\s(?:in|on|for|regarding)|(?:respect|relation|regard|reference)\s(?:of|to))\s"
-)
 _END_OF_TITLE = regex.compile(  # the reason for the interest follows
     r"""(?x) \b (?: as | because | since | being | that | by | due | s?he | they | his | her | which | item
-                  | Councillors? | Cllrs? | declared ) \b
+                  | Councillors? | Cllrs? | declared | and\s(?:left|withdrew|took|would|did|\p{Ll}+ed) ) \b
     | [;¶)”] | \.(?:\s|$) | (?<=\p{L}{3})\s[-–—]\s"""
 )
 _FILLERS = terms_of("above application below concerning discussion minute regard regarding relating relation respect")
@@ -89,17 +86,18 @@ class _Business:
         referenced = self._by_reference(words)
         numbered = {at for number in declaration.items for at in self._by_mention(number, under)}
         if under in self._items:
-            return self._during(words, under, referenced | numbered)
+            is_elsewhere = declaration.items and self._follows_agenda
+            return referenced | numbered or (set() if is_elsewhere else self._during(words, under))
         if declaration.items:
             return numbered or referenced
-        starts = [match.end() for match in _BUSINESS.finditer(words)]
+        starts = [match.end() for match in BEFORE_BUSINESS.finditer(words)]
         return referenced or {at for start in starts for at in self._by_title(terms_of(_title_at(words, start)))}
 
-    def _during(self, words: str, under: int, named: set[int]) -> set[int]:
-        """A declaration during an item concerns it, unless it names another or is printed between two."""
+    def _during(self, words: str, under: int) -> set[int]:
+        """A declaration during an item concerns it, unless it may be printed between two."""
         item = self._all[under]
-        if named or not item.title:
-            return named
+        if not item.title:
+            return set()
         if _NEXT_ITEM.search(words) and any(_NEXT_ITEM.search(last.text) for last in item.paragraphs[-1:]):
             return {under + 1} & self._items.keys()
         return {under}
@@ -112,6 +110,8 @@ class _Business:
         terms = words_only(terms_of(title)) - _FILLERS
         numbered, titled = self._by_number(mention), self._by_title(terms)
         agrees = any(terms & terms_of(self._texts[at]) for at in numbered)
+        if any(terms and terms <= terms_of(self._all[at].title) for at in numbered):
+            return numbered
         if mention.minute and numbered and (agrees or not titled):
             return numbered
         return self._by_reference(title) or titled or (numbered if agrees or not terms else set())

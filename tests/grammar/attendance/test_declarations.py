@@ -1,10 +1,23 @@
 # ruff: noqa: E501  (one printed form a row)
 """Who declares which interest in a sentence or list."""
 
+from types import SimpleNamespace
+
 import pytest
 
-from agendaparse.grammar.attendance.declarations import find_declarations
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.declarations import label_declarations
 from agendaparse.grammar.names.parse import PersonText
+
+
+def find_declarations(text, *, strict=False, names=()):
+    found = label_declarations("Allotments" if strict else "Declarations of Interest", [Block(text=text).copy()], names)
+    return [
+        SimpleNamespace(person=one.person, who=one.who, interest=words)
+        for one in found
+        for words in one.interests or [None]
+    ]
+
 
 DECLARED = [
     ("Councillor Ash declared a personal interest in item 4a because his sister lives there.", ["Ash"],

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 
+from agendaparse.checks.completeness.declarations import check_declarers
 from agendaparse.checks.completeness.findings import missing_fields
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names, is_plausible_name
@@ -61,6 +62,7 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     yield from _check_councillors(minutes, [preamble, *_apologies(minutes)])
     yield from _check_movers(minutes)
     yield from _check_number_voting(minutes)
+    yield from check_declarers(minutes)
 
 
 def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:

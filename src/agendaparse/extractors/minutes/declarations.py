@@ -2,26 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.minutes.flatten.paper import blocks_of_table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import (
-    NAMED_INTEREST,
-    DeclarationText,
+    Force,
+    Statement,
     declares_nothing,
-    find_declarations,
-    introduces_declarers,
-    only_people,
-    read_listed_interest,
+    find_statements,
+    has_formal_declaration,
+)
+from agendaparse.grammar.attendance.declarers import Subject
+from agendaparse.grammar.attendance.interests import (
+    InterestDetails,
+    find_classes,
+    names_business,
+    read_row,
 )
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
-from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
+from agendaparse.grammar.names.parse import PersonText, parse_people, same_person, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.sentences import is_finished
+
+MAX_SUBHEADING_CHARS = 60
 
 _MEMBER_HEADER = regex.compile(
     rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | declared\s+by
@@ -29,119 +37,260 @@ _MEMBER_HEADER = regex.compile(
     (?: ['’]s\s+name | \(s\) | \s*/\s*officer | \s+name )? :?"""
 )
 _INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
-_DASH = regex.compile(r"[-–—]\s*")
-_ITEM_REFERENCE = regex.compile(r"(?:agenda\s+)?(?:item|minute)\b", regex.IGNORECASE)
+_BUSINESS_HEADING = regex.compile(r"(?i)\W*(?:agenda|items?|min(?:ute)?s?|eitem|(?:planning\s)?application|\S*\d\S*)\b")
+_SAME_BUSINESS = regex.compile(r"(?i)\b(?:same|this|that)\s(?:agenda\s)?(?:item|minute|application)\b")
 
-SourcedDeclaration = tuple[DeclarationText, Sequence[Block | Cell]]
-"""A declaration and what it was read from."""
+Sources = Sequence[Block | Cell]
 
 
-@dataclass(slots=True)
+@dataclass(slots=True, eq=False)
 class DeclaredInterest:
-    """What one person, or a group such as "All Members", declared under one item."""
+    """One interest of a person, or of a group such as "All Members"."""
 
     person: PersonText | None
     who: str
-    interests: list[str] = field(default_factory=list)
-    sources: list[Block | Cell] = field(default_factory=list)
+    interests: list[str]
+    details: InterestDetails
+    sources: list[Block | Cell]
+    lead_in: str | None  # describes the interest of somebody who is only listed
 
-    def add(self, interest: str | None, sources: Sequence[Block | Cell]) -> None:
-        """Record another declaration by the same person or group."""
+    def add(self, interest: str | None, details: InterestDetails, sources: Sources) -> None:
+        """Record more that is printed about the same interest. A member who stayed at first may leave later."""
         if interest and interest not in self.interests:
             self.interests.append(interest)
+        self.details = self.details.completed_by(details)
+        if details.withdrew:
+            self.details = self.details._replace(withdrew=True)
         self.sources.extend([source for source in sources if source not in self.sources])
+
+    def is_continued_by(self, interest: str | None, details: InterestDetails) -> bool:
+        """Whether more words of the same declarer are about this interest, and name no other class or business."""
+        if not self.interests and not self.details.items:
+            return True
+        if details.kind and self.details.kind not in (None, details.kind):
+            return False
+        if details.items:
+            return details.items == self.details.items
+        return interest in self.interests or not names_business(interest or "")
 
 
 def label_declarations(title: str | None, body: Sequence[Block], names: Sequence[PersonText]) -> list[DeclaredInterest]:
-    """Find the declarations in an item, one for each person.
+    """Find the declarations in an item.
 
     Args:
-        title: Its heading. In an item on declarations any sentence may be one; elsewhere only formal ones count.
+        title: Its heading. In an item about interests any sentence may be one; elsewhere only formal ones count.
         body: Its blocks.
         names: The people known to attend.
     """
-    declared: list[DeclaredInterest] = []
-    if title is not None and DECLARATIONS_TITLE.search(title) is not None:
-        found = _in_declarations_item(body, names, names_suffice=APOLOGIES_TITLE.search(title) is None)
-    else:
-        found = (one for block in body if block.table is None for one in _in_block(block, names, strict=True))
-    by_surname: dict[str, list[DeclaredInterest]] = {}
-    for declaration, sources in found:
-        namesakes = by_surname.setdefault(surname(declaration.person.name) if declaration.person else "", [])
-        own = next((one for one in namesakes if _is_same_declarer(one, declaration)), None)
-        if own is None:
-            own = DeclaredInterest(declaration.person, declaration.who)
-            namesakes.append(own)
-            declared.append(own)
-        own.add(declaration.interest, sources)
-    return declared
-
-
-def _in_declarations_item(
-    body: Sequence[Block], names: Sequence[PersonText], *, names_suffice: bool
-) -> Iterator[SourcedDeclaration]:
-    """Read sentences, tables, and names that are listed alone or below a sentence that gives their interest."""
-    shared: str | None = None  # the interest of the people listed below
-    for at, block in enumerate(_with_members_joined(body)):
-        if block.table is not None:
-            yield from _in_table(block.table, names)
-            continue
-        if parse_side(block.text) is not None:  # the voters on a motion
-            continue
-        listed = only_people(block.text.removesuffix(" and").rstrip(";,")) if shared or at == 0 else []
-        if shared is None:
-            listed = [one for one in listed if names_suffice and not (one.role or one.position or one.notes)]
-        yield from ((DeclarationText(one, one.raw, shared), block.sources) for one in listed)
-        if not listed:
-            shared = introduces_declarers(block.text) or shared
-            found = list(_in_block(block, names, strict=False))
-            entries = read_listed_interest(block.text) if names_suffice and not found else []
-            yield from found or [(one, block.sources) for one in entries]
-
-
-def _in_block(block: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[SourcedDeclaration]:
-    for declaration in find_declarations(block.text, strict=strict, names=names):
-        yield declaration, block.sources
-
-
-def _with_members_joined(body: Sequence[Block]) -> Iterator[Block]:
-    """The blocks, with a member's name put before an interest that is in the next line or column."""
-    above: Block | None = None
+    reader = _Reader(title or "", names)
+    is_titled = DECLARATIONS_TITLE.search(title or "") is not None
+    is_headed = False  # by a subheading, as in an item on procedural business
     for block in body:
-        if block.number is not None and block.number.raw[:1].isalpha():  # "Item 6 - Councillor Ash"
-            block = replace(block, text=f"{block.label} - {block.text}")
-        text = block.text
-        is_interest = block.bullet or _DASH.match(text) or _ITEM_REFERENCE.match(text) or NAMED_INTEREST.search(text)
-        name = above.text.rstrip(": ") if above is not None else ""
-        if above is not None and is_interest and is_person_name(name) and not only_people(text):
-            joined = f"{name} - {_DASH.sub('', text, count=1) if _DASH.match(text) else text}"
-            yield replace(block, text=joined, sources=above.sources + block.sources)
+        if (
+            len(block.text) <= MAX_SUBHEADING_CHARS
+            and not is_finished(block.text)
+            and not starts_with_person(block.text)
+        ):
+            is_headed = DECLARATIONS_TITLE.match(block.text) is not None
+        if is_titled or is_headed:
+            reader.read_listed(block)
         else:
-            yield block
-        above = block
+            reader.read_formal(block)
+    return reader.declared
 
 
-def _in_table(table: Table, names: Sequence[PersonText]) -> Iterator[SourcedDeclaration]:
-    """Read one declaration from each row if a header names the members' column, and otherwise the table's text."""
-    headers = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
-    member = next((column for column, text in headers.items() if _MEMBER_HEADER.fullmatch(text)), None)
-    if member is None:
-        for part in _with_members_joined(blocks_of_table(table)):
-            yield from ((found, part.sources) for found in find_declarations(part.text, names=names))
-        return
-    others = [column for column in headers if column != member]
-    columns = [column for column in others if _INTEREST_HEADER.search(headers[column])] or others
-    for row in table.rows[1:]:
-        yield from _in_row(row, member, columns)
+class _Reader:
+    """Reads the blocks of one item in order, and keeps what a heading or a lead-in says of the entries below it."""
 
+    def __init__(self, title: str, names: Sequence[PersonText]) -> None:
+        self.declared: list[DeclaredInterest] = []
+        self._names = names
+        self._by_surname: dict[str, list[DeclaredInterest]] = {}
+        self._latest: list[DeclaredInterest] = []  # whom "he" or "they" means
+        self._lead_in: Statement | None = None  # "The following Members declared a personal interest:"
+        self._heading: Statement | None = None  # "Item 5 - Allotments"
+        self._owner: tuple[Statement, Sources] | None = None  # "Cllr Ash:", whose interests are listed below
+        self._expects_entries = APOLOGIES_TITLE.search(title) is None  # until "None" or the heading of other business
+        # Interests of any class are declared under a title that names only the statutory, pecuniary one.
+        self._titled = InterestDetails("personal" if find_classes(title) == ["personal"] else None)
 
-def _in_row(row: Sequence[Cell], member_column: int, interest_columns: Sequence[int]) -> Iterator[SourcedDeclaration]:
-    who = next((cell.text for cell in row if cell.column == member_column), "")
-    interests = [cell.text for cell in row if cell.text and cell.column in interest_columns]
-    if declares_nothing(who) or (interests and all(map(declares_nothing, interests))):
-        return
-    for person in _members_in_cell(who):
-        yield DeclarationText(person, person.raw, " – ".join(interests) or None), list(row)
+    def read_formal(self, block: Block) -> None:
+        """Read a block of ordinary business, in which only "declared an interest" and its sequel count."""
+        if block.table is not None or not (self._latest or has_formal_declaration(block.text)):
+            return
+        count = len(self.declared)
+        for statement in find_statements(block.text, self._names):
+            subject = statement.subject
+            if subject is not None and subject.people and statement.is_formal:
+                self._declare(statement, block.sources)
+            elif subject is not None:
+                self._follow_up(subject, InterestDetails(withdrew=statement.details.withdrew), block.sources)
+            else:
+                self._latest = []
+        if len(self.declared) == count:
+            self._latest = []
+
+    def read_listed(self, block: Block) -> None:
+        """Read a block of an item about interests."""
+        if block.table is not None:
+            self._read_table(block.table)
+        elif parse_side(block.text) is None:  # not the voters on a motion
+            is_item_label = (
+                block.number is not None and names_business(block.label or "") and block.number.raw[:1].isalpha()
+            )
+            text = f"{block.label} - {block.text}" if is_item_label else block.text
+            for at, statement in enumerate(find_statements(text, self._names)):
+                subject = statement.subject
+                if subject is None or (subject.kind != "pronoun" and not subject.people and statement.is_lead_in):
+                    self._read_setting(statement, block.sources, starts_block=at == 0)
+                else:
+                    self._read_statement(statement, subject, block.sources)
+
+    def _read_setting(self, statement: Statement, sources: Sources, *, starts_block: bool) -> None:
+        """Read words without a declarer: a lead-in, a heading, "None", or the rest of an entry."""
+        text, details = statement.text, statement.details
+        is_business = _BUSINESS_HEADING.match(text) is not None and names_business(text)
+        is_about_interests = statement.mentions_interests
+        if statement.force in (Force.NIL, Force.PROCEDURE) and not is_business:
+            self._owner = None
+            self._expects_entries &= not (statement.denies_all or APOLOGIES_TITLE.match(text))
+        elif is_about_interests and (statement.is_lead_in or (details.items and not is_business and not self.declared)):
+            self._lead_in, self._owner, self._expects_entries = statement, None, True
+            self._heading = None if details.items else self._heading
+        elif (
+            self._owner is not None
+            and not (is_business and self._heading)
+            and (is_business or is_about_interests or not (statement.is_lead_in or is_finished(text)))
+        ):
+            owner, named_in = self._owner
+            self._declare(
+                replace(owner, interest=statement.interest, details=details.completed_by(owner.details)),
+                [*named_in, *sources],
+            )
+        elif is_business and starts_block:
+            self._heading, self._owner, self._latest = statement, None, []
+            self._expects_entries |= not is_finished(text)
+        elif starts_block and is_about_interests and not is_finished(text):  # "Personal interests"
+            self._lead_in, self._expects_entries = statement, True
+        elif statement.is_lead_in and self._lead_in is None:
+            self._owner, self._expects_entries = None, False
+        elif not starts_block:
+            for one in self._latest:
+                one.add(None, details._replace(items=()), sources)
+        elif self._latest and not is_finished(text):  # a heading without a number
+            self._heading = None
+
+    def _read_statement(self, statement: Statement, subject: Subject, sources: Sources) -> None:
+        self._owner = None
+        if not self._is_declaration(statement, subject):
+            if statement.force is not Force.PROCEDURE or subject.kind in ("member", "pronoun"):
+                self._follow_up(subject, statement.details, sources)
+            else:
+                self._latest = []
+        elif subject.kind in ("pronoun", "pronouns"):
+            declarers = dict.fromkeys((one.person, one.who) for one in self._latest)
+            self._latest = [self._record(*one, statement.interest, statement.details, sources) for one in declarers]
+        elif statement.interest is None or statement.text.rstrip(" -–").endswith(":"):
+            self._declare(statement if statement.details.items else replace(statement, interest=None), sources)
+            self._owner = None if is_finished(statement.text) else (statement, sources)
+        else:
+            self._declare(statement, sources)
+
+    def _is_declaration(self, statement: Statement, subject: Subject) -> bool:
+        """Whether a statement declares an interest. The less the setting shows, the more its own words must."""
+        force, has_business = statement.force, names_business(statement.text)
+        if subject.kind in ("pronoun", "pronouns"):
+            return force is Force.EXPLICIT and has_business and "declared" in statement.text
+        if force is Force.ENTRY:
+            return bool(subject.people) and (has_business or self._is_listed(statement, subject))
+        if force is Force.EXPLICIT:
+            return subject.kind == "member" or statement.is_own
+        if force is Force.TIE:
+            return bool(subject.people) or (subject.kind == "holder" and has_business)
+        if force is not Force.REMARK or any(self._declared_by(one, one.raw) for one in subject.people):
+            return False
+        if subject.kind == "member":
+            return self._expects_entries
+        return subject.kind != "group" and self._lead_in is not None
+
+    def _is_listed(self, entry: Statement, subject: Subject) -> bool:
+        """Whether a name is in a list of declarers. "Ida Moss, 4 Mill Lane" may be the clerk's address."""
+        is_titled = any(one.office or one.honorific for one in subject.people)
+        is_likely = is_titled or self._lead_in is not None or f"{entry.who}," not in entry.text
+        return entry.details.kind is not None or (self._expects_entries and is_likely)
+
+    def _declare(self, statement: Statement, sources: Sources) -> None:
+        details, interest = statement.details, statement.interest
+        if self._heading is not None and not details.items:
+            details = details.completed_by(self._heading.details)
+            if not details.items:
+                interest = " – ".join(filter(None, (self._heading.interest, interest)))
+        if self._latest and _SAME_BUSINESS.search(statement.text):
+            details = details.completed_by(InterestDetails(items=self._latest[-1].details.items))
+        if self._lead_in is not None and not statement.is_formal:
+            details = details.completed_by(self._lead_in.details)
+        people = statement.subject.people if statement.subject else ()
+        declarers = [(one, one.raw) for one in people] or [(None, statement.who)]
+        self._latest = [self._record(person, who, interest, details, sources) for person, who in declarers]
+
+    def _record(
+        self, person: PersonText | None, who: str, interest: str | None, details: InterestDetails, sources: Sources
+    ) -> DeclaredInterest:
+        own = next((one for one in self._declared_by(person, who)[-1:] if one.is_continued_by(interest, details)), None)
+        if own is None or (person and own.person and same_person(person, own.person) == "initials"):  # maybe two people
+            own = DeclaredInterest(person, who, [], details, [], self._lead_in.interest if self._lead_in else None)
+            self._by_surname.setdefault(surname(person.name) if person else who, []).append(own)
+            self.declared.append(own)
+        own.add(interest, details, sources)
+        return own
+
+    def _declared_by(self, person: PersonText | None, who: str) -> list[DeclaredInterest]:
+        namesakes = self._by_surname.get(surname(person.name) if person else who, [])
+        return [one for one in namesakes if person is None or (one.person and same_person(person, one.person))]
+
+    def _follow_up(self, subject: Subject, details: InterestDetails, sources: Sources) -> None:
+        """Add a later sentence, such as "She left the room", to the declarations that it is about."""
+        if subject.kind in ("pronouns", "group"):
+            if len(self._latest) == 1 and sources[0] not in self._latest[0].sources:
+                self._latest = list(self.declared)
+        elif subject.kind != "pronoun":
+            own = (self._declared_by(person, person.raw) for person in subject.people)
+            self._latest = [one for all_own in own for one in (all_own if details.items else all_own[-1:])]
+        if details == InterestDetails():
+            return
+        for one in self._latest:
+            if not details.items or set(one.details.items) <= set(details.items):
+                one.add(None, details, sources)
+            elif set(details.items) < set(one.details.items):  # "She left for item 6", which is one of several
+                own_details = details.completed_by(one.details)
+                one.details = one.details._replace(
+                    items=tuple(at for at in one.details.items if at not in details.items)
+                )
+                self._record(one.person, one.who, "; ".join(one.interests), own_details, [*one.sources, *sources])
+
+    def _read_table(self, table: Table) -> None:
+        """Read a declaration from each row if a header names the members' column, and otherwise the table's text."""
+        headers = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
+        member = next((column for column, text in headers.items() if _MEMBER_HEADER.fullmatch(text)), None)
+        if member is None:
+            for block in blocks_of_table(table):
+                self.read_listed(block)
+            return
+        who = ""
+        for row in (row for row in table.rows[1:] if any(cell.text for cell in row)):
+            who = next((cell.text for cell in row if cell.column == member), "") or who
+            cells = [(headers.get(cell.column, ""), cell.text) for cell in row if cell.text and cell.column != member]
+            described = [text for header, text in cells if _INTEREST_HEADER.search(header)]
+            if declares_nothing(who) or (
+                cells and all(map(declares_nothing, described or [text for _, text in cells]))
+            ):
+                continue
+            details = read_row(cells)
+            for setting in filter(None, (self._heading, self._lead_in)):
+                details = details.completed_by(setting.details)
+            interest = " – ".join(described if described and details.items else (text for _, text in cells))
+            for person in _members_in_cell(who):
+                self._record(person, person.raw, interest, details.completed_by(self._titled), row)
 
 
 def _members_in_cell(text: str) -> list[PersonText]:
@@ -149,9 +298,3 @@ def _members_in_cell(text: str) -> list[PersonText]:
     if people := parse_people(text):
         return people
     return [replace(person, office=None) for person in parse_people(f"Councillors: {text}")]
-
-
-def _is_same_declarer(known: DeclaredInterest, found: DeclarationText) -> bool:
-    if known.person is None or found.person is None:
-        return known.person is found.person and known.who == found.who
-    return same_person(found.person, known.person) is not None

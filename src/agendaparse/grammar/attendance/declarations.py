@@ -1,43 +1,116 @@
-"""Declarations of interest in the English and Welsh sentences that clerks use."""
+"""Read the sentences and list entries of an item about interests, in English and Welsh.
+
+The setting is the main evidence: a member who is the subject of a sentence there is declaring an interest, unless the
+words say otherwise. `Force` grades the words, and the extractor weighs that against the setting.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import zip_longest
+from enum import Enum, auto
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.attendance.declarers import ADVERBS, Subject, does_likewise, find_subjects, is_agent
+from agendaparse.grammar.attendance.interests import InterestDetails, find_item_mentions, names_business, read_interest
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.parse import PersonText, find_people, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
+from agendaparse.grammar.names.parse import PersonText, parse_role
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import sentences
 
-_VERB = regex.compile(
-    r"""(?ix) \b (?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}
-    (?: declar(?:ed|es|ing) | disclose[ds] | advised | stated | announced | indicated | informed | expressed
-      | registered | reported | explained | noted | confirmed | said | mentioned | highlighted | clarified | intimated
-      | notified | pointed\s+out | placed\s+on\s+record | gave\s+notice\s+of | wished\s+to\s+declare
-      | (?:referred\s+to | reminded\s+(?:the\s+)?\p{L}+\s+of) (?=\s+(?:his|her)\s)  # "referred to his interest"
-      | ddatgan | datganodd | datganwyd | gwnaeth (?=\s.*\bddatganiad)
-      | made (?=\s+an?\s+(?:[\p{L}-]+\s+){0,2}(?:declaration|disclosure|transparency\s+statement))
-      | raised | recorded(?=\s+an?\s) | asked (?=\s+(?:that\s+it|for\s+it\s+to)\s+be\s+(?:recorded|noted|minuted))
-      | (?:had|has) (?=\s+an?\s+(?:[\p{L}-]+\s+){0,3}interest\b)      # "Cllr Ash had a personal interest"
-    ) \b"""
-)
-_STRONG_VERB = regex.compile(
-    r"\b(?:declar(?:ed|es|ing)|disclose[ds]|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
-)
 _WELSH_INTEREST = "[bf]uddian|d?diddordeb|[cg]ysylltiad|[cg]yswllt"
-_INTEREST = regex.compile(
-    rf"""(?ix) \b (?: interests?\b | transparency\b | predetermin\w+ | (?:declaration|connection)\b | {_WELSH_INTEREST}
-    | (?:was|is|were|are|been|being) \s+ (?:also\s+)?                                # "she was a trustee"
-      (?: an? | the | one\s+of | appointed | members? | trustees? | governors? | employed | director | chair\w* | owner
-        | related | acquainted | known | married | friend\w* | in\s+receipt | neighbours? | patients? | tenants? | close
-      ) \b
-    | as \s+ an? \s+ (?:member|trustee|governor|director|employee|tenant|landlord) \b    # "as a governor"
-    | (?:lived|lives|worked|works|owned|owns|knew|knows|held|holds|sat|sits|rented|rents|had|has) \b  # "he rents"
-    )"""
+_NAMED_INTEREST = regex.compile(rf"(?i)\b(?:interests?\b|(?-i:DPI)\b|declarations?\b|disclosures?\b|{_WELSH_INTEREST})")
+_FORMAL_VERB = regex.compile(
+    r"(?i)\b(?:declar(?:ed|es|ing)|disclose[ds]|registered|ddatgan|datganodd|datganwyd|datganiad)\b"
+)
+_DECLARING = regex.compile(
+    rf"""(?ix) \b (?:
+        (?<!\bbe\s) (?:declare|disclose)[ds] \b (?!\s(?:the\smeeting|no\b))
+      | (?<!declared\s) (?:an?|his|her) \s (?: (?!(?:no|to|of|on)\b) [\w‘’'-]+ \s ){{0,4}}  # "had a personal interest"
+        (?:interest|connection|declaration|disclosure) \b
+      | transparency | openness | lobbied | {_WELSH_INTEREST} )"""
+)
+
+# What is not a declaration.
+_NONE = regex.compile(
+    r"""(?ix) \b (?: no(?![.\s]*\S{0,4}\d) | none | nil | nothing ) \b
+              [^,;–]{0,60} \b (?:declar|interest|made|received|disclos)         # "None were made", not "Item No. 5"
+    | (?:\bnot|n['’]t) \s (?:\w+\s){0,4} (?:any|ha[ds]|have|hold|declare) \b    # "did not think that he had"
+      [^,;–]{0,60} \b (?:declar|interest)
+    | \b (?:is|was|were) \s (?:not|no\slonger) \s an? \b                        # "was not a member"
+    | ^ (?:none|nil|dim|ni) \b | \b (?:were|had|declared) \s none
+    | ^ (?: n/?a | not\sapplicable | no | [-–—]+ ) \.? $"""
+)
+_ONLY_SOME = regex.compile(r"(?i)\b(?:other|further|pecuniary|prejudicial|dispensations?|whip\w*)\b")
+_EXCEPTION = regex.compile(r"\b(?:but|although|however|other\sthan)\b")
+_ADVICE = regex.compile(
+    rf"""(?ix) \b (?:
+        (?:ask|invit|remind|request)e?[ds] \b
+        (?! \s(?:that|for)\sit                                                  # not "asked that it be noted"
+          | [\w\s]{{0,20}} \s (?<!(?:if|whether)\s) (?:his|her|s?he) \b )       # nor "reminded Members of her"
+      | whether | queried | should | must | (?:are|were)\s(?:required|advised)
+      | ^to\s\w+                                                                # "To receive declarations"
+      | (?:that|if|where|dispensations?\sto) \s (?:any|all|those|members|an?\smember|(?-i:{CLLRS}(?!\s\p{{Lu}})))
+      | any \s (?:\w+\s){{0,3}} (?:interest|declaration)s? ) \b"""
+)
+_RULE = regex.compile(r"\b(?:must|should|may|required)\b")  # "Members who have declared an interest must leave"
+_PROCEEDINGS = regex.compile(  # what somebody did at the meeting
+    r"""(?ix) \b (?:
+        apolog\w+ | absent | substitut\w+ | arriv\w+ | observe[dr]? | (?:was|were)\s(?:not\s)?(?:present|elected|late)
+      | (?:joined|opened|entered|chaired)\sthe\smeeting | le(?:ave|ft)\s(?:the\smeeting\s)?(?:at|early)
+      | welcom\w+ | thank\w+ | congratulat\w+ | (?:proposed|moved)(?=\s(?:that|by|and|the)|[,:]) | seconded
+      | (?:in|took)\sthe\schair | chair\w*\s(?:of|for)\sth\w+\smeeting | ^(?:is|was)\s(?:an?|the)\s(?:new|cabinet)
+      | dispensations? | register\sof | forms? (?=\W*$|\s(?:to|and|for)) ) \b"""
+)
+_PAPERWORK = regex.compile(r"(?i)\b(?:oath|acceptance)\sof\soffice\b|\b(?:interests?|declaration)\sforms?\b")
+_ALREADY = regex.compile(  # the declaration is recorded elsewhere
+    r"""(?ix) \b (?: having\s+(?:already\s+|previously\s+|earlier\s+)?declared | after\s+declaring
+      | (?: should\s+read | (?:amend|correct)\w+\b .{0,120}? \sto\s+(?:show|read|record) )  # in the last minutes
+        \b .{0,80}? \bdeclared ) \b"""
+)
+_ABOUT_ANOTHER = regex.compile(rf"(?!declared)\p{{Ll}}+\sthat\s{ANY_TITLE}\b(?!.*\b(?:his|her)\b)")  # "said that Cllr"
+_OTHER_SENSE = regex.compile(
+    r"""(?ix) \b (?: public | best | (?<!(?:conflict|declaration)s?\s) of ) \s interest \b  # "expression of interest"
+    | \b registered \s \w+ \s interest \s in \s (?!planning) \w+ing \b          # "registered an interest in buying"
+    """
+)
+
+# What shows that a statement is about its subject.
+_SELF = regex.compile(r"\b(?:s?he|they|his|her|their|being|as\san?)\b")
+_OWN = regex.compile(
+    r"""(?ix) \b (?: s?he | his | her | (?<!\bbe\s)(?:declare|disclose)[ds] | lobbied | d?datgan\w*
+      | (?:made|\w+ed) \s (?:an?|by|from) ) \b                                  # "noted an", "was made by"
+    """
+)
+_TIE = regex.compile(  # a state and not an event
+    rf"""(?x) (?: ^ | \b(?:s?he|they)\s | (?:\b(?:his|her)|^['’]s)\s[\w-]+\s ) {ADVERBS}    # "she", "her son"
+    (?: (?:is|are|was|were|ha[ds]\sbeen) \s {ADVERBS}                           # "is a trustee", "were tenants"
+        (?: an? | the | \p{{Lu}}\w+ | \w+s | (?:known|related|married)\sto | employed )
+      | (?!does)\p{{Ll}}{{3,}}s | knew | lived | owned | worked | sat ) \b      # "rents"
+    """
+)
+_ENTRY = regex.compile(  # no verb follows the name
+    r"""(?x) \W*$ | \s?[-–—:(] | , [^,]* $                                      # "Cllr Ash - Allotments"
+    | ,?\s (?: [\p{Lu}\d] | (?: re | regarding | ynghylch | parthed | in | on | for | with | as    # "Cllr Ash re 412"
+                              | agenda | items? | minutes? | personal | prejudicial ) \b )"""
+)
+
+# Where the words of an interest start and end.
+_CLAUSE_BREAK = regex.compile(r"[,;]\s(?!who\b)|\s[-–—]\s|\s(?=(?:and|but|although|however|other\sthan|which)\b)")
+_APPOSITION = regex.compile(  # "Cllr Ash, as a trustee, declared"
+    r"(?:\s?\([^()]{1,120}\),?|,\s[^,]{1,120},|,)(?=\s(?:also\s)?(?:\p{Ll}+ed\s(?!by|to|at)|(?:said|made|had|left)\b))"
+)
+_INTRODUCTION = regex.compile(
+    rf"""(?x) [\s,:–—-]*+
+    (?: {ADVERBS} (?:ha[ds]\s|have\s)? {ADVERBS}
+        (?: (?i:declare[ds]|disclose[ds]|ddatgan) | wished\sto\sdeclare
+          | (?:\p{{Ll}}+ed|said|made|had|has)                                   # "advised she", "raised an interest"
+            (?= \s(?:s?he|they)\b | \san?\s[\w\s-]{{0,40}}(?:interest|declaration|statement) )
+          | (?:\p{{Ll}}+ed|said) (?:\s\p{{L}}+){{0,4}}? (?=\sthat\b)            # "wished it to be noted that"
+        ) \b [\s,:]*
+      | (?: re | regarding | in\s(?:respect\sof|relation\sto) | in | on | for | ynghylch | parthed ) \s )?
+    (?: (?:that|[fb]od) \s )? (?: (?:s?he|they|both) \s (?:each\s)? ha(?:d|ve|s) \s (?=an?\s|the\s) )?"""
 )
 _NEXT_ACTION = regex.compile(  # what the member did next is not part of the interest
     r"""(?isx) (?: ^ | [,;]\s+ | [,;]?\s+and\s+ ) (?: (?:therefore|then|so|she|he|they|would) \s+ )*
@@ -47,357 +120,172 @@ _NEXT_ACTION = regex.compile(  # what the member did next is not part of the int
       (?: ni\s+chymer | ymatal | g?adael | gadawodd ) .* $                           # "a gadawodd yr ystafell"
     """
 )
-_ALREADY = regex.compile(  # the declaration is recorded elsewhere
-    r"""(?ix) \b (?: having\s+(?:already\s+|previously\s+|earlier\s+)?declared | after\s+declaring
-      | (?: should\s+read | (?:amend|correct)\w+\b .{0,120}? \sto\s+(?:show|read|record) )  # in the last minutes
-        \b .{0,80}? \bdeclared ) \b"""
+_NEXT_INTEREST = regex.compile(  # "... in item 5 and a prejudicial interest in item 6"
+    rf"(?:[,;]?\sand|[,;])(?<=(?i:interest).{{0,400}})(?=\s(?:s?he\s)?{ADVERBS}(?:declared\s)?an?\s(?:[\w-]+\s){{0,4}}(?i:interest)\s(?:in|on)\b)"
 )
-NAMED_INTEREST: regex.Pattern[str] = regex.compile(rf"\b(?:interests?\b|(?-i:DPI)\b|{_WELSH_INTEREST})", regex.I)
-"""The word "interest" in English or Welsh."""
-_NONE = regex.compile(
-    r"""(?ix) \b (?: no(?![.\s]*\d) | none | nil | not\s+any ) \b .{0,60}
-      \b (?:declar|interest|made|received|disclos)                       # "None were made", but not "Item No. 5"
-    | ^ \s* (?:there\s+were\s+)? (?:none|nil) \b | there\s+were\s+none
-    | \b no \s+ (?:other\s+|further\s+)? (?:declarations|interests)
-    | ^ \s* (?:dim|ni\s+) \b                                             # "Ni ddatganwyd buddiant"
-    """
+_NEXT_BUSINESS = regex.compile(  # "...; Item 6 - Cllr Elm", "..., and on item 6, Cllr Elm declared"
+    rf"(?:;|,\sand)\s(?=(?:\p{{Ll}}+\s){{0,4}}(?i:(?:agenda\s)?item|minute)\s[^;,]{{1,80}}[-–—:,]\s{ANY_TITLE}\b)"
 )
-_HAS_NONE = regex.compile(  # "he did not have an interest", but not "... but was a member of the club"
-    r"(?:s?he|they)\s(?:did|does|do|would)(?:\snot|n['’]t)\s(?:have|hold)\b(?:(?!\b(?:but|although|however|other)\b).)*"
-)
-_COLLECTIVE = regex.compile(  # "All Members", "Several Labour councillors"
-    rf"""(?ix) ^ (?: (?:all|several|some|those|both|various|other|the\s+following|the|each) \s+ )*
-    (?:[\p{{L}}'’-]+\s+){{0,3}}? (?: members? | {CLLRS} | committee | board | trustees | aelodau ) \b"""
-)
-_HAD = regex.compile(
-    r"^(?:that\s+)?(?:she|he|they|they\s+each|s/he|both)\s+(?:had|have|has)\s+(?=(?:an?|the|no)\s)", regex.IGNORECASE
-)
-_THAT = regex.compile(
-    r"^(?:that|the\s+(?:committee|meeting|panel|council)\s+that|members\s+that|to\s+the\s+\w+\s+that|fod|bod)\s+",
-    regex.IGNORECASE,
-)
-_REQUEST = regex.compile(
-    r"\b(?:were|was|are|is)\s+(?:asked|invited|reminded|requested)\b|\bshould\s+declare\b|\basked\s+(?:whether|if)\b",
-    regex.IGNORECASE,
-)
-_ADVICE = regex.compile(
-    rf"\b(?:should|must|rules|guidance|advice|any|members|{CLLRS}|o[fn]\s+interests)\b", regex.IGNORECASE
-)
-_OWN = regex.compile(r"\b(?:s?he|they|his|her|their)\b|^an?\s", regex.IGNORECASE)
-_AFFIRMED = regex.compile(
-    r"""(?x) \b (?:declared|made|had) \s+ an? \s+ (?:[\p{L}-]+\s+){0,4} (?:interest|transparency|connection) \b
-    (?<! \b (?i:no|none|nobody|not|whether|if) \b [^,;]{0,120} )       # not "No Member declared an interest"
-    | \b for \s+ (?:reasons\s+of\s+)? transparency \s+ that \b"""
-)
-_STATEMENT = regex.compile(  # "Cllr Ash is a governor", "Cllrs Ash and Elm had been lobbied"
-    r"""(?x) (?:It\s+was\s+noted\s+that\s+)? (?P<who>.{3,120}?) \s
-    (?P<what> (?: (?:is|was) \s+ (?:an?|the) \s+ (?!new|Cabinet|Executive|Lead) (?:\p{L}+\s+){0,2}
-                    (?i:member|trustee|governor|director|employee|tenant|owner|landlord|patron)
-                | (?:was|were|had\s+been) \s+ lobbied ) \b .* )"""
-)
+_JOINING_WORDS = regex.compile(r"(?r)(?:[,;]?\s(?:and|&|but|as\sdid|by)){0,2}[\s,;:.–—-]*")
+_IN_BRACKETS = regex.compile(r"^\(([^()]*)\)$")
 _DOT_LEADER = regex.compile(r"(?<![.…])(?:…|\.{3})[.…]{2,}\s*")
-_MADE_BY = regex.compile(
-    r"""(?ix) \b (?:interests?|declarations?) \b .{0,80}?
-      \b (?:declared|made|received|disclosed|registered) \s+ (?:by|from) \b \s* :? \s*  # "Interests were declared by"
-    | \b datganiad\w* \s+ o \s+ (?:ddiddordeb|fuddiant) \s+ gan \s+ (?:y\s+)?              # the same in Welsh
-    """
-)
-_BEFORE_INTEREST = regex.compile(r"^\s*(?:\(|in\s+(?:respect\s+of|relation\s+to)|in|on|for|regarding)\s*", regex.I)
-_OF_OFFICE = regex.compile(r"\b(?:oath|acceptance)\s+of\s+office\b", regex.IGNORECASE)  # no interest is declared
-_EMPTY = regex.compile(r"n/?a|not\s+applicable|no|[-–—]*", regex.IGNORECASE)
-_FINAL_AND = regex.compile(r",?\s+and\s*$")
-_INTEREST_WORD = regex.compile(
-    r"""(?ix) item | interest | minute | application | pecuniary | personal | prejudicial | owner\b
-    | neighbour | adjacent | famil(?:y|ial)
-    | eitem | diddordeb | cofnod | rhagfarn | perchennog | tirfeddiannwr | cymydog | wrth\s+ymyl | teulu"""
-)
-_CONNECTION = regex.compile(
-    r"""(?ix) (?: (?:an?|the|is|was|has|had|as) \s+ ){0,3}
-    (?: members? | trustees? | governors? | employ\w+ | directors? | owners? | chair\w*(?=\s+of\b)
-      | tenants? | shareholder                                                       # "Member of the Trust"
-      | worked | knows? | known | acquainted | related | lives? | lived
-      | made | been | attended | spoken                                              # "had worked with the applicant"
-    ) \b"""
-)
-_CHAIRING = regex.compile(r"in\s+the\s+chair\b|chair\w*\s+(?:of|for)\s+(?:the|this)\s+meeting\b", regex.IGNORECASE)
-_APPLICATION_NUMBER = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")
-_NEXT_MEMBER = regex.compile(
-    rf"""(?x) (?:;|\s(?:and|&)) \s+ (?= {ANY_TITLE}\b [^;]{{3,40}} (?:\s[-–—]|\sre|:) \s )  # "...; Cllr Elm - item 6"
-    | \s (?:but|although|however,?) \s+ (?= {ANY_TITLE}\b )          # "None were pecuniary, but Cllr Elm declared"
-    """
-)
-_VERB_OMITTED = regex.compile(  # "Cllr Ash declared an interest in item 5, and Cllr Elm a personal interest in item 6"
-    rf"(?:[,;]|,?\sand)\s(?P<who>{ANY_TITLE}\b[\p{{L}}.'’ -]{{3,40}}?(?<=\p{{Lu}}\S*))\s"
-    r"(?=an?\s(?:[\p{L}-]+\s){0,3}interest\b)"
-)
-_NAME_AND_INTEREST = regex.compile(
-    r"""(?x) (?:by\s+)? (?P<who>.{3,80}?) \s*
-    (?: [–—:] | -(?!\p{L}) | (?<=\s)-                                                # "Cllr Ash - item 7"
-      | , (?= \s (?i:agenda\s+)?                                                     # "Cllr Ash, personal"
-              (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable|as) \b )
-      | (?<=\p{L}\s) (?<!Agenda\s) (?= (?:Agenda\s)?Item\s\d )                        # "Cllr Ash Item 7"
-      | (?<=\p{L}\s) (?= (?:in|on) \s (?i:(?:agenda\s)?item|minute|relation) \b | as\san?\s )  # "Cllr Ash in item 7"
-      | (?P<of> \b (?: in\s+respect\s+of | regarding | (?<=\p{L}\.?\s)re | ynghylch | parthed ) \b )
-    ) \s* (?P<what>.{4,}) $"""
-)
-_NAME_AND_ANY_TEXT = regex.compile(r"(?P<who>[^()]{3,120}?)\s(?:[-–—]\s(?P<what>.{3,})|\((?P<what>[^()]{3,})\)[.;]?)")
-_NOTE_ON_MEETING = regex.compile(  # what somebody did at the meeting, which is no interest
-    r"""(?ix) apolog | absent | substitut | arriv | \b (?:joined|left|meeting|in\s+the\s+chair) \b
-    | ^ (?:welcomed|thanked|reminded|asked|opened) \b"""
-)
-_DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
-_DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
-    r"(?<=\b(?:interest|declared\sthat)\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
-)
-_OFFICE_BEFORE = regex.compile(rf"(?:{ANY_CLLR}:?\s*)?")
-_PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
-_WELSH_OBJECT = regex.compile(rf"\s(?:{_WELSH_INTEREST}|ddatganiad|[fb]od\b|ei\b|eu\b)")
-_FOLLOWING = regex.compile(r"\bthe\s+following\b", regex.IGNORECASE)
-MIN_NAME_SHARE = 0.6  # share of the text before an interest that must be the name
+_LEAD_IN = regex.compile(r"(?i)\b(?:the\sfollowing|as\sfollows|listed\sbelow|undernoted)\b|:[\s–—-]*$")
+
+
+class Force(Enum):
+    """How far the words of a statement show that it declares an interest."""
+
+    EXPLICIT = auto()  # "Cllr Ash declared an interest"
+    TIE = auto()  # "Cllr Ash said that she was a trustee"
+    REMARK = auto()  # anything else that members say of themselves or of an item
+    ENTRY = auto()  # "Cllr Ash - Allotments", or a name alone
+    UNCLEAR = auto()  # "Cllr Ash reported on the hall"
+    NIL = auto()  # "Cllr Ash had no interest"
+    PROCEDURE = auto()  # a reminder, a question, apologies
 
 
 @dataclass(frozen=True, slots=True)
-class DeclarationText:
-    """One declaration.
+class Statement:
+    """A clause or a list entry, which may be a declaration.
 
     Attributes:
-        person: Who declared; None for a collective one.
-        who: Who declared, as printed.
-        interest: The interest in the council's words, or None.
+        text: All its words.
+        subject: Who it is about; None for a heading, a lead-in or other text.
+        who: The subject as printed.
+        interest: The words that would describe the interest.
     """
 
-    person: PersonText | None
+    text: str
+    subject: Subject | None
     who: str
+    force: Force
     interest: str | None
+    details: InterestDetails
+
+    @property
+    def is_lead_in(self) -> bool:
+        """Whether it introduces a list."""
+        return _LEAD_IN.search(self.text) is not None
+
+    @property
+    def mentions_interests(self) -> bool:
+        """Whether it has a word such as "interest" or "declared"."""
+        return self.force is Force.EXPLICIT or _NAMED_INTEREST.search(self.text) is not None
+
+    @property
+    def is_formal(self) -> bool:
+        """Whether it is a declaration wherever it is printed, and does not only recall one."""
+        text = _OTHER_SENSE.sub("", self.text)
+        return self.force is Force.EXPLICIT and has_formal_declaration(text) and not _ALREADY.search(text)
+
+    @property
+    def is_own(self) -> bool:
+        """Whether it is about its subject, who might otherwise be advising the members."""
+        return _OWN.search(self.text) is not None
+
+    @property
+    def denies_all(self) -> bool:
+        """Whether it says that nobody declared an interest of any class."""
+        return self.force is Force.NIL and self.subject is None and not _ONLY_SOME.search(self.text)
 
 
-def find_declarations(text: str, *, strict: bool = False, names: Sequence[PersonText] = ()) -> list[DeclarationText]:
-    """Find the declarations of interest in a paragraph.
+def find_statements(text: str, names: Sequence[PersonText] = ()) -> Iterator[Statement]:
+    """Split a paragraph into statements, with one for each subject and interest.
 
     Args:
-        text: A paragraph.
-        strict: Outside an item on declarations only a formal "declared an interest" counts.
+        text: A paragraph or a list entry.
         names: People known to attend, so that untitled names and initials are known too.
-
-    Returns:
-        One entry for each person of each sentence; a collective one where a sentence names nobody.
     """
-    if strict and not has_formal_declaration(text):
-        return []
-    text = _VERB_OMITTED.sub(r". \g<who> declared ", _DOT_LEADER.sub(" – ", text))
-    clauses = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
-    return [declared for one in clauses for declared in _in_sentence(one, strict, names)]
+    whole = (sentence for _, sentence in sentences(_DOT_LEADER.sub(" – ", text)))
+    for sentence in (part for one in whole for part in _NEXT_BUSINESS.split(one)):
+        if subjects := find_subjects(sentence, names):
+            yield from _clauses(sentence, subjects)
+        else:
+            yield Statement(sentence, None, "", _force("", sentence), _trimmed(sentence), read_interest(sentence))
 
 
 def has_formal_declaration(text: str) -> bool:
     """Whether a paragraph has a formal declaration, with a verb such as "declared" and the word "interest"."""
     named = "nterest" in text or "uddiant" in text or "iddordeb" in text or "DPI" in text
-    return named and _STRONG_VERB.search(text) is not None
+    return named and _FORMAL_VERB.search(text) is not None
 
 
 def declares_nothing(text: str) -> bool:
     """Whether a text says that there is no interest: "None", "N/A", "No interests declared"."""
-    return _EMPTY.fullmatch(text.strip(" .")) is not None or _NONE.search(text) is not None
+    return _force("", text) is Force.NIL
 
 
-def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
-    if (made := _made_by(sentence, names)) and not _NONE.search(sentence):
-        return made
-    if _DECLARED_INTEREST.search(sentence) or "declared that" in sentence:
-        sentence = _DISCLAIMER.sub("", sentence)
-    verbs = list(_VERB.finditer(sentence))
-    if not verbs or _is_nil(sentence) or _REQUEST.search(sentence):
-        return [] if strict or _NONE.search(sentence) else _in_list(sentence, names) or _in_statement(sentence)
-    if strict and (_ALREADY.search(sentence) or not has_formal_declaration(sentence)):
-        return []
-    people = _people_in(sentence, verbs[0], names, strict=strict)
-    found = _in_clauses(sentence, verbs, people, strict=strict)
-    return found if found or strict else _in_statement(sentence)
+def _clauses(sentence: str, subjects: Sequence[Subject]) -> Iterator[Statement]:
+    """Give each subject the words up to the next one. The words before the first apply to all of them."""
+    opening = sentence[: subjects[0].start]
+    if is_agent(sentence, subjects[0]) and _NONE.search(opening) and not _EXCEPTION.search(opening):
+        yield Statement(sentence, subjects[0], "", Force.NIL, None, InterestDetails())
+        return
+    if _NONE.search(opening) or (_ADVICE.search(opening) and not _ALREADY.search(sentence)):
+        opening = ""  # "Members were reminded of the code - Cllr Ash declared"
+    above: Statement | None = None
+    for subject, end in zip(subjects, [*(one.start for one in subjects[1:]), len(sentence)], strict=True):
+        who, rest = sentence[subject.start : subject.end], sentence[subject.end : end]
+        if above is not None and does_likewise(sentence, subject):
+            yield replace(above, subject=subject, who=who, interest=_trimmed(rest) or above.interest)
+        elif subject.people and is_denied(sentence, subject.end + 1):  # "whether Cllr Ash had declared"
+            yield Statement(opening + who + rest, subject, who, Force.NIL, None, InterestDetails())
+        else:
+            for words in _NEXT_INTEREST.split(rest):
+                above = _statement(opening, subject, who, words)
+                yield above
 
 
-def _is_nil(sentence: str) -> bool:
-    """Whether a sentence says that there is no interest, and does not also record one or a transparency statement."""
-    return _NONE.search(sentence) is not None and _AFFIRMED.search(sentence) is None
+def _statement(opening: str, subject: Subject, who: str, words: str) -> Statement:
+    predicate = words[aside.end() :] if (aside := _APPOSITION.match(words)) else words
+    force = Force.PROCEDURE if subject.kind == "group" and _RULE.search(words) else _force(opening, predicate)
+    interest = _trimmed(_INTRODUCTION.sub("", predicate, count=1))
+    details = read_interest(words).completed_by(read_interest(opening))
+    if force is Force.ENTRY:  # it may start with a number alone
+        details = details.completed_by(read_interest(interest or ""))
+    if interest is None or (names_business(opening) and not details.items):
+        interest = " – ".join(filter(None, (_trimmed(opening), interest))) or None
+    return Statement(opening + who + words, subject, who, force, interest, details)
 
 
-def _in_statement(sentence: str) -> list[DeclarationText]:
-    """Read a connection that is stated as a fact, with no verb of declaring."""
-    match = _STATEMENT.match(sentence)
-    people = only_people(match["who"]) if match is not None else []
-    return [DeclarationText(one, one.raw, match["what"].rstrip(".")) for one in people if match is not None]
+def _force(opening: str, predicate: str) -> Force:
+    """Classify a statement by its first clause, so that a disclaimer after an interest does not cancel it."""
+    words = predicate.strip(" ,:–—-") or predicate
+    first = _CLAUSE_BREAK.split(words, maxsplit=1)[0].strip("() ")
+    if _is_nil(first, words):
+        return Force.NIL
+    if _ABOUT_ANOTHER.match(words):
+        return Force.UNCLEAR
+    declaring = next((one for one in _DECLARING.finditer(words) if not is_denied(words, one.start())), None)
+    advice = _ADVICE.search(words)
+    if _PAPERWORK.search(words) or (advice and advice.start() < (declaring.start() if declaring else len(first))):
+        return Force.PROCEDURE
+    if not declaring and (_PROCEEDINGS.search(opening + first) or parse_role(first) in ("chair", "vice_chair")):
+        return Force.PROCEDURE
+    if declaring or _DECLARING.search(opening):
+        return Force.EXPLICIT
+    return Force.ENTRY if _ENTRY.match(predicate) else _force_of_narrative(opening, words)
 
 
-def _in_clauses(
-    sentence: str, verbs: Sequence[regex.Match[str]], people: Sequence[PersonText], *, strict: bool
-) -> list[DeclarationText]:
-    """Give the subject of each verb the words that follow it, up to the next subject."""
-    clauses = _clauses(verbs, people)
-    found: list[DeclarationText] = []
-    for (verb, own, start), following in zip_longest(clauses, clauses[1:]):
-        words = _trimmed_interest(
-            sentence[start : following[1][0].start if following and following[1] else len(sentence)]
-        )
-        if is_denied(sentence, verb.end() - len(verb.group().split()[-1])) or _HAS_NONE.fullmatch(words or ""):
-            continue
-        if words is None or not _is_interest(verb.group(), words, strict=strict):
-            continue
-        found += [DeclarationText(person, person.raw, words) for person in own]
-        if not own and not strict:
-            found += _collective(sentence[: verb.start()], words)
-    return found
-
-
-def _is_interest(verb: str, words: str, *, strict: bool) -> bool:
-    """Whether the words after a verb are an interest. After "said" or "explained" they must look like one."""
-    if _OF_OFFICE.search(words) or (strict and NAMED_INTEREST.search(words) is None):
+def _is_nil(first_clause: str, words: str) -> bool:
+    """Whether a statement starts by denying an interest, and no exception follows: "..., but was a trustee"."""
+    nil, declaring = _NONE.search(first_clause), _DECLARING.search(first_clause)
+    says_none = nil is not None and not _NAMED_INTEREST.search(first_clause, 0, nil.start())
+    if not says_none and not (declaring and is_denied(first_clause, declaring.start()) and not _ADVICE.search(first_clause)):
         return False
-    if _STRONG_VERB.search(verb) is not None:
-        return True
-    is_advice = _ADVICE.search(words) is not None and _OWN.search(words) is None
-    return _INTEREST.search(words) is not None and not is_advice
+    return not any(_TIE.search(one.strip()) or _DECLARING.search(one) for one in _EXCEPTION.split(words)[1:])
 
 
-def _people_in(sentence: str, verb: regex.Match[str], names: Sequence[PersonText], *, strict: bool) -> list[PersonText]:
-    """The people of a sentence. Its subject may be a list under one office, or "The Chair"."""
-    people = find_known(sentence, names, find_people(sentence))
-    if _is_verb_first(verb):
-        start = verb.end()
-        listed = parse_people(_WELSH_OBJECT.split(sentence[start:], maxsplit=1)[0])
-        return [replace(one, start=start + one.start, end=start + one.end) for one in listed] or people[:1]
-    listed = parse_people(sentence[: verb.start()])
-    before = [person for person in people if person.start < verb.start()]
-    if (before or not strict) and len(listed) > len(before):
-        return [*listed, *people[len(before) :]]
-    return people if before else [*_holder_as_subject(sentence, verb.start(), names), *people]
+def _force_of_narrative(opening: str, words: str) -> Force:
+    if _TIE.search(words):
+        return Force.TIE
+    if _NONE.search(words):
+        return Force.NIL
+    is_relevant = _SELF.search(words) or find_item_mentions(opening + words) or find_references(opening + words)
+    return Force.REMARK if is_relevant else Force.UNCLEAR
 
 
-def _is_verb_first(verb: regex.Match[str]) -> bool:
-    """Whether the subject follows a verb, as in Welsh: "Datganodd y Cyng. Onnen fuddiant"."""
-    return verb.group().lower().startswith(("datgan", "gwnaeth"))
-
-
-def _clauses(
-    verbs: Sequence[regex.Match[str]], people: Sequence[PersonText]
-) -> list[tuple[regex.Match[str], list[PersonText], int]]:
-    """Each verb that has a subject of its own, with that subject and the index at which the interest starts."""
-    clauses: list[tuple[regex.Match[str], list[PersonText], int]] = []
-    for verb in verbs:
-        start = clauses[-1][0].end() if clauses else 0
-        if _is_verb_first(verb):
-            subject = [one for one in people if one.start >= verb.end()]
-            clauses.append((verb, subject, subject[-1].end if subject else verb.end()))
-        elif (subject := [one for one in people if start <= one.start < verb.start()]) or not clauses:
-            clauses.append((verb, subject, verb.end()))
-    return clauses
-
-
-def _collective(subject: str, words: str) -> list[DeclarationText]:
-    """Read a declaration by a group: "All Members declared ...", "The following declared ...: Cllrs Ash and Elm"."""
-    subject = _PREAMBLE.sub("", subject).strip(" ,")
-    if _FOLLOWING.match(subject):
-        interest, _, names = words.rpartition(":")
-        return [DeclarationText(one, one.raw, interest) for one in only_people(names.strip(" -–"))]
-    is_group = _COLLECTIVE.match(subject) is not None and not words.endswith("follows")
-    return [DeclarationText(None, subject, words)] if is_group else []
-
-
-def _holder_as_subject(sentence: str, verb_start: int, names: Sequence[PersonText]) -> list[PersonText]:
-    """The person meant by "The Chair" or "The Leader" in a declaration, if the attendance list says who that is."""
-    subject = _PREAMBLE.sub("", sentence[:verb_start]).strip()
-    if not subject or _AFFIRMED.search(sentence) is None:
-        return []
-    role, post = parse_role(subject), subject.lower().removeprefix("the ")
-    if role in ("chair", "vice_chair"):
-        holders = [one for one in names if one.role == role]
-    else:
-        holders = [one for one in names if post in ((one.position or "").lower(), (one.office or "").lower())]
-    start = sentence.index(subject)
-    return [replace(holders[0], raw=subject, start=start, end=start + len(subject))] if len(holders) == 1 else []
-
-
-def introduces_declarers(text: str) -> str | None:
-    """The interest in a sentence whose declarers are listed below it: "The following Members declared ...:"."""
-    verb = _STRONG_VERB.search(text) if text.rstrip("-– ").endswith(":") else None
-    if verb is None or not (_FOLLOWING.search(text[: verb.start()]) or _MADE_BY.search(text)):
-        return None
-    return text[verb.end() :].strip(" :-–") or text.strip(" :-–")
-
-
-def _made_by(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText]:
-    """Read "Interests were declared by Cllr Ash (item 5) and Cllr Elm (item 6)"."""
-    made = _MADE_BY.search(sentence)
-    if made is None:
-        return []
-    rest = sentence[made.end() :]
-    people = max(find_known(rest, names, find_people(rest)), parse_people(rest), key=len)
-    found: list[DeclarationText] = []
-    words: str | None = None
-    for at in range(len(people) - 1, -1, -1):  # "by Cllrs Ash and Elm in item 5": it follows the last name
-        end = people[at + 1].start if at + 1 < len(people) else len(rest)
-        own = _trimmed_interest(
-            _BEFORE_INTEREST.sub("", _FINAL_AND.sub("", rest[people[at].end : end])).strip(" ,;:.()")
-        )
-        words = own or words
-        found.insert(0, DeclarationText(people[at], people[at].raw, words))
-    return found
-
-
-def _trimmed_interest(text: str) -> str | None:
-    words = text.strip(" ,;:.")
-    words = _FINAL_AND.sub("", words)
-    words = _NEXT_ACTION.sub("", words)
-    words = _THAT.sub("", words)
-    words = _HAD.sub("", words).strip(" ,;:.")
-    return words or None
-
-
-def _in_list(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText]:
-    """Read a list without a verb: "Cllr Ash - item 7 - non-pecuniary, trustee", "Item 8 - Councillor Ash"."""
-    if bracketed := [one for one in _with_notes_in_brackets(sentence) if _INTEREST_WORD.search(one.interest or "")]:
-        return bracketed
-    match = _NAME_AND_INTEREST.match(sentence)
-    if match is None:
-        return []
-    who, what = match["who"], match["what"].strip(" .")
-    listed = only_people(who)
-    people = listed or find_known(who, names, find_people(who))
-    if not people:  # "Item 8 - Councillors Ash and Elm", "Other interests - Councillor Ash, item 8"
-        declarers = [DeclarationText(one, one.raw, who) for one in only_people(what)]
-        return declarers or (_in_list(what, names) if NAMED_INTEREST.search(who) and starts_with_person(what) else [])
-    is_interest = (
-        match["of"] or _INTEREST_WORD.search(what) or _CONNECTION.match(what) or _APPLICATION_NUMBER.match(what)
-    )
-    if not match["of"] and _CHAIRING.match(what):
-        return []
-    if is_interest and (listed or (len(people) == 1 and len(people[0].raw) > MIN_NAME_SHARE * len(who))):
-        return [DeclarationText(one, one.raw, what) for one in people]
-    return []
-
-
-def read_listed_interest(text: str) -> list[DeclarationText]:
-    """Read names and any words after a dash or in brackets as a declaration: "Cllr Ash - Alder Housing Association".
-
-    Use it only in an item that records nothing but declarations.
-    """
-    match = _NAME_AND_ANY_TEXT.fullmatch(_DOT_LEADER.sub(" – ", text))
-    what = match["what"].strip(" .;") if match is not None else ""
-    if match is None or declares_nothing(what) or parse_role(what) is not None or _NOTE_ON_MEETING.search(what):
-        return []
-    return [DeclarationText(one, one.raw, what) for one in only_people(match["who"]) if not one.position]
-
-
-def _with_notes_in_brackets(sentence: str) -> list[DeclarationText]:
-    """Read "Cllr Ash (item 7) and Cllr Elm (item 8)"."""
-    people = only_people(sentence) if sentence.rstrip(".").endswith(")") else []
-    if not all(one.raw.rstrip(".").endswith(f"{one.name} ({''.join(one.notes)})") for one in people):
-        return []
-    return [
-        DeclarationText(one, one.raw, one.notes[0]) for one in people if one.notes and not _CHAIRING.match(one.notes[0])
-    ]
-
-
-def only_people(text: str) -> list[PersonText]:
-    """The people of a text that consists of nothing else; otherwise an empty list."""
-    people = parse_people(text)
-    whole = people and _OFFICE_BEFORE.fullmatch(text, 0, people[0].start) and people[-1].end >= len(text.rstrip(" ."))
-    return people if whole else []
+def _trimmed(text: str) -> str | None:
+    words = _NEXT_ACTION.sub("", text.lstrip(" ,:–—-"))
+    end = _JOINING_WORDS.match(words)
+    return _IN_BRACKETS.sub(r"\1", words[: end.start()] if end else words) or None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
@@ -18,10 +19,10 @@ _CLASS = regex.compile(
       (?P<non_pecuniary> non\W{0,3} (?:disclos\w+\s)? (?:pecuniary|financial) | (?-i:NPIs?) )
     | (?P<non_registrable> non\W{0,3} registe?rable | (?-i:NRIs?) )
     | non\W{0,3} (?:prejudicial|disclos\w+)                                    # it says only what the class is not
-    | (?P<pecuniary> pecuniary | financial | (?-i:DPIs?) | ariannol )
+    | (?P<pecuniary> pecuniary | financial | (?-i:DPIs?) | (?<=(?:uddiant|iddordeb)\s)ariannol )
     | (?P<prejudicial> prejudicial | rh?agfarn\w* )
     | (?P<registrable> registe?rable | (?-i:ORIs?) )
-    | (?P<personal> personal | [pb]ersonol )
+    | (?P<personal> personal | (?<=(?:uddia|iddordeb|ysylltiad)\w{0,4}\s)[pb]ersonol )
     | (?P<other> other | significant | affected | ordinary | (?-i:OSIs?) )
     ) \b"""
 )
@@ -36,7 +37,8 @@ _AFTER_CLASS = regex.compile(
 _STRICTEST_FIRST = ("pecuniary", "prejudicial", "non_registrable", "registrable", "non_pecuniary", "personal", "other")
 _CLASS_DENIED = regex.compile(
     r"""(?irx) (?: \b (?: not | no(?![.\s]*\d) | none | nor | neither | if | whether | any | than ) | n['’]t ) \b
-    (?: (?! \b (?:but|however|declared|only) \b ) [^,;.()–] )*                 # "did not amount to a"
+    (?: (?! \b (?:but|however|declared|only) \b ) [^,;.()–] | (?<=al|ary), )*   # "did not amount to a"
+    | \b interest \b .* \b (?:his|her) \s \w+ \s ha[ds] \s an? \s              # somebody else's
     """
 )
 
@@ -46,34 +48,43 @@ _MOVEMENT = regex.compile(
       (?P<left>
         (?: left | leav(?:e|es|ing) | withdr[ae]w(?:s|ing)? ) \b
         (?= \s? (?:$|[-–,;.)]) | \s (?: {_PLACE} | for | during | before | prior | while | whilst | when | at | if | and
-                                    | after | from\s(?:{_PLACE}|(?:\w+\s){{0,2}}(?:item|consideration|discussion)) ) \b )
+                                    | after
+                                    | from\s(?:{_PLACE}|(?:\w+\s){{0,2}}(?:item|consideration|discussion)) ) \b )
       | (?: vacat\w+ | exit\w* | (?:retir\w+|withdrawn|\w+sel(?:f|ves)) \s from | step\w*\sout\sof ) \s {_PLACE}
       | absent\w* \s \w+sel(?:f|ves) | g?adael | g?adawodd | g?adawsant )
     | (?: remain | stay ) (?:s|ed|ing)? \b                                      # not "remained open-minded"
-      (?= \s? (?:$|[-–,;.)]) | \s (?: (?:in|at|within)\s{_PLACE} | and | but | to | for | during | present | throughout )\b )
+      (?= \s? (?:$|[-–,;.)]) | \s (?: (?:in|at|within)\s{_PLACE}
+                                  | and | but | to | for | during | only | present | throughout )\b )
     )"""
 )
 _CLAUSE = regex.compile(r"(?ir)(?:(?!\b(?:and|but|so|however|therefore)\b)[^,;.()–])*")
 _NOT = regex.compile(r"(?i)(?:\bnot|n['’]t)\s(?:be\s)?$")
 _NOT_AN_EVENT = regex.compile(  # "did not require him to", "was entitled to", "her son, who"
-    r"(?i)\b(?:not|no(?![.\s]*\d)|whether|could|may|might|entitled|allow\w+|permit\w+)\b|\b(?:the|on|who)\s$"
+    r"(?i)\b(?:not|no(?![.\s]*\d)|whether|could|may|might|entitled|allow\w+|permit\w+)\b|\b(?:the|on|who|public|press|applicant)\s$"
 )
 
+_SPELT_OUT = "|".join(word for word, value in NUMBER_WORDS.items() if value and word.isalpha() and len(word) > 2)
 _NUMBER = rf"""(?: (?-i: (?:\p{{Lu}}{{1,4}}[./]?)? \d{{1,5}} (?:[./-]\d{{1,5}}){{0,3}} )     # 5, 9.2, P/18, 14/31
                    (?: [a-z][ivx]{{0,3}}\b | \s?\((?:[a-z]|[ivx]{{2,4}}|\d)\) ){{0,2}}       # 7a, 7(a)
-                 | (?-i:[IVX]{{1,5}}) | {regex.any_of(NUMBER_WORDS)} ) (?![\w/]|\.\d)"""
+                 | (?-i:[IVX]{{1,5}}) | {_SPELT_OUT} ) (?![\w/]|\.\d|-\p{{Ll}}(?<=ty-.))"""
 _NO = r"(?: (?:nos?|numbers?|ref(?:erence)?|rhif)\b [.:]?\s? | \#\s? )"
 _CAPTION = r"(?: \s?\([^()]{1,120}\) | \s[-–—]\s[^–—,;.\d]{1,80}? | \s[“‘'\"][^\d]{1,80}?[”’'\"] )"
 _ITEM_NUMBERS = regex.compile(
     rf"""(?ix) \b (?: (?P<minute> min(?:ute)?s?\b\.? (?:\sitems?)? | articles? | cofnod )
                     | (?P<agenda> agenda (?:\sitems?)? ) | items? | eitem(?:au)? )
     :?\s? {_NO}? (?P<number>{_NUMBER})
-    (?: {_CAPTION}? (?: ,?\s(?:and|&|a|ac|/)\s {_NO}? (?P<number>{_NUMBER})      # "items 5 (Fees) and 6"
+    (?: {_CAPTION}? (?: ,?\s(?:and|&|a|ac|/)\s {_NO}? (?P<number>{_NUMBER}) (?!\sof\s(?!the\sagenda))  # "5 (Fees) and 6"
                       | ,\s? (?P<number>{_NUMBER}) (?!\s(?-i:\p{{Lu}})) )        # not "item 5, 2 Mill Lane"
     ){{0,20}}
     (?P<agenda> \s o[nf]\sthe\sagenda )?"""
 )
 _LEADING_NUMBER = regex.compile(rf"(?ix) {_NO}? (?=\d) (?P<number>{_NUMBER}) (?= \.?$ | \s[-–—(] | \sre\b )")
+_NUMBER_HEADER = regex.compile(r"(?i)\b(?:min(?:ute)?|agenda|e?item|cofnod)(?=s?\b)")
+_CASE_NUMBER = regex.compile(r"\w+/\w+/")  # in a column headed "Item", an application
+BEFORE_BUSINESS: regex.Pattern[str] = regex.compile(
+    r"(?i)\b(?:interests?\s(?:in|on|for|regarding)|(?:respect|relation|regard|reference)\s(?:of|to))\s(?!th(?:is|at)\b)"
+)
+"""The words before the business that an interest concerns."""
 _SAME_ITEM = regex.compile(r"(?:(?!\b(?:and|also)\b\W*$)[^.;¶]){0,100}[(\[]|[\s,/–-]{1,3}")  # "Item 8 (Minute 19)"
 
 
@@ -109,7 +120,26 @@ class ItemMention(NamedTuple):
 def read_interest(text: str) -> InterestDetails:
     """Read the class, the item numbers and the withdrawal from the words of one declaration."""
     items = dict.fromkeys(one.number for one in find_item_mentions(text))
-    return InterestDetails(next(iter(find_classes(text)), None), tuple(items), _withdrew(text))
+    classes = find_classes(text)
+    is_one_class = classes and not {"pecuniary", "non_pecuniary"} <= set(classes)
+    return InterestDetails(classes[0] if is_one_class else None, tuple(items), _withdrew(text))
+
+
+def read_row(cells: Sequence[tuple[str, str]]) -> InterestDetails:
+    """Read the details from the cells of a table's row, each of which is given after its header."""
+    parts = []
+    for header, text in cells:
+        if (numbering := _NUMBER_HEADER.search(header)) and not _CASE_NUMBER.match(text):
+            parts.append(f"{numbering.group()} {text}")
+        else:
+            question = header.rstrip("?")  # "Left the room?"
+            parts.append({"yes": question, "no": f"not {question}"}.get(text.lower(), text))
+    return read_interest(" – ".join(parts))
+
+
+def names_business(text: str) -> bool:
+    """Whether a text names an item by its number, by an application's reference or after "interest in"."""
+    return bool(BEFORE_BUSINESS.search(text) or find_item_mentions(text) or find_references(text))
 
 
 def find_classes(text: str) -> list[InterestKind]:

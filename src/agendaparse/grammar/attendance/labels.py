@@ -338,7 +338,10 @@ def _kind(words: Sequence[str]) -> AttendanceKind | None:
     """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
     absence = {_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS}
     if absence:  # "Absent with apologies", "Leave of absence", but "Absent without apologies"
-        is_excused = ("apologies" in absence or "leave" in words) and "without" not in words and "no" not in words
+        is_denied = (
+            "without" in words or "no" in words or (words[0] in _ABSENCE_WORDS and {"not", "received"} <= {*words})
+        )
+        is_excused = ("apologies" in absence or "leave" in words) and not is_denied
         return "apologies" if is_excused else "absent"
     if "not" in words or ("non", "attendance") in pairwise(words):
         return "absent" if not _STATUS_WORDS.isdisjoint(words) else None

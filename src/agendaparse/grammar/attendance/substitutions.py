@@ -13,7 +13,7 @@ from agendaparse.grammar.names.person import PARTICLE
 MENTIONS_SUBSTITUTE = regex.compile(
     r"""(?ix) substitut | deputi[sz] | \b (?: subb(?:ed|ing) | replac | reserve | alternate | eilydd )
     | \b in \s+ (?:\w+\s+)? place \b | \b st(?:oo|an)d(?:ing)? \s+ in \b        # "in her place", "stood in"
-    | \b represent (?:ed\s+by|ative) \b | attend\w* \s+ on \s+ behalf           # "was represented by"
+    | \b represent (?:ed\s+by|ative) \b | attend\w* \s+ (?:the\s+meeting\s+)? on \s+ (?:\w+\s+)? behalf
     | \b present \s+ for \s+ (?-i:\p{Lu})                                       # "was present for Mr Oak"
     """
 )
@@ -25,7 +25,7 @@ _FOR = regex.compile(
     rf"""(?ix) (?: (?:substitut\w+|subb(?:ed|ing)|deputi[sz]\w+|{_SUBSTITUTE}|\bin)
                  (?:,[^,]+,|\s+at\s+the\s+meeting)? \s+ for
                | (?: in \s+ (?:the\s+)? place | instead | {_SUBSTITUTE} \s+ in \s+ the \s+ absence ) \s+ of
-               | (?:attend\w*|present|acting) \s+ (?:for|on\s+behalf\s+of)
+               | (?:attend\w*|present|acting) \s+ (?:the\s+meeting\s+)? (?:for|on\s+behalf\s+of)
                | replac(?:ed|ing|es?)
                | dros
     ) \s* :? \s* $"""
@@ -34,7 +34,7 @@ _FOR_ALONE = regex.compile(r"[\s(,–-]*(?:for|vice)\s*")
 _BY = regex.compile(
     rf"""(?ix) (?: (?:substituted|replaced|represented|deputi[sz]ed) \s+ (?:for\s+)? (?:at\s+the\s+meeting\s+)? by
                | {_SUBSTITUTE} \s* (?:[:–-]|was|were|being)  # "Cllr Ash, whose substitute was Cllr Elm"
-               | \( \s* {_SUBSTITUTE}
+               | [(,] \s* {_SUBSTITUTE}
     ) \s* $"""
 )
 _ACTED = regex.compile(
@@ -43,7 +43,7 @@ _ACTED = regex.compile(
       | as \s+ (?:(?:a|the|his|her|their)\s+)? (?:\p{{Ll}}+\s+)? {_SUBSTITUTE}       # "Cllr Elm attended as substitute"
         (?! (?<=representative) \s+ of \b )
       | (?:was|were) \s+ (?:(?:a|the|his|her|their)\s+) {_SUBSTITUTE}
-      | in \s+ (?:his|her|their) \s+ place
+      | in \s+ (?:his|her|their) \s+ place | attend\w* \s+ on \s+ (?:his|her|their) \s+ behalf
     ) \b"""
 )
 _APOLOGIES_FROM = regex.compile(r"apolog(?![^;]*\blate)", regex.IGNORECASE)

@@ -167,12 +167,18 @@ class _ListParser:
         notes = (*person.notes, segment.key) if segment.key else person.notes
         self.found[-1] = replace(person, raw=self.text[person.start : segment.end], end=segment.end, notes=notes)
 
+    def _takes_chair(self, segment: NameSegment) -> bool:
+        """Whether a role says that the last person presided, whatever their office: "Ash, Vice-Chair, in the Chair"."""
+        return segment.value == "chair" and self.text[segment.start : segment.end].lower().lstrip(" (").startswith(
+            ("in ", "presid", "acting")
+        )
+
     def _process_role(self, index: int, segment: NameSegment) -> None:
         """Give a role to the person before it, or to the next one if the list puts roles first."""
         ends_list = not self._has_next(index) and self.found
         if (len(self.found) == self.clause or self.roles_lead) and not (ends_list and not self.roles_lead):
             self.role, self.roles_lead = segment.value, True
-        elif self.found[-1].role is None:
+        elif self.found[-1].role is None or self._takes_chair(segment):
             self._extend_last(segment, replace(self.found[-1], role=segment.value))
 
     def _process_office(self, index: int, segment: NameSegment) -> None:

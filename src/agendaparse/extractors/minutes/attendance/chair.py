@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise, zip_longest
 from typing import TYPE_CHECKING
 
@@ -138,10 +138,17 @@ def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[
         yield Election(people[-1], "vice_chair" if role["vice"] else "chair")
 
 
+def remove_absent_chair(roster: Roster) -> None:
+    """If somebody is known to have presided, take the role from the absent holder of the office."""
+    for entry in roster.entries if roster.has_presider else ():
+        if entry.is_absent_chair:
+            entry.role, entry.person = None, replace(entry.person, role=None)
+
+
 def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
     """Give the chair and vice-chair to the people elected in the meeting, unless the list gave them to somebody."""
     for election in elections:
-        if any(entry.role == election.role for entry in roster.entries):
+        if any(entry.role == election.role and not entry.is_absent_chair for entry in roster.entries):
             continue
         at = roster.find(election.person)
         if at is not None and roster.entries[at].status in ("present", "virtual"):
@@ -150,7 +157,7 @@ def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
 
 def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
     """Take the chair from a sentence such as "The Chairman, Cllr Ash, welcomed everybody"."""
-    if _has_chair(roster):
+    if roster.has_presider:
         return
     for block in blocks:
         cue = _MENTIONS_CHAIR.search(block.text)
@@ -169,7 +176,7 @@ def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
 
 def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:
     """Take the chair from a label that is printed apart from the lists, above an attendee: "Chair" / "Cllr Ash"."""
-    for label, below in pairwise(() if _has_chair(roster) else blocks):
+    for label, below in pairwise(() if roster.has_presider else blocks):
         people = people_listed(below.text) if _CHAIR_LABEL.fullmatch(label.text) else []
         is_name_alone = len(people) == 1 and people[0].raw.rstrip(".") == below.text.rstrip(".")
         at = roster.find(people[0]) if is_name_alone else None
@@ -185,13 +192,9 @@ def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:
         title: The blocks above the attendance list.
         roster: The people.
     """
-    if not roster.entries or _has_chair(roster) or _COMMITTEE.search(" ".join(one.text for one in title)):
+    if not roster.entries or roster.has_presider or _COMMITTEE.search(" ".join(one.text for one in title)):
         return
     first = roster.entries[0]
     offices = (first.position or "", first.person.office or "", *first.person.notes)
     if first.status == "present" and any(_MAYOR.fullmatch(one) or _COUNCIL_CHAIR.fullmatch(one) for one in offices):
         first.role = "chair"
-
-
-def _has_chair(roster: Roster) -> bool:
-    return any(entry.role == "chair" for entry in roster.entries)

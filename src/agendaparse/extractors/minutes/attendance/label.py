@@ -17,6 +17,7 @@ from agendaparse.extractors.minutes.attendance.chair import (
     apply_civic_office,
     apply_elections,
     elections_in,
+    remove_absent_chair,
 )
 from agendaparse.extractors.minutes.attendance.list_lines import classify_lines, has_verb
 from agendaparse.extractors.minutes.attendance.lists import MIN_COLUMN, read_lists
@@ -121,6 +122,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
     title = takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS])
     apply_civic_office(list(title), roster)
+    remove_absent_chair(roster)
     return roster
 
 

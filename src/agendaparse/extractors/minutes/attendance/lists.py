@@ -27,6 +27,7 @@ from agendaparse.extractors.minutes.attendance.roster import Roster
 from agendaparse.extractors.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
+from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE
 from agendaparse.grammar.names.attendees import is_confirmed, is_formal, people_listed
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.job_titles import names_organisation
@@ -187,7 +188,11 @@ class _ListReader:
             return
         if self._read_sentences(line) or self._list is None or (self._list.kind == "public" and not line.is_names):
             return
-        self._add_or_close(self._list, at)
+        if self._list.kind == "apologies" and _introduces_substitutes(line.text):
+            self._close()
+            self._list = NameList("substitutes")
+        else:
+            self._add_or_close(self._list, at)
 
     def _names_movers(self, at: int) -> bool:
         """Whether a line names the mover and seconder of the motion below it: "Cllrs Ash / Elm", "That ..."."""
@@ -302,6 +307,11 @@ def _starts_with_formal_names(lines: Sequence[ListLine]) -> bool:
 
 def _holds_office(person: PersonText) -> bool:
     return person.role in ("chair", "vice_chair") or _CIVIC_OFFICE.search(person.position or "") is not None
+
+
+def _introduces_substitutes(text: str) -> bool:
+    """Whether a sentence leads into a list of substitutes alone."""
+    return text.rstrip("-– ").endswith(":") and bool(MENTIONS_SUBSTITUTE.search(text)) and "apolog" not in text.lower()
 
 
 def _has_names_beside(line: ListLine) -> bool:

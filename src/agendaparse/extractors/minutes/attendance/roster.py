@@ -47,6 +47,11 @@ class Attendee:
     listed_as: AttendanceKind | None = None
     starred: bool = False
 
+    @property
+    def is_absent_chair(self) -> bool:
+        """Whether they hold the office of chair but cannot have presided."""
+        return self.role == "chair" and self.status in _ABSENT
+
 
 @dataclass(slots=True)
 class Roster:
@@ -72,10 +77,13 @@ class Roster:
     @property
     def people(self) -> list[PersonText]:
         """Everybody named so far, each with the role they had at the meeting."""
-        return [
-            replace(one.person, role=one.role) if one.role and one.role != one.person.role else one.person
-            for one in self.entries
-        ]
+        roles = ((one.person, None if one.is_absent_chair else one.role or one.person.role) for one in self.entries)
+        return [person if role == person.role else replace(person, role=role) for person, role in roles]
+
+    @property
+    def has_presider(self) -> bool:
+        """Whether somebody who attended is the chair."""
+        return any(one.role == "chair" and not one.is_absent_chair for one in self.entries)
 
     def find(self, person: PersonText, status: AttendanceStatus | None = None) -> int | None:
         """The index of a person's entry, of any status or of one; None if there is none or several could be meant."""
@@ -115,7 +123,7 @@ class Roster:
             return
         if (known.status, new.status) in _MORE_SPECIFIC or (known.starred and new.status == "apologies"):
             known.status = new.status
-        known.role = known.role or new.role
+        known.role = "chair" if new.role == "chair" and not self.has_presider else known.role or new.role
         known.position = known.position or new.position
         if known.substituting_for is None and new.substituting_for is not None:
             known.substituting_for, known.absent_sources = new.substituting_for, new.sources

@@ -15,7 +15,7 @@ from agendaparse.grammar.names.attendees import is_confirmed, people_listed, sur
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people, starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS
 from agendaparse.grammar.sentences import sentence_end
 
 MENTIONS_ATTENDANCE = regex.compile(
@@ -36,7 +36,9 @@ _ABSENT = regex.compile(
     r"""(?ix) \b (?:was|were) \s+ (?: (?:also\s+)? absent\b
                                  | not \s+ (?:present|in\s+attendance) (?=\s*(?:[.,;]|$|at\s+the\s+meeting)) )
     | \b (?:did|had) \s+ not \s+ (?: attend | (?:sen[dt]|given?|tender(?:ed)?) \s+ (?:\w+\s+)? apolog\w+ ) \b
-    | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
+    | \b (?: no \s+ apolog\w+ | apolog\w+ (?=[\p{L}\s]{1,24}\snot\s) ) (?:\s+for\s+absence)?
+      (?: \s+ (?:was|were|ha[ds]|have|not|been|\p{L}+ed|given|sent) ){0,4} \s+ from \b  # "no apologies received from"
+    """
 )
 _APOLOGY = regex.compile(
     r"""(?ix) \b (?: apolog(?:y|ies|i[sz]ed\s+for) | ymddiheuriad(?:au)?
@@ -52,7 +54,9 @@ _NOT_ABSENCE = regex.compile(
                       \s* (?: [.,] | $ | (?:as|due|because|owing) \b | of \s (?-i:\p{Lu}) ) )
     | \b (?:leav\w+|left) \s+ (?:the\s+meeting\s+)? early \b
     | \b (?:latter|first|second|last) \s+ (?:half|part) \b             # "for the first part of the meeting"
-    | \b late \s+ arriv\w+ | \b arriv\w+ \s+ late \b | \b (?:be|running|for|of) \s+ late(?:ness)? \b
+    | \b late \s+ arriv\w+ | \b (?:arriv|join)\w* \s+ (?:the\s+meeting\s+)? later? \b
+    | \b (?:be|running|for|of) \s+ late(?:ness)? \b
+    | \b but \s+ (?:(?!not\b)(?-i:\p{Ll}+)\s+){0,5}? (?: able \s+ to | attended | joined | arrived ) \b
     | \b (?:attend|for) \s+ the \s+ next \b                            # another meeting
     """
 )
@@ -65,6 +69,8 @@ _CLAUSE_BREAK = regex.compile(
 _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
     r"(?:;|,\s+and|,?\s+but)\s+(?<=(?i:apolog).*)"
     rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were|did|had(?=\snot))\b(?<!\bwho\s\w+))"
+    rf"|,?\sand\s(?={CLLRS}\b[^;()]{{3,80}}\s(?:would|will)\s(?<!\b(?:who|they)\s\w+\s))(?<=(?i:apolog).{{0,300}})"
+    r"|(?:[,;]|,?\s(?:and|but))\s(?=no\sapolog)"
     r"|(?:,|,?\sand)\s(?=(?:\p{Lu}\S{1,30}\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)(?<=apologi[sz]ed.{0,300})"
 )
 _FROM = regex.compile(
@@ -240,7 +246,9 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
     if verb is None:
         return None
     subject = sentence[: verb.start()]
-    is_subject = kind == "absent" and not verb.group().endswith("from")  # "As the Chair was absent, Cllr Ash presided"
+    if verb.group().endswith("from"):
+        return kind, people_listed(sentence[verb.end() :].strip())
+    is_subject = kind == "absent"  # "As the Chair was absent, Cllr Ash presided"
     return kind, people_listed(subject) or find_people(subject if is_subject else sentence)
 
 

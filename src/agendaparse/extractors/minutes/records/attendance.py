@@ -8,7 +8,6 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.attendance import Attendee, Roster
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
 from agendaparse.extractors.minutes.records.people import make_person
-from agendaparse.grammar.attendance.interests import read_interest
 from agendaparse.models import Attendance, Declaration
 
 
@@ -20,13 +19,15 @@ def extract_attendance(roster: Roster, ctx: Context) -> tuple[Attendance, ...]:
 
 
 def extract_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> tuple[Declaration, ...]:
-    """Build one record for each person who declared an interest under an item."""
+    """Build one record for each interest that was declared under an item."""
     return tuple(
         Declaration(
             person=make_person(one.person, one.sources, ctx) if one.person else None,
             who=" ".join(one.who.split()) or None,
-            interest="; ".join(one.interests) or None,
-            **read_interest(" ".join(source.text for source in one.sources))._asdict(),
+            interest="; ".join(one.interests) or one.lead_in,
+            kind=one.details.kind,
+            items=one.details.items,
+            withdrew=one.details.withdrew,
             where=ctx.where(one.sources),
         )
         for one in declared

@@ -1,0 +1,47 @@
+"""Check that a record explains each member who is named in an item about interests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agendaparse.checks.completeness.findings import unclaimed
+from agendaparse.grammar.attendance.declarations import Force, find_statements
+from agendaparse.grammar.attendance.declarers import find_named
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
+from agendaparse.grammar.text import folded_words
+from agendaparse.models import Diagnostic, MinuteItem, Minutes
+
+
+def check_declarers(minutes: Minutes) -> Iterator[Diagnostic]:
+    """Report the members who are named under declarations of interest for no reason that is known."""
+    absent = [one.person.name for one in minutes.attendance if one.status in ("apologies", "absent")]
+    for item in minutes.items:
+        if DECLARATIONS_TITLE.search(item.title or ""):
+            explained = {word for text in (*absent, *_recorded(item)) for word in folded_words(text)}
+            missed = dict.fromkeys(name for name in _members(item) if explained.isdisjoint(folded_words(name)[-1:]))
+            if missed:
+                found = len(item.declarations)
+                yield unclaimed(
+                    "declaration-unclaimed", item, f"an interest of {', '.join(missed)}", found + len(missed), found
+                )
+
+
+def _recorded(item: MinuteItem) -> Iterator[str]:
+    """The declarers, the interests, which may name a friend or a relative, and the movers."""
+    for one in item.declarations:
+        yield from (one.person.name if one.person else "", one.who or "", one.interest or "")
+    yield from (person.name for one in item.motions for person in (one.proposer, one.seconder) if person)
+
+
+def _members(item: MinuteItem) -> Iterator[str]:
+    """The members whom an item names, except in a reminder, a vote or a statement that they have no interest."""
+    rows = (" – ".join(row) for table in item.tables for row in table.rows)
+    is_nil = False
+    for text in (*(one.text for one in item.paragraphs), *rows):
+        for statement in find_statements(text) if parse_side(text) is None else ():
+            is_nil |= statement.denies_all
+            if is_nil and statement.is_lead_in and not statement.mentions_interests:
+                return  # other business follows, whose heading was not recognised
+            if statement.force not in (Force.NIL, Force.PROCEDURE):
+                yield from (one.name for one in find_named(statement.text, ()) if one.office)

@@ -1,0 +1,246 @@
+"""Find who a sentence or a list entry about interests is about, as opposed to whom it only mentions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Literal, NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.known import find_known, find_same
+from agendaparse.grammar.names.parse import (
+    PersonText,
+    find_people,
+    is_job_title,
+    parse_people,
+    parse_role,
+    starts_with_person,
+)
+from agendaparse.grammar.names.person import PARTICLE, name_shaped, post_kind
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
+
+MAX_CONTEXT_CHARS = 200  # searched before a name
+
+ADVERBS = r"(?:(?:also|further|both|each|all|then|again|\p{Ll}{3,12}ly)\s){0,3}"
+"""Words between a subject and its verb, for a pattern."""
+
+_BRACKETS = regex.compile(r"\s?\([^()]{1,200}\)")
+_NOT_A_NAME = regex.compile(
+    r"\b(?:Personal|Prejudicial|Pecuniary|Disclos\w+|Other|Non(?=-)|Both|Declared|Agenda|Items?|Minutes?|DPI)\b"
+)
+_NAME = rf"(?:{PARTICLE}{{0,2}}\p{{Lu}}[\p{{L}}.'’-]{{0,40}}+\s?){{1,6}}+"
+_AND = r"[,\s]*+(?:(?:and|&|a['’]r|ac?)\s)?"
+_LIST = regex.compile(
+    rf"""(?x) \b (?P<title> (?:(?:County|District|Borough|Parish|Town)\s)? {ANY_CLLR} ) [.:]? \s*+
+      {_NAME} (?:{_AND}{_NAME})*+                                               # "Cllrs Ash, B. Elm and Fir"
+    | (?<= ^ | [,:]\s | \b(?:and|[Mm]ember)\s ) (?=\p{{Lu}}[\p{{L}}.]*\s\p{{Lu}})
+      (?: {_AND} (?! (?:\p{{Lu}}\w*\s){{0,3}} {ANY_TITLE}\b ) {_NAME} )++       # "Ann Ash and Bo Elm"
+    """
+)
+_PART_OF_LIST = regex.compile(r"\p{Lu}\S*+(?:\s\S++)*+")  # up to the spaces that replace a note
+_PLURAL_TITLE = regex.compile(CLLRS)
+_SEPARATOR = regex.compile(rf"{_AND}(?:by\s)?")
+_OWN_BUSINESS = regex.compile(r"\d|(?i:interest|personal|prejudicial|pecuniary|financial)")
+_APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
+_DECLARES = regex.compile(rf"\s?{ADVERBS}(?:ha[ds]\s)?{ADVERBS}(?i:declare[ds]|disclose[ds]|ddatgan)\b")
+_AFTER_UNTITLED = regex.compile(  # what shows that capitalised words are a name
+    rf"""(?x) {_APPOSITION}
+    (?: {_DECLARES.pattern}                                                     # "Ann Ash, Solicitor, declared"
+      | \s? (?:\p{{Ll}}+ed|said) \s (?:that\s)? (?:s?he|his|her|an?\s[\w\s-]{{0,30}}interest) \b
+      | \s?[-–—:]\s (?i: (?:(?:agenda\s)?item|minute) [^-–—]{{1,80}} [-–—,]     # "Ann Ash - Minute 16 - a tenant"
+                       | (?:\w+\s){{0,2}} (?:member|governor|trustee|director|chair|employ\w+) \s (?:of|at|by) \b ) )"""
+)
+_UNNAMED = regex.compile(
+    rf"""(?x) \b (?:
+      (?P<pronoun> ^ (?: She | He | The\s(?:[Mm]ember|[Cc]ouncillor) ) | s?he )
+    | (?P<pronouns> ^ (?: They | (?:Both|Each|Neither|These|(?:All\s(?:of\s)?the|The)\sabove) (?!\s\w+\s\p{{Lu}})
+                                 (?:\s(?i:members?|{ANY_CLLR}))? ) | (?<=(?:,|and)\s) they )
+    | (?P<group> (?!No\s) (?<!\b[Nn]o(?:ne)?\s(?:\w+\s){{0,3}})                        # "All Labour members present"
+                 (?: (?i:all|several|some|those|various|other|the|each) \s (?:of\s)? ){{0,2}}
+                 (?:\p{{Lu}}\p{{L}}+\s){{0,2}} (?i: members | {CLLRS} | committee | board | trustees | aelodau )
+                 (?: \s(?:of|who|present) \b [^,;]{{0,100}}? (?=\s(?:declared|disclosed|had)\b) )? )
+    | (?P<holder> [Tt]he (?: (?:\s(?:of|for))? [\s-]\p{{Lu}}\p{{Ll}}+ ){{1,6}} )    # "The Director of Parks"
+    ) (?=\s\p{{Ll}})"""
+)
+_CLAUSE_START = regex.compile(
+    r"""(?irx) (?: ^ | [,;:)\d”’–—-] | \d\S{1,8} | \b(?:but|although|however|transparency|openness|agenda|opted\smember)
+                 | \b(?:noted?|reported|recorded)\sthat | ^both ) \s*"""
+)
+_CONJUNCTION = regex.compile(r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+")
+_AGENT = regex.compile(
+    r"""(?irx) (?: \b (?:interests?|declarations?|statements?) \b [^;]{0,120}
+                   \b (?:declared|made|received|disclosed|registered|recorded|noted|than) \s (?:by|from)
+                 | ^ (?:\w+\s){1,4} interests? \s (?:from|in\srespect\sof) | ^by | ^from
+                 | \b (?:datganodd|datganwyd|gwnaeth|wnaeth) | (?:ddiddordeb|fuddiant)\sgan            # Welsh
+               ) :? \s (?:y\s)?"""
+)
+_LIKEWISE = regex.compile(r"(?r),?\sas\sdid\s")
+_OWN_ENTRY = regex.compile(  # "... and Cllr Elm - item 6", "... and Cllr Elm a personal interest"
+    r"(?i)\s?(?:[-–—:(]|re\b|as\san?\s|an?\s(?:[\w-]+\s){0,4}interest|(?:in|on|for)\s(?:agenda|item|minute|re(?:lation|spect)))"
+)
+_OWN_SENTENCE = regex.compile(
+    rf"\s{ADVERBS}(?:(?:\p{{Ll}}+ed|said)\s(?:that|s?he|they|an?|in)|left|withdrew|took|stayed|remained|would)\b"
+)
+_HAD_INTEREST = regex.compile(r"\sha(?:d|s|ve)\san?\s(?:[\w-]+\s){0,4}interest\b")
+_OBJECT = regex.compile(r"(?r)\b(?:of|to|with|against|about|by|from|for|knew|knows)\s")
+
+SubjectKind = Literal["member", "person", "holder", "group", "pronoun", "pronouns"]
+"""A `person` is not known to be a member, a `holder` is named by office, and a `group` is such as "All Members"."""
+
+
+class Subject(NamedTuple):
+    """One person, several who are named together, or words that stand for people."""
+
+    kind: SubjectKind
+    people: tuple[PersonText, ...]
+    start: int
+    end: int
+
+
+def find_subjects(sentence: str, names: Sequence[PersonText]) -> list[Subject]:
+    """The subject of each clause or entry in a sentence, given the people known to attend."""
+    subjects: list[Subject] = []
+    named = list(_grouped(sentence, find_named(sentence, names), names))
+    for one in sorted([*named, *_unnamed(sentence, names, named)], key=lambda one: one.start):
+        if subjects and one.start < subjects[-1].end:
+            continue
+        if _is_next_subject(sentence, one, subjects[-1]) if subjects else _is_first_subject(sentence, one):
+            subjects.append(one)
+    return subjects
+
+
+def find_named(sentence: str, names: Sequence[PersonText]) -> list[PersonText]:
+    """Everybody whom a sentence names, with each name of a list under one title."""
+    text = _NOT_A_NAME.sub(lambda word: word.group().lower(), sentence)
+    listed: list[PersonText] = []
+    for match in _LIST.finditer(_without_brackets(text)):
+        if match["title"] and (_PLURAL_TITLE.search(match["title"]) or _DECLARES.match(text, match.end())):
+            listed += _under_one_title(match, text)
+        elif not find_people(match.group()):
+            people = [
+                _name_only(one, text, match.start())
+                for one in parse_people(match.group(), listed=True)
+                if name_shaped(one.name)
+            ]
+            listed += people if people and _AFTER_UNTITLED.match(text, people[-1].end) else []
+    taken = {at for one in listed for at in range(one.start, one.end)}
+    titled = [one for one in find_people(text) if taken.isdisjoint(range(one.start, one.end))]
+    return find_known(text, names, [*listed, *titled])
+
+
+def _under_one_title(names: regex.Match[str], text: str) -> Iterator[PersonText]:
+    """The people of a list. Its title is repeated for the part after each note, which would otherwise end it."""
+    for part in _PART_OF_LIST.finditer(names.string, *names.span()):
+        title = "" if starts_with_person(part.group()) or part.start() == names.start() else f"{names['title']}: "
+        for one in parse_people(title + part.group(), listed=True):
+            if (untitled := max(0, len(title) - one.start)) < len(one.raw):
+                yield _name_only(
+                    replace(one, raw=one.raw[untitled:], start=one.start + untitled), text, part.start() - len(title)
+                )
+
+
+def is_agent(sentence: str, subject: Subject) -> bool:
+    """Whether a subject follows its verb: "An interest was declared by Cllr Ash", and always in Welsh."""
+    return _AGENT.match(_before(sentence, subject)) is not None
+
+
+def does_likewise(sentence: str, subject: Subject) -> bool:
+    """Whether a subject repeats the declaration before it: "..., as did Cllr Elm"."""
+    return _LIKEWISE.match(_before(sentence, subject)) is not None
+
+
+def _is_first_subject(sentence: str, one: Subject) -> bool:
+    if one.kind in ("pronoun", "pronouns") or _DECLARES.match(sentence, one.end) or is_agent(sentence, one):
+        return True
+    return _CLAUSE_START.match(_before(sentence, one)) is not None
+
+
+def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
+    """After the first subject, a name is usually part of the interest: "as his wife, Cllr Elm, is a trustee"."""
+    before = _before(sentence, one)
+    if not one.people:
+        return one.kind == "pronouns" and previous.kind == "group" and not _DECLARES.match(sentence, previous.end)
+    if _DECLARES.match(sentence, one.end) or does_likewise(sentence, one):
+        return True
+    if not previous.people and before.rstrip().endswith((":", "-", "–")):
+        return True
+    if previous.kind == "holder" and one.kind == "member" and before.endswith(" that "):  # the clerk speaks for them
+        return _HAD_INTEREST.match(sentence, one.end) is not None
+    joined = _CONJUNCTION.match(before)
+    if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
+        return False
+    return bool(_OWN_ENTRY.match(sentence, one.end) or (joined["word"] and _OWN_SENTENCE.match(sentence, one.end)))
+
+
+def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[PersonText]) -> Iterator[Subject]:
+    """Join the people who are listed together, unless each has a note of their own: "Cllr Ash (item 5)"."""
+    groups: list[list[PersonText]] = []
+    for person in people:
+        gap = sentence[groups[-1][-1].end : person.start] if groups else ""
+        if groups and _SEPARATOR.fullmatch(_without_brackets(gap)) and not _starts_list(sentence, groups[-1], person):
+            groups[-1].append(person)
+        else:
+            groups.append([person])
+    for group in groups:
+        kind: SubjectKind = "member" if any(_is_member(one, names) for one in group) else "person"
+        yield Subject(kind, tuple(group), group[0].start, group[-1].end)
+
+
+def _starts_list(sentence: str, above: Sequence[PersonText], person: PersonText) -> bool:
+    """Whether a name is separate from those just before it: "On the complaint against Cllr Ash, Cllr Elm said"."""
+    gap = sentence[above[-1].end : person.start]
+    if _OWN_BUSINESS.search(gap):
+        return not any(_DECLARES.match(sentence, note.end()) for note in _BRACKETS.finditer(sentence, person.end))
+    first = Subject("person", (), above[0].start, above[-1].end)
+    is_object = _OBJECT.match(_before(sentence, first)) is not None and not is_agent(sentence, first)
+    return is_object and starts_with_person(person.raw)
+
+
+def _is_member(person: PersonText, names: Sequence[PersonText]) -> bool:
+    if person.office is not None:
+        return True
+    at = find_same(person, names)
+    return at is not None and post_kind(names[at].position or "") != "paid"
+
+
+def _unnamed(sentence: str, names: Sequence[PersonText], named: Sequence[Subject]) -> Iterator[Subject]:
+    for match in _UNNAMED.finditer(sentence):
+        if not match["holder"]:
+            yield Subject(
+                "group" if match["group"] else "pronoun" if match["pronoun"] else "pronouns", (), *match.span()
+            )
+        elif (parse_role(match.group()) or is_job_title(match.group())) and not any(
+            match.start() < one.start < match.end() for one in named
+        ):
+            holder = _holder(match, names)
+            others = next((one for one in named if sentence[match.end() : one.start] == " and "), None)
+            if others is None:
+                yield Subject("holder", holder, *match.span())
+            else:
+                yield others._replace(people=holder + others.people, start=match.start())
+
+
+def _holder(office: regex.Match[str], names: Sequence[PersonText]) -> tuple[PersonText, ...]:
+    """The person meant by "The Chair" or "The Leader", if the attendance list says who that is."""
+    role, post = parse_role(office.group()), office.group().lower().removeprefix("the ")
+    if role in ("chair", "vice_chair"):
+        holders = [one for one in names if one.role == role]
+    else:
+        holders = [one for one in names if post in ((one.position or "").lower(), (one.office or "").lower())]
+    return (replace(holders[0], raw=office.group()),) if len(holders) == 1 else ()
+
+
+def _name_only(person: PersonText, text: str, offset: int) -> PersonText:
+    """A person from a list that starts at an offset, without the words after the name."""
+    start = offset + person.start
+    end = start + len(person.raw.partition(",")[0].rstrip(" ."))
+    return replace(person, raw=text[start:end], start=start, end=end)
+
+
+def _without_brackets(text: str) -> str:
+    """Replace each note in brackets by a comma, keeping all offsets."""
+    return _BRACKETS.sub(lambda note: ", ".rjust(len(note.group())), text)
+
+
+def _before(sentence: str, subject: Subject) -> str:
+    return sentence[max(0, subject.start - MAX_CONTEXT_CHARS) : subject.start]
