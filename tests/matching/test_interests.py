@@ -55,10 +55,14 @@ def test_a_heading_may_give_the_agendas_number():
 
 
 def test_a_number_alone_is_not_enough_after_a_change_of_order():
-    assert linked(pack_with("Cllr Elm declared an interest in item 3.", during="The order of business was varied.")) == []
+    assert (
+        linked(pack_with("Cllr Elm declared an interest in item 3.", during="The order of business was varied.")) == []
+    )
 
 
-@pytest.mark.parametrize(("business", "expected"), [("this item", [2]), ("the next item", [3]), ("item 5", [5]), ("item 9", [])])
+@pytest.mark.parametrize(
+    ("business", "expected"), [("this item", [2]), ("the next item", [3]), ("item 5", [5]), ("item 9", [])]
+)
 def test_a_declaration_during_an_item(business, expected):
     assert linked(pack_with("None.", during=f"Councillor Elm declared an interest in {business}.")) == expected
 

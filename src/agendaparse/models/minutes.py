@@ -10,6 +10,7 @@ from pydantic import Field
 from agendaparse.deferred import deferred
 from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
+from agendaparse.models.lists import RecordGroups, RecordTuple, WithRecordTuples
 from agendaparse.models.table import Table
 
 AttendanceStatus = Literal["present", "apologies", "also_present", "officer", "absent", "virtual"]
@@ -148,7 +149,7 @@ class MinuteParagraph(Record):
     where: Evidence = ()
 
 
-class MinuteItem(MarkdownMixin, Record):
+class MinuteItem(MarkdownMixin, Record, WithRecordTuples):
     """One minute: what was said, declared, moved and decided under a heading."""
 
     number: str | None = Field(default=None, description="Number as printed ('F/193/26'), or null.")
@@ -171,7 +172,7 @@ class MinuteItem(MarkdownMixin, Record):
     where: Evidence = ()
 
 
-class Minutes(MarkdownMixin, Record):
+class Minutes(MarkdownMixin, Record, WithRecordTuples):
     """The minutes of one meeting."""
 
     council: str | None = Field(default=None, description="Council whose minutes they are, or null.")
@@ -202,7 +203,7 @@ class Minutes(MarkdownMixin, Record):
 
     def decisions(self) -> tuple[Resolution, ...]:
         """Return the resolutions of all items, in printed order."""
-        return tuple(resolution for item in self.items for resolution in item.resolutions)
+        return RecordTuple(resolution for item in self.items for resolution in item.resolutions)
 
     def declarations_for(self, item: MinuteItem | str | int) -> tuple[Declaration, ...]:
         """Find the interests that were declared in an item, at the start of the meeting or during the item.
@@ -220,7 +221,7 @@ class Minutes(MarkdownMixin, Record):
         if wanted not in self.items:
             raise ValueError(f"These minutes have no item {item!r}. Pass one of `minutes.items`, or its number.")
         links = (link for link in deferred("interests")(self) if self.items[link.business] == wanted)
-        return tuple(self.items[link.item].declarations[link.declaration] for link in links)
+        return RecordTuple(self.items[link.item].declarations[link.declaration] for link in links)
 
     def attendance_by_status(self) -> dict[AttendanceStatus, tuple[Attendance, ...]]:
         """Group the attendance list by status.
@@ -231,4 +232,4 @@ class Minutes(MarkdownMixin, Record):
         groups: dict[AttendanceStatus, list[Attendance]] = {}
         for entry in self.attendance:
             groups.setdefault(entry.status, []).append(entry)
-        return {status: tuple(entries) for status, entries in groups.items()}
+        return RecordGroups({status: RecordTuple(entries) for status, entries in groups.items()})

@@ -58,9 +58,10 @@ def extract_pack(
 
 def _minutes(labelled: LabelledPack, ctx: Context) -> list[models.Minutes]:
     from agendaparse.extractors.minutes.records import extract_minutes
+    from agendaparse.extractors.minutes.records.withdrawals import with_later_withdrawals
 
     extracted = (ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes)
-    return [minutes for minutes in extracted if minutes is not None]
+    return [ctx.guarded(with_later_withdrawals, minutes) or minutes for minutes in extracted if minutes is not None]
 
 
 def _reports(

@@ -41,7 +41,7 @@ def declared(*parts, title="Declarations of Interest"):
         ("No interests were declared other than by Councillor Elm in item 5.", "Elm 5"),
         ("The Director of Parks declared an interest in item 5 and left the room.", "The Director of Parks 5 left"),
         ("Personal interests were declared by Councillor Elm as a tenant and Councillor Fir as a trustee.", "Elm personal; Fir personal"),
-        ("Both Bo Elm and Ida Moss declared an interest. Neither voted but both stayed.", "Bo Elm stayed; Ida Moss stayed"),
+        ("Both Hal Box and Ida Moss declared an interest. Neither voted but both stayed.", "Hal Box stayed; Ida Moss stayed"),
         ("Personal interests were declared for item 6.\n- Bo Elm – Governor at Alder School", "Bo Elm personal 6"),
         ("During motion no. 2 (minute no. 9 refers), Cllr Elm declared an interest.", "Elm 9"),
         ("COUNCILLOR ELM declared a Personal Interest in Item 5.", "ELM personal 5"),

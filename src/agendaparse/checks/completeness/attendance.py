@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 
 from agendaparse.checks.completeness.declarations import check_declarers
-from agendaparse.checks.completeness.findings import missing_fields
+from agendaparse.checks.completeness.findings import lost_fields, missing_fields
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
@@ -30,7 +30,7 @@ NAMES_SHOWN = 6
 _CHAIR = (
     regex.compile(  # of this meeting: not a deputy, "the Chair" of a sentence, or the "Chairman of the Cricket Club"
         r"""(?ix) (?<! \b (?:vice|deputy|depute|is|leas) [\s-]* ) \b
-    (?: chair(?:man|person|woman)? | convener | mayor | provost | cadeirydd | cathaoirleach ) \b
+    (?: chair(?:man|person|woman)? | convener | (?P<civic>mayor|provost) | cadeirydd | cathaoirleach ) \b
     (?! \s of \s (?!the\s(?:council|committee|meeting)) | \s \p{Ll}{3,} (?<=\bthe\s\w+\s(?-i:\p{Ll}+ed)) \b )"""
     )
 )
@@ -58,6 +58,7 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report missed lists and names, implausible names, and movers and voters who are not present."""
     preamble = "\n".join(lines_of(_preamble(minutes, blocks)))
     yield from missing_fields("attendance", _expected_entries(minutes, preamble), minutes.where)
+    yield from lost_fields("attendance", _lost_roles(minutes, preamble), minutes.where)
     yield from check_names(one.person for one in minutes.attendance)
     yield from _check_councillors(minutes, [preamble, *_apologies(minutes)])
     yield from _check_movers(minutes)
@@ -67,14 +68,28 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
 
 def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
     """For each kind of attendee, whether one was found or none appears to be printed."""
-    roles, statuses = {one.role for one in minutes.attendance}, {one.status for one in minutes.attendance}
+    statuses = {one.status for one in minutes.attendance}
     return {
         "members present": _number_present(minutes) >= MIN_PRESENT or not _should_list_members(minutes, preamble),
-        "chair": "chair" in roles or not _CHAIR.search(_ABSENCE_LINE.sub("", preamble)),
-        "vice-chair": "vice_chair" in roles or not _VICE_CHAIR.search(preamble),
         "officers": bool(statuses & {"officer", "also_present"}) or not _names_officers(preamble),
         "apologies": bool(statuses & {"apologies", "absent"}) or not _names_absentees(minutes, preamble),
     }
+
+
+def _lost_roles(minutes: Minutes, preamble: str) -> dict[str, str | None]:
+    """The line that prints each role that nobody has. On a committee the mayor is an ordinary member."""
+    roles = {one.role for one in minutes.attendance}
+    text = _ABSENCE_LINE.sub("", preamble)
+    is_committee = "committee" in (minutes.committee or "").lower()
+    chair = next((one for one in _CHAIR.finditer(text) if not (is_committee and one["civic"])), None)
+    return {
+        "chair": None if "chair" in roles else _line_of(chair),
+        "vice-chair": None if "vice_chair" in roles else _line_of(_VICE_CHAIR.search(preamble)),
+    }
+
+
+def _line_of(match: regex.Match[str] | None) -> str | None:
+    return match.string.split("\n")[match.string.count("\n", 0, match.start())] if match else None
 
 
 def _should_list_members(minutes: Minutes, preamble: str) -> bool:

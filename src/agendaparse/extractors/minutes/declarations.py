@@ -216,7 +216,7 @@ class _Reader:
     def _is_listed(self, entry: Statement, subject: Subject) -> bool:
         """Whether a name is in a list of declarers. "Ida Moss, 4 Mill Lane" may be the clerk's address."""
         is_titled = any(one.office or one.honorific for one in subject.people)
-        is_likely = is_titled or self._lead_in is not None or f"{entry.who}," not in entry.text
+        is_likely = is_titled or self._lead_in is not None or (subject.start == 0 and f"{entry.who}," not in entry.text)
         return entry.details.kind is not None or (self._expects_entries and is_likely)
 
     def _declare(self, statement: Statement, sources: Sources) -> None:
@@ -230,7 +230,7 @@ class _Reader:
         if self._lead_in is not None and not statement.is_formal:
             details = details.completed_by(self._lead_in.details)
         people = statement.subject.people if statement.subject else ()
-        declarers = [(one, one.raw) for one in people] or [(None, statement.who)]
+        declarers: list[tuple[PersonText | None, str]] = [(one, one.raw) for one in people] or [(None, statement.who)]
         self._latest = [self._record(person, who, interest, details, sources) for person, who in declarers]
 
     def _record(

@@ -126,7 +126,7 @@ _NEXT_INTEREST = regex.compile(  # "... in item 5 and a prejudicial interest in 
 _NEXT_BUSINESS = regex.compile(  # "...; Item 6 - Cllr Elm", "..., and on item 6, Cllr Elm declared"
     rf"(?:;|,\sand)\s(?=(?:\p{{Ll}}+\s){{0,4}}(?i:(?:agenda\s)?item|minute)\s[^;,]{{1,80}}[-–—:,]\s{ANY_TITLE}\b)"
 )
-_JOINING_WORDS = regex.compile(r"(?r)(?:[,;]?\s(?:and|&|but|as\sdid|by)){0,2}[\s,;:.–—-]*")
+_JOINING_WORDS = regex.compile(r"(?r)(?:[,;]?\s(?:and|&|a['’]r|but|as\sdid|by)){0,2}[\s,;:.–—-]*")
 _IN_BRACKETS = regex.compile(r"^\(([^()]*)\)$")
 _DOT_LEADER = regex.compile(r"(?<![.…])(?:…|\.{3})[.…]{2,}\s*")
 _LEAD_IN = regex.compile(r"(?i)\b(?:the\sfollowing|as\sfollows|listed\sbelow|undernoted)\b|:[\s–—-]*$")
@@ -271,7 +271,9 @@ def _is_nil(first_clause: str, words: str) -> bool:
     """Whether a statement starts by denying an interest, and no exception follows: "..., but was a trustee"."""
     nil, declaring = _NONE.search(first_clause), _DECLARING.search(first_clause)
     says_none = nil is not None and not _NAMED_INTEREST.search(first_clause, 0, nil.start())
-    if not says_none and not (declaring and is_denied(first_clause, declaring.start()) and not _ADVICE.search(first_clause)):
+    if not says_none and not (
+        declaring and is_denied(first_clause, declaring.start()) and not _ADVICE.search(first_clause)
+    ):
         return False
     return not any(_TIE.search(one.strip()) or _DECLARING.search(one) for one in _EXCEPTION.split(words)[1:])
 

@@ -33,7 +33,7 @@ _AND = r"[,\s]*+(?:(?:and|&|a['’]r|ac?)\s)?"
 _LIST = regex.compile(
     rf"""(?x) \b (?P<title> (?:(?:County|District|Borough|Parish|Town)\s)? {ANY_CLLR} ) [.:]? \s*+
       {_NAME} (?:{_AND}{_NAME})*+                                               # "Cllrs Ash, B. Elm and Fir"
-    | (?<= ^ | [,:]\s | \b(?:and|[Mm]ember)\s ) (?=\p{{Lu}}[\p{{L}}.]*\s\p{{Lu}})
+    | (?<= ^ | [,:]\s | \b(?:and|both|[Mm]ember)\s ) (?=\p{{Lu}}[\p{{L}}.]*\s\p{{Lu}})
       (?: {_AND} (?! (?:\p{{Lu}}\w*\s){{0,3}} {ANY_TITLE}\b ) {_NAME} )++       # "Ann Ash and Bo Elm"
     """
 )
@@ -66,7 +66,9 @@ _CLAUSE_START = regex.compile(
     r"""(?irx) (?: ^ | [,;:)\d”’–—-] | \d\S{1,8} | \b(?:but|although|however|transparency|openness|agenda|opted\smember)
                  | \b(?:noted?|reported|recorded)\sthat | ^both ) \s*"""
 )
-_CONJUNCTION = regex.compile(r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+")
+_CONJUNCTION = regex.compile(
+    r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+"
+)
 _AGENT = regex.compile(
     r"""(?irx) (?: \b (?:interests?|declarations?|statements?) \b [^;]{0,120}
                    \b (?:declared|made|received|disclosed|registered|recorded|noted|than) \s (?:by|from)

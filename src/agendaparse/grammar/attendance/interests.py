@@ -73,7 +73,7 @@ _ITEM_NUMBERS = regex.compile(
     rf"""(?ix) \b (?: (?P<minute> min(?:ute)?s?\b\.? (?:\sitems?)? | articles? | cofnod )
                     | (?P<agenda> agenda (?:\sitems?)? ) | items? | eitem(?:au)? )
     :?\s? {_NO}? (?P<number>{_NUMBER})
-    (?: {_CAPTION}? (?: ,?\s(?:and|&|a|ac|/)\s {_NO}? (?P<number>{_NUMBER}) (?!\sof\s(?!the\sagenda))  # "5 (Fees) and 6"
+    (?: {_CAPTION}? (?: ,?\s(?:and|&|a|ac|/)\s {_NO}? (?P<number>{_NUMBER}) (?!\sof\s(?!the\sagenda))  # "5 and 6"
                       | ,\s? (?P<number>{_NUMBER}) (?!\s(?-i:\p{{Lu}})) )        # not "item 5, 2 Mill Lane"
     ){{0,20}}
     (?P<agenda> \s o[nf]\sthe\sagenda )?"""

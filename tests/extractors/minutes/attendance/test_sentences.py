@@ -35,7 +35,7 @@ def changes(title, *body):
         ("Apologies came from Cllr Eve Yew but Cllr Di Oak had not sent apologies.", "apologies: Eve Yew | absent: Di Oak"),
         ("Apologies were also received from Councillor Di Oak, who was unwell, and Councillor Eve Yew.", "apologies: Di Oak / Eve Yew"),
         ("Apologies were received from Deputy Di Oak, Hal Box, Alderman Sir Tom Reed and Alderwoman Eve Yew.", "apologies: Di Oak / Hal Box / Sir Tom Reed / Eve Yew"),
-        ("Apologies were received from the Chairman Di Oak, Deputy Chairman Eve Yew and Hal Box.", "apologies: Di Oak* / Eve Yew+ / Hal Box"),
+        ("Apologies were received from the Chairman Di Oak, Deputy Chairman Eve Yew and Hal Box.", "apologies: Di Oak / Eve Yew+ / Hal Box"),
         ("Apologies were received from The Revd Dr Tom Reed, Hal Box and Councillor Di Oak (Borough of Alder).", "apologies: The Revd Dr Tom Reed / Hal Box / Di Oak"),
         ("The following apologies for absence were received:-\nCouncillor D. Oak;\nCouncillor E. Yew; and\nHead of Parks", "apologies: D. Oak / E. Yew"),
         ("Apologies were noted from the following members:\n- Cllr Di Oak\n- Cllr Eve Yew", "apologies: Di Oak / Eve Yew"),

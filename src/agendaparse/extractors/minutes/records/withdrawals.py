@@ -9,6 +9,7 @@ from agendaparse.grammar.names.known import find_same
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.text import contains_any
 from agendaparse.models import Declaration, MinuteItem, Minutes
+from agendaparse.models.lists import RecordTuple
 
 _REASONS = ("interest", "declar", "this item", "this application")  # without one, the member may have gone home
 _VERBS = ("left", "withdrew", "remained", "stayed")
@@ -20,10 +21,10 @@ def with_later_withdrawals(minutes: Minutes) -> Minutes:
         return minutes
     completed = dict(pair for item in minutes.items for pair in _completed(minutes, item))
     items = (
-        item.model_copy(update={"declarations": tuple(completed.get(one, one) for one in item.declarations)})
+        item.model_copy(update={"declarations": RecordTuple(completed.get(one, one) for one in item.declarations)})
         for item in minutes.items
     )
-    return minutes.model_copy(update={"items": tuple(items)}) if completed else minutes
+    return minutes.model_copy(update={"items": RecordTuple(items)}) if completed else minutes
 
 
 def _completed(minutes: Minutes, item: MinuteItem) -> Iterator[tuple[Declaration, Declaration]]:
