@@ -215,6 +215,20 @@ def test_the_colours_of_a_table_are_shown_and_corrected(browser: Any, tmp_path: 
     assert corrected_item(browser, pack, tmp_path).tables[0].colours == ((None, "amber", "red"),)
 
 
+def test_a_coloured_table_outside_any_report_is_shown_with_its_section(browser: Any, tmp_path: Path) -> None:
+    blocks = [
+        {"kind": "paragraph", "text": "Works"},
+        {"kind": "table", "table": {"rows": [[""]], "colours": [["red"]]}},
+    ]
+    pack = AgendaPack.model_validate(
+        {"source": {"sha256": "0" * 64}, "sections": [{"kind": "other", "blocks": blocks}]}
+    )
+    (tmp_path / "lone.html").write_text(agendaparse.review(pack), "utf-8")
+    browser.get((tmp_path / "lone.html").as_uri() + "#sections[0].blocks[0].table.rows")
+    assert browser.find_element("css selector", "td[title=red]").is_displayed()
+    assert ">(red)<" in pack._repr_html_()
+
+
 def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:
     title = "<img src=x onerror=\"document.title='run'\"></script><b>Bins & Roads</b>"
     head = "Fernleigh Parish Council\n\nMeeting of the Council on 3 March 2031 at 7pm in the Village Hall\n\nAGENDA\n\n"

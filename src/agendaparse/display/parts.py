@@ -28,6 +28,7 @@ from agendaparse.models import (
     Report,
     Resolution,
     Section,
+    SectionBlock,
     Table,
     Where,
     WorkPlan,
@@ -102,9 +103,23 @@ def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
         assert part is not None
         yield part
     if pack.sections:
-        yield sections_part(pack.sections)
+        tables = (block.table for blocks in coloured_blocks(pack) for block in blocks)
+        yield sections_part(pack.sections)._replace(inner=tuple(map(_printed_table, filter(None, tables))))
     if pack.diagnostics:
         yield _diagnostics_part(pack.diagnostics)
+
+
+def coloured_blocks(pack: AgendaPack) -> Iterator[list[SectionBlock]]:
+    """For each section, the coloured tables that no report or minute has, such as a dashboard that stands alone.
+
+    Those on the pages of a RAG table are left out: they are that table, its key or its totals.
+    """
+    rated = {(place.file, place.page) for table in pack.rag_tables for place in table.where}
+    held = {table.rows for report in pack.reports for table in report.tables}
+    held |= {table.rows for minutes in pack.minutes for item in minutes.items for table in item.tables}
+    for section in pack.sections:
+        found = (one for one in section.blocks if one.table and one.table.colours and one.table.rows not in held)
+        yield [one for one in found if rated.isdisjoint((place.file, place.page) for place in one.where)]
 
 
 def describe_quality(quality: Quality | None) -> str:

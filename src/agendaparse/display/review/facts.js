@@ -16,6 +16,7 @@ const GROUP_ORDER = [
 const LABELS = {
   rag_tables: "RAG tables",
   resolutions: "Decisions",
+  blocks: "Coloured tables",
 };
 const BASES = { narrative: "in narrative", motion: "by a carried motion" };
 const SECONDARY_FIELDS = new Set([
@@ -69,6 +70,7 @@ const HEADLINES = {
     one.quality?.needs_review && "needs review",
     one.model?.parts.length && `model chose ${one.model.parts.join(", ")}`,
   ],
+  SectionBlock: (one) => [one.table.title || "(no title)"],
   Quality: (one) => [one.needs_review ? "needs review" : "no review needed", one.reasons.join(", ")],
   RagRow: (one) => [one.ref, one.title, one.status && spaced(one.status)],
   RagPeriod: (one) => [one.period, one.actual, one.status && spaced(one.status)],
@@ -218,9 +220,9 @@ function isStated(value, node) {
   return value === false ? Boolean(node.anyOf) : !isEmpty(value);
 }
 
-// Whether another field shows the same: rows show their colours, and a `_raw` field may repeat its normalised value.
+// Whether another field shows the same: `rows` shows colours, `where` pages, and a value its `_raw` form.
 function isRedundant(record, name) {
-  if (name === "colours") return true;
+  if (name === "colours" || name === "row_pages") return true;
   const usual = record[name.replace(/_raw$/, "")];
   return name.endsWith("_raw") && typeof usual === "string" && usual.toLowerCase() === record[name].toLowerCase();
 }

@@ -20,7 +20,7 @@ from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.corrections.score import Verdict
 from agendaparse.diagnostics import CATALOGUE
-from agendaparse.display.parts import describe_model, describe_quality
+from agendaparse.display.parts import coloured_blocks, describe_model, describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
 from agendaparse.display.status import CELL_FILLS
@@ -126,6 +126,14 @@ def _value_of(verdict: Verdict) -> object:
     return value | {name: parsed[name] for name in ("basis", "motion_index", "where") if value.get(name) in (None, [])}
 
 
+def _without_text(pack: AgendaPack) -> dict[str, Any]:
+    """A pack as JSON data. The pages show its text, so its sections keep only their coloured tables."""
+    data = pack.model_dump(mode="json", exclude={"sections": {"__all__": {"blocks"}}})
+    for section, blocks in zip(data["sections"], coloured_blocks(pack), strict=True):
+        section["blocks"] = [block.model_dump(mode="json") for block in blocks]
+    return data
+
+
 def _render_html(
     pack: AgendaPack,
     pages: list[dict[str, Any]],
@@ -137,7 +145,7 @@ def _render_html(
     script = '"use strict";\n' + "\n".join(here.joinpath(name).read_text("utf-8") for name in SCRIPTS)
     data = {
         "version": __version__,
-        "pack": pack.model_dump(mode="json", exclude={"sections": {"__all__": {"blocks"}}}),  # the pages show the text
+        "pack": _without_text(pack),
         "pages": pages,
         "first": first,
         "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
