@@ -54,6 +54,16 @@ def test_the_lists_of_a_pack_are_tables_however_it_was_made(pack: AgendaPack) ->
     assert shown(pack.agenda[:0]) is None
 
 
+def test_the_decisions_and_attendance_of_minutes_are_tables(pack: AgendaPack) -> None:
+    minutes = pack.minutes[0]
+    decisions, groups = minutes.decisions(), minutes.attendance_by_status()
+    for value, rows in ((decisions, decisions), (groups, minutes.attendance), (groups["present"], groups["present"])):
+        assert (shown(value) or "").count("<tr>") == 1 + len(rows)
+        assert pickle.loads(pickle.dumps(value)) == value
+    assert isinstance(groups, dict)
+    assert (groups, repr(groups)) == (dict(groups), repr(dict(groups)))
+
+
 def test_a_list_is_still_a_tuple(pack: AgendaPack) -> None:
     plain = tuple(pack.agenda)
     assert isinstance(pack.agenda, tuple)
@@ -62,9 +72,9 @@ def test_a_list_is_still_a_tuple(pack: AgendaPack) -> None:
 
 
 def test_a_table_has_its_colours_and_names_those_of_cells_without_words() -> None:
-    rows = (("Pier", "", "Late", "●"), ("Hall",))
+    rows = (("Pier", "", "+", "●"), ("Hall",))
     table = Table(columns=("Work", "Cost"), rows=rows, colours=((None, "green", "red", "blue"),))
-    assert "| Pier | (green) | Late | ● (blue) |\n| Hall |  |  |  |" in table.to_markdown()
+    assert "| Pier | (green) | + | ● (blue) |\n| Hall |  |  |  |" in table.to_markdown()
     for html in (shown(table) or "", shown(Report(tables=(table,))) or ""):
         assert html.count('style="background: #') == 3
         assert ">(green)<" in html

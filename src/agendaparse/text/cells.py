@@ -8,9 +8,11 @@ from typing import NamedTuple
 
 from agendaparse.models import Table
 
+_SIGNS = "+-–−?"  # scores in themselves, unlike a disc or a square
+
 
 class TableCell(NamedTuple):
-    """A cell. If it has a colour but no word or number, its text ends with the colour's name: "● (red)"."""
+    """A cell. If it has a colour but no word, number or sign, its text ends with the colour's name: "● (red)"."""
 
     text: str
     colour: str | None
@@ -24,5 +26,5 @@ def cells_of(table: Table) -> Iterator[list[TableCell]]:
 
 
 def _cell(text: str, colour: str | None) -> TableCell:
-    is_named = colour and not any(map(str.isalnum, text))
+    is_named = colour and not any(char.isalnum() or char in _SIGNS for char in text)
     return TableCell(f"{text} ({colour})".lstrip() if is_named else text, colour)
