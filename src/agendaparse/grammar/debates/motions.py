@@ -376,7 +376,10 @@ def _wording(mover: Act, between: str, rest: str, tail: str, *, is_alone: bool) 
         is_alone: Whether there is no seconder.
     """
     form = mover.cue.form if mover.cue is not None else "noun"
-    if form == "participle":
+    is_speech = (
+        mover.cue is not None and mover.cue.word == "presented" and "proposal" in (between or rest)[:OBJECT_WINDOW]
+    )
+    if form == "participle" or is_speech:
         return None, False
     between = "" if mover.cue is not None and mover.cue.word in _APPROVING else between
     announced = _ANNOUNCES.search(tail or between) is not None

@@ -45,6 +45,8 @@ def test_a_pending_amendment_takes_only_its_own_vote(text, expected):
         ("Councillor Ash moved that the pier be let, which on being put was declared LOST.", "original Ash lost"),
         (f"{MOTION}For: Councillor Ash (1)\nAgainst: Councillors Fir and Oak\n(2)", "original Ash lost 1-2"),
         (f"The letting was put to the vote, with two abstentions.\n{LET}", "original carried 2"),
+        (f"{MOTION}For: Councillor Ash\n(1) Against: Councillors Fir and Oak (2)", "original Ash lost 1-2"),
+        (f"{MOTION.strip()} {LET} {REFUSAL}", "original Ash carried; original Fir"),
         (f"The old lease was approved. {MOTION}", "original Ash"),
         ("Councillor Ash moved a point of order.\nFor: 4\nAgainst: 1", "original carried 4-1"),
     ],
@@ -79,6 +81,7 @@ def test_movers(text, proposer, seconder):
         ("Approval of the lease was proposed by Cllr Ash and seconded by Cllr Elm.", "Approval of the lease"),
         ("Cllr Ash proposed and Cllr Elm seconded a resolution that it be let.", "that it be let."),
         ("Cllr Ash moved adoption of the report, seconded by Cllr Elm.", None),
+        ("Clerk to order paint. Proposed AA, seconded BE.", "Clerk to order paint."),
         ("The pier is rusty. Proposed AA, seconded BE.", None),
     ],
 )  # fmt: skip

@@ -19,11 +19,10 @@ from agendaparse.extractors.minutes.debate.events import Question
 from agendaparse.extractors.minutes.debate.machine import Debate
 from agendaparse.extractors.minutes.debate.reader import EventReader
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
-from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, pair_resolutions
 from agendaparse.grammar.debates.votes import names_special_majority
 from agendaparse.grammar.names.parse import PersonText
 
-__all__ = ["Question", "Tally", "TallySide", "label_debate", "link_decisions"]
+__all__ = ["Question", "Tally", "TallySide", "label_debate"]
 
 
 def label_debate(
@@ -49,20 +48,3 @@ def label_debate(
     for event in join_ballots(EventReader(body, paragraphs, decisions, attending, set_out).read(heading)):
         debate.apply(event)
     return debate.finish()
-
-
-def link_decisions(body: Sequence[Block], decisions: Sequence[Decision], motions: Sequence[Question]) -> None:
-    """Set the `motion_index` of each decision of a minute."""
-    if not (decisions and motions):
-        return
-    indexes: dict[int, int] = {}  # blocks that were split from one source share it
-    for index, block in enumerate(body):
-        indexes |= {id(source): index for source in (block, *block.sources)}
-    printed = []
-    for one in motions:
-        places = [indexes[id(source)] for source in one.sources if id(source) in indexes] or [-1]
-        last = max(places) if one.resolved_at is None else one.resolved_at
-        printed.append(PrintedMotion(min(places), last, one.kind, one.outcome, one.text, one.proposer is not None))
-    resolutions = [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions]
-    for decision, motion_index in zip(decisions, pair_resolutions(printed, resolutions), strict=True):
-        decision.motion_index = motion_index

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict, deque
 from collections.abc import Mapping, Sequence
 from itertools import zip_longest
 
@@ -64,6 +65,9 @@ class EventReader:
         self._starts = paragraph_starts(paragraphs)
         self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.blocks}
         self._decision_at = {decision.start: decision for decision in decisions}
+        self._unread: dict[int, deque[Decision]] = defaultdict(deque)  # by block, which may hold several
+        for decision in decisions:
+            self._unread[decision.start].append(decision)
         self._decision_before = {decision.end: decision for decision in decisions}
         self._in_decision = {id(block) for decision in decisions for block in decision.continuation}
         self._set_out_at = {motion.start: motion for motion in set_out}
@@ -161,7 +165,8 @@ class EventReader:
         return end
 
     def _read_decision(self, index: int, *, with_movers: bool) -> None:
-        if (decision := self._decision_at.get(index)) is not None:
+        if unread := self._unread[index]:
+            decision = unread[-1]
             runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
             self._events.append(Resolved(decision.text, runs_in and not decision.cue.in_text, index))
 
@@ -183,7 +188,16 @@ class EventReader:
             self._add_results(own, text, block, move)
             if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index, before)):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
+            if following is not None and text == block.text:
+                self._read_decisions_between(move, following, index)
         return end
+
+    def _read_decisions_between(self, move: Move, following: Move, index: int) -> None:
+        """Read the decisions between two moves in one block, except one that the second movers are appended to."""
+        unread = self._unread[index]
+        while unread and not following.is_appended and unread[0].cue.end <= following.start:
+            if (decision := unread.popleft()).cue.start >= move.start:
+                self._events.append(Resolved(decision.text, not decision.cue.in_text, index))
 
     def _add_move(self, move: Move, index: int, before: str, *, is_last: bool, voted: bool) -> int:
         """Add the event for a move that follows the words `before`, and return the index after its wording."""

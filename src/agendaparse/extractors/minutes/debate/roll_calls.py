@@ -107,6 +107,8 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
     current: RollSide | None = None
     for index in range(start, len(body)):
         block = body[index]
+        if current is not None and block.label == f"({len(current.votes.voters)})":  # a count that wrapped
+            current.votes.add(block.sources, len(current.votes.voters))
         is_page_number = not block.text and not _TOTAL.fullmatch(block.full_text)
         if current is not None and (is_page_number or _TITLE_ONLY.fullmatch(block.text)):
             continue

@@ -29,6 +29,7 @@ _ONLY_OUTCOME = regex.compile(  # says nothing of what was moved: "This was agre
     r"(?:(?:it|this|they|all|the|motion|members|council|committee|was|were|in|favour|\w{2,12}(?:ed|ly))\b\W*){1,6}",
     _FLAGS,
 )
+_INSTRUCTION = regex.compile(r"(?:(?:The )?Clerk|\p{Lu}{2,3}) to \p{Ll}")  # "Clerk to write to the bank"
 _PROPOSED = regex.compile(  # "It was proposed| that ...", "Motion| to ..."
     r"(?:\b(?:proposed|suggested|recommended)|^(?:an?\s)?(?:motion|proposal))\s(?=(?:that|to)\s)", _FLAGS
 )
@@ -41,8 +42,8 @@ def statement_before(text: str) -> str | None:
         return None
     if (proposed := _PROPOSED.search(sentence)) is not None:
         return sentence[proposed.end() :]
-    is_wording = is_operative(sentence) or (approved_before(text) and _ONLY_OUTCOME.fullmatch(sentence) is None)
-    return sentence if is_wording else None
+    is_decision = approved_before(text) and _ONLY_OUTCOME.fullmatch(sentence) is None
+    return sentence if is_decision or is_operative(sentence) or _INSTRUCTION.match(sentence) else None
 
 
 def approved_before(text: str) -> bool:
