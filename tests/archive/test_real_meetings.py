@@ -63,7 +63,7 @@ def test_the_documented_queries_give_the_printed_answers(folder, tmp_path):
     rates = {name: tuple(rest[:3]) for name, *rest in answers["Attendance rates"]}
     assert (rates[she], rates[he]) == ((4, 4, 100), (3, 4, 75))
     decided = Counter(str(date) for date, _ in answers["What did a committee decide in a year?"])
-    assert decided == {"2025-01-09": 5, "2025-01-30": 6}
+    assert decided == {"2025-01-09": 6, "2025-01-30": 6}  # one is a deferral in narrative
     assert Counter(part for *_, part in answers["How did a councillor vote?"]) == {"aye": 14, "abstention": 7, "no": 1}
     assert {outcome for _, outcome in answers["What became of recommendations that mention a word?"]} == {"carried"}
     assert [str(date) for name, date, _ in answers["Who declared which interest?"] if name == she] == ["2025-02-13"]
