@@ -33,3 +33,8 @@ def test_a_column_with_only_colours_stays_in_the_text_of_a_section():
     (block,) = extract_blocks(paper(table(["Pier", "", "#G"], ["Pool", "", "#R"], header=False)), Context({}, {}))
     assert block.table.rows == (("Pier", ""), ("Pool", ""))
     assert block.table.colours == ((None, "green"), (None, "red"))
+
+
+def test_a_stripe_in_one_colour_is_not_a_column():
+    text = read_printed(table(["Scheme", "", "Cost"], ["Pier", "#G", "1"], ["Pool", "#G", "2"]))
+    assert (text.columns, text.colours) == (("Scheme", "Cost"), ())

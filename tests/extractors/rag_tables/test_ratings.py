@@ -101,9 +101,86 @@ RATED = {
         "Risk,RAG,Proposed controls,RAG after controls; Flood,Red,Pumps,Amber; Fire,Amber,Drills,Green",
         "ra",
     ),
+    "a form with an unknown label": ("!Risk,Flooding of the depot; Owner,Ann Roe; Controls,Pumps; Exposure,#R 20", "r"),
+    "a form with two scores": (
+        "!Risk,Flooding of the depot; Owner,Ann Roe; Gross exposure,#R 20; Net exposure,#A 12",
+        "a",
+    ),
+    "two levels of unknown headers": (
+        "No,Hazard,Before,<,<,Measures,After,<,<; ^,^,**P**,**S**,**R**,^,**P**,**S**,**R**; 1,Flood,4,5,#R "
+        "20,Pumps,2,5,#A 10; 2,Fire,3,4,#A 12,Drills,1,4,#G 4",
+        "ag",
+    ),
+    "a score and its level": (
+        "Risk,Inherent score,Inherent level,Residual score,Residual level; Flood,#R 20,#R High,#A 9,#A Medium; "
+        "Fire,#A 9,#A Medium,#A 8,#A Medium",
+        "aa",
+    ),
+    "a score and its level under unknown headers": ("Risk,Points,Band; Flood,#R 20,#R High; Fire,#R 25,#R High", "rr"),
+    "a coloured target": ("Measure,Target,Outturn; Calls,#G 90%,#R 80%; Bins,#G 5,#G 4", "rg"),
+    "thresholds beside results": (
+        "Measure,Green,Amber,Red,Q2; Calls,#G 90%,#A 80%,#R 70%,#A 85%; Bins,#G 5,#A 10,#R 20,#G 4",
+        "ag",
+    ),
+    "small thresholds beside results": ("Measure,Good,Poor,Result; Calls,#G 9,#R 7,#A 8; Bins,#G 5,#R 20,#G 4", "ag"),
+    "a result and its variance": ("Service,Actual,Variance; Parks,#R 120,#R 20; Roads,#G 90,#G -10", "rg"),
+    "few rated rows": (
+        "Measure,Figure,Verdict; Calls,4,#G; Bins,5,#R; Tax,3,n/a; Rent,2,n/a; Fees,1,; Fines,2,#G; Jobs,1,",
+        "gr---g-",
+    ),
+    "blue without a key": ("Action,Stage; Dig,#B; Sow,#G; Mow,#R; Rake,#G", "bgrg"),
+    "one row in each colour": ("Action,Lead,Stage; Dig,Ann,#B; Sow,Bo,#G; Mow,Cy,#R; Rake,Di,#A", "bgra"),
+    "green and blue": ("Action,Stage; Dig,#B Finished off; Sow,#G Moving along; Mow,#G Moving along", "bgg"),
+    "a priority beside progress": ("Action,Priority,Progress; Dig,#R High,#G Half done; Sow,#G Low,#R No seed", "gr"),
+    "a priority beside plain statuses": ("Action,Priority,Status; Dig,#R High,Complete; Sow,#G Low,Not started", "cn"),
+    "rows grouped by their colour": ("Risk,Exposure; High risks; Flood,#R; Fire,#R; Low risks; Fraud,#G", "rrg"),
+    "objectives with a rating": ("Objective,Assessment; Clean air,#G ++; Homes,#R --; Jobs,#A ?", "gra"),
+    "criteria that are assessed": (
+        "Criteria,Verdict,Comment; Access,#G,Good road; Noise,#A,Near a school; Floods,#R,In the zone",
+        "gar",
+    ),
+    "answers to questions": ("Question,Answer; Is it legal?,#G YES; Is it funded?,#R NO; Is it safe?,#A TBC", "gra"),
+    "a status first in three rows": ("RAG,Milestone,Update; #G,Dig,Dug; #R,Sow,No seed; #A,Mow,Soon", "gra"),
+    "years of ratings": ("Theme,2029,2030,2031; Air,#R,#A,#G; Water,#G,#G,#A; Soil,#A,#A,#A", "gaa"),
+    "quarters that did not change": (
+        "Risk,Q1,Q2; Flood,#R High,#R High; Fire,#G Low,#G Low; Fraud,#A Medium,#A Medium",
+        "rga",
+    ),
+    "blank quarters that did not change": ("Risk,Q1,Q2; Flood,#R,#R; Fire,#G,#G; Fraud,#A,#A", "rga"),
+    "a result beside benchmarks": (
+        "Measure,Our value,Region,England; Smoking,#R 19%,15%,14%; Obesity,#G 20%,25%,26%",
+        "rg",
+    ),
 }
 
 UNRATED = {
+    "a stripe": "Project,,Budget; Pier,#G,10; Pool,#G,20; Hall,#G,30",
+    "a key that starts in its header": "#G Green,Target reached; #A Amber,Near it; #R Red,Far from it; @up,Better",
+    "the scores of one risk": ",Likelihood,Impact,Total; Inherent,4,5,#R 20; Residual,3,4,#A 12; Target,2,2,#G 4",
+    "results of several places": (
+        "Measure,East result,West result,North result; Calls,#G 9,#R 4,#A 6; Bins,#R 3,#G 8,#G 9"
+    ),
+    "two tints as bands": "Fee,Old,New; #g Hall,#g 1,#g 2; #a Pitch,#a 3,#a 4; #g Court,#g 5,#g 6; #a Pool,#a 7,#a 8",
+    "tinted sections of a budget": (
+        "Line,2030,2031; #g Rents,#g 100,#g 200; #g Fees,#g 300,#g 400; #r Pay,#r 500,#r 600; #r Fuel,#r 700,#r 800"
+    ),
+    "a calendar": (
+        "Date,Meeting,Time; 3 May,#G Cabinet,2pm; 9 May,#R Council,6pm; 3 June,#G Cabinet,2pm; 8 June,#A "
+        "Audit,2pm; 9 July,#R Council,6pm"
+    ),
+    "an appraisal key": (
+        "Symbol,Effect; #G ++,Very positive; #g +,Positive; 0,Neutral; #A -,Negative; #R --,Very negative; #B "
+        "?,Uncertain"
+    ),
+    "a key with deadlines": (
+        "Rating,Action,Timescale; #R High,Stop the work,At once; #A Medium,Plan a fix,A month; #G Low,Watch it,A year"
+    ),
+    "a summary of counts": (
+        "Status,Number of actions,Share; #G Going to plan,12,60%; #A Wobbling,5,25%; #R Stuck,3,15%; Total,20,100%"
+    ),
+    "one subject of criteria": (
+        "Distance to a school,Score; Under 400m,#G Green; 400m to 800m,#A Amber; Over 800m,#R Red"
+    ),
     "aspects": "Project,Time,Cost,Quality; Pier,#G,#R,#G; Pool,#G,#G,#A",
     "aspects of which one varies": "Project,Time,Cost,Quality; Pier,#g,#r,#g; Pool,#g,#g,#g",
     "aspects headed RAG": "Project,Time RAG,Cost RAG,Risk RAG; Pier,#G,#R,#G; Pool,#A,#G,#A",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -10,7 +11,7 @@ from math import ceil
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.common.cell_colours import cell_colours
+from agendaparse.extractors.common.cell_colours import Colours, cell_colours
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
@@ -143,6 +144,8 @@ def read_printed(table: Table) -> TableText | None:
 def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]) -> TableText:
     """The text and colours of a table, given the cells to show in each row of its body."""
     named = cell_colours(table, header.rows)
+    if named:
+        named = _without_decoration(named, table)
     rows: list[list[str]] = []
     colours: list[dict[int, str]] = []
     pages: list[int] = []
@@ -165,6 +168,15 @@ def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]
         colours=tuple(tuple(map(row.get, kept)) for row in colours) if named else (),
         pages=tuple(pages),
     )
+
+
+def _without_decoration(colours: Colours, table: Table) -> Colours:
+    """Leave out stripes and spacers: rows and columns that have no text or icon, and are not traffic lights."""
+    for axis in (1, 0):
+        used = {(cell.row, cell.column)[axis] for cell in table.cells if cell.drawings or cell.blocks}
+        grades = Counter(line for line, _ in {(at[axis], name) for at, name in colours.items() if name in GRADES})
+        colours = {at: name for at, name in colours.items() if at[axis] in used or grades[at[axis]] > 1}
+    return colours
 
 
 def has_traffic_lights(table: Table) -> bool:

@@ -12,7 +12,7 @@ from itertools import pairwise
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, is_heading_row
-from agendaparse.extractors.rag_tables.cells import fill_status
+from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.extractors.rag_tables.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
@@ -141,7 +141,7 @@ def _is_value_label(text: str) -> bool:
 
 def _unfold_forms(table: Table) -> Unfolded | None:
     """Forms whose rows alternate labels and values. A new form starts where the first label comes again."""
-    if table.width > 6 or not any(_is_labelled_status(row) for row in table.rows[:MAX_FORM_ROWS]):
+    if table.width > 6 or not _has_labelled_status(table.rows[:MAX_FORM_ROWS]):
         return None
     first = table.rows[0][0].text if table.rows[0] else ""
     starts = [number for number, row in enumerate(table.rows) if number == 0 or (row and row[0].text == first)]
@@ -149,17 +149,20 @@ def _unfold_forms(table: Table) -> Unfolded | None:
     for box in (table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])):
         pairs = [pair for row in box for pair in zip(row[::2], row[1::2], strict=False)]
         labelled = {label.text.rstrip(": "): value for label, value in pairs if 0 < len(label.text) <= MAX_LABEL}
-        if len(box) > MAX_FORM_ROWS or 2 * sum(map(is_known_header, labelled)) <= max(len(pairs), 3):
+        known = sum(map(is_known_header, labelled))
+        rated = sum(light_in(value) is not None for label, value in labelled.items() if not is_known_header(label))
+        if len(box) > MAX_FORM_ROWS or 2 * known <= max(len(pairs) - min(rated, known), 3):
             return None
         forms.append(_as_row(box, {"title": box[0][0]} if len(box[0]) == 1 else {}, labelled))
     return join_boxes(forms)
 
 
-def _is_labelled_status(row: Sequence[Cell]) -> bool:
-    return len(row) % 2 == 0 and any(
-        len(label.text) <= MAX_LABEL
-        and column_role(label.text) == "status"
-        and (one := read_cell(value))
-        and one.status
-        for label, value in zip(row[::2], row[1::2], strict=True)
-    )
+def _has_labelled_status(rows: BoxRows) -> bool:
+    """Whether a status is beside its usual label, or a coloured value beside any label in a table without headers."""
+    pairs = [pair for row in rows if len(row) % 2 == 0 for pair in zip(row[::2], row[1::2], strict=True)]
+    pairs = [(label, value) for label, value in pairs if len(label.text) <= MAX_LABEL]
+    if any(column_role(label.text) == "status" and (one := read_cell(value)) and one.status for label, value in pairs):
+        return True
+    if not any(fill_status(value) in GRADES and value.fill != label.fill for label, value in pairs):
+        return False
+    return not any(is_known_header(value.text) or (value.bold and not value.row) for _, value in pairs)

@@ -18,8 +18,14 @@ from agendaparse.grammar.text import fold
 
 _SEVERITY: dict[str | None, int] = {"green": 0, "amber": 1, "red": 2}
 _DEFINES = regex.compile(r"\b(?:definitions?|meanings?|means|descriptors?|criteri(?:a|on)|legend)\b|^key$", regex.I)
-_SUBJECT = regex.compile(r"\b(?:risk|project|scheme|indicator|measure|kpi)s?(?: name| title| description)?$", regex.I)
+_SUBJECT = regex.compile(
+    r"\b(?:risk|project|scheme|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
+)
 _MEMBER = regex.compile(r"(?:councillor|cllr|member|candidate)s?\b\.?(?:$| (?-i:\p{Lu}))", regex.I)
+_STAGE_OF_RISK = regex.compile(
+    r"(?:inherent|gross|initial|current|residual|net|target)(?: risk| score| rating)*", regex.I
+)
+_BOUND = regex.compile(r"(?:[<>≤≥]|under|over|above|below|up to|(?:less|more) than) ?£?\d", regex.I)  # "Under 400m"
 _RANGE = regex.compile(r"\b\d{1,3}%? ?(?:[-–]|to) ?\d{1,3}%?(?:\)|$)")  # "High (15-25)"
 
 MIN_KEY_ROWS, MAX_KEY_ROWS = 3, 7
@@ -59,16 +65,24 @@ def objection_to(
     """The reason why the chosen columns are not the status of their rows, or None."""
     status = chosen[0]
     others = [c for c in columns if c not in chosen]
-    if not any(c.role in ("lead", "due", "target", "actual") for c in others):  # these belong to a real measure
+    if sorted(map(fold, (status.header, *status.texts))) == sorted(GRADES):  # its first entry is tagged as a header
+        return Objection.KEY
+    if not _tracks_progress(status, others):
         if all(_is_key(c, others) for c in chosen):
             return Objection.KEY
         if _lists_criteria(status, others, rows):
             return Objection.CRITERIA
+    if any(c.texts and all(map(_STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
+        return Objection.NO_TITLE
     if status.role == "status" or any(reading.named for c in chosen for reading in c.grades if reading.raw != "Green"):
         return None
     if _is_timetable(chosen, columns, len(rows)):
         return Objection.TIMETABLE
-    if _has_other_colours(status) or _is_about_members(status, columns) or _follows_groups(status, others, rows):
+    if (
+        _has_other_colours(status, others)
+        or _is_about_members(status, columns)
+        or _follows_groups(status, others, rows)
+    ):
         return Objection.CATEGORIES
     return _coloured_names(status, others)
 
@@ -91,6 +105,13 @@ def _is_ordered(statuses: Sequence[str | None]) -> bool:
     return sorted(steps) in (steps, steps[::-1])
 
 
+def _tracks_progress(status: RagColumn, others: Sequence[RagColumn]) -> bool:
+    """Whether a table has columns that no key has. A key to levels of risk may say how soon to act."""
+    roles = {c.role for c in others}
+    is_ranked = bool(status.texts) and all(map(RANK.fullmatch, status.texts))
+    return not roles.isdisjoint(("lead", "target", "actual")) or ("due" in roles and not is_ranked)
+
+
 def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether each rating occurs once, beside its definition or its count."""
     statuses = [reading.status for reading in status.readings]
@@ -110,12 +131,16 @@ def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
         return _is_ordered(statuses) or len({sample[1:] for sample in samples}) == len(statuses)
     is_scale = sorted(status.texts) == [str(n + 1) for n in range(len(statuses))]
     has_ranges = any(2 * sum(bool(_RANGE.search(text)) for text in c.texts) > len(statuses) for c in (status, *others))
-    return _is_ordered(statuses) and (has_ranges or is_scale or any(_DEFINES.search(c.header) for c in texts))
+    return _is_ordered(statuses) and (
+        has_ranges or is_scale or any(_DEFINES.search(c.header) for c in texts[1:] or texts)
+    )
 
 
 def _holds_levels(column: RagColumn) -> bool:
     """Whether a column's texts name or define ratings: "High", "On track", "Within 5% of target"."""
-    named = sum(bool(RANK.fullmatch(text) or read_status(text, leading=False)) for text in column.texts)
+    named = sum(
+        bool(RANK.fullmatch(text) or _BOUND.match(text) or read_status(text, leading=False)) for text in column.texts
+    )
     return 2 * named > len(column.texts) or GRADES.issubset(map(defined_status, column.texts))
 
 
@@ -151,16 +176,19 @@ def _is_timetable(chosen: Sequence[RagColumn], columns: Sequence[RagColumn], row
     if any(reading.source != "colour" for c in chosen for reading in c.grades):
         return False
     fills = {(cell.row, cell.fill) for c in chosen for cell in c.cells}
-    is_uniform = len(chosen) > 1 and len(fills) == len(dict(fills))
+    is_uniform = (
+        len(chosen) > 1 and len(fills) == len(dict(fills)) and not (chosen[0].texts or chosen[0].variety == len(GRADES))
+    )
     has_gaps = any(0 < len(c.cells) < (rows if len(periods) > MAX_BLANK_PERIODS else rows - 1) for c in periods)
     return is_uniform or has_gaps or not all(c.holds_ratings or c.is_prose for c in chosen)
 
 
-def _has_other_colours(status: RagColumn) -> bool:
+def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether red, amber and green are only part of a palette. One more colour may mean "complete"."""
     unexplained = (cell for cell in status.cells if not ((one := status.read(cell)) and one.raw))
-    others = {*map(fill_name, unexplained)} - {None, "grey", *GRADES, *status.key.colours}
-    return len(others) > 1 or (bool(others) and len({cell.fill for cell in status.cells}) == len(status.cells))
+    extra = {*map(fill_name, unexplained)} - {None, "grey", *GRADES, *status.key.colours}
+    is_one_each = len({cell.fill for cell in status.cells}) == len(status.cells)
+    return len(extra) > 1 or (bool(extra) and is_one_each and not any(c.role == "title" for c in others))
 
 
 def _is_about_members(status: RagColumn, columns: Sequence[RagColumn]) -> bool:
@@ -177,7 +205,9 @@ def _follows_groups(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
         return False
     fills = [row.cells[status.index].fill if status.index in row.cells else None for row in rows]
     groupings = [[row.text(c.index) for row in rows] for c in others if c.role == "group" and not c.holds_ratings]
-    groupings.append([row.group or "" for row in rows])
+    headings = [row.group or "" for row in rows]
+    if not all(RANK.fullmatch(text.removesuffix("s")) or read_status(text) for text in headings):  # "High risks"
+        groupings.append(headings)
     return any(
         1 < len({*names}) == len({*fills}) == len({*zip(names, fills, strict=True)}) < len(rows) for names in groupings
     )

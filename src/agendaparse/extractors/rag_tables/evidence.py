@@ -1,0 +1,131 @@
+"""Which columns rate their rows. The cells are the evidence, and a header only lowers how much of it is needed."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
+from agendaparse.extractors.rag_tables.columns import RagColumn
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES, is_pale
+from agendaparse.grammar.tables.columns import names_rag
+from agendaparse.grammar.tables.status import read_direction, read_status
+
+_ASSESSMENT = regex.compile(
+    r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
+)
+
+# Shares of the rows that must show a status.
+HEADED_RAG = 0.15  # in a column headed "RAG"; the rest may be indicators without a target
+HEADED = 0.4  # in another status column, in results, or in a column that has several of red, amber and green
+UNHEADED = 0.8  # in any other column
+
+
+def rated_columns(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
+    """The columns that rate their rows by colours or by words. Failing those, one that calls every row complete."""
+    roles = {c.role for c in columns}
+    scorecard = "target" in roles and any(c.is_result for c in columns)
+    rated = [
+        c
+        for c in columns
+        if is_headed_rating(c, rows) or _is_coloured(c, rows, roles) or _is_worded(c, rows, scorecard=scorecard)
+    ]
+    if _are_whole_rows(rated, columns):
+        return [c for c in rated if c.is_text][:1] or rated  # the name stands for its row
+    if any(c.variety > 1 for c in rated):  # another period or aspect may happen to be all in one colour
+        return [c for c in columns if c in rated or _is_rated_like(c, rated)]
+    return rated or [c for c in columns if _is_all_complete(c, rows)]
+
+
+def _are_whole_rows(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
+    """Whether every column has the same colours, and none states a rating."""
+    if any(c.role == "status" or any(reading.raw for reading in c.grades) for c in rated):
+        return False
+    return all(c in rated and c.lights == rated[0].lights for c in columns if c.texts)
+
+
+def is_headed_rating(column: RagColumn, rows: int) -> bool:
+    """Whether a column headed as a status grades its rows, or at least distinguishes complete ones from others."""
+    share = HEADED_RAG if names_rag(column.header) else HEADED
+    if column.role not in ("status", "previous_status") or len(column.readings) < share * rows:
+        return False
+    return bool(column.grades) or len({reading.status for reading in column.readings} - {None, "grey"}) > 1
+
+
+def _is_coloured(column: RagColumn, rows: int, roles: Collection[str | None]) -> bool:
+    """Whether a column is red, amber or green row by row. A single colour may only make the column stand out."""
+    if not column.lights or _shows_directions(column):
+        return False
+    shown = len(column.lights) + sum(one.status not in (None, *GRADES) for one in column.readings)
+    if len({*column.lights}) > 1:
+        return shown >= HEADED * rows
+    if not (column.header or column.texts or any(cell.drawings for cell in column.cells)):
+        return False  # a stripe down the table
+    is_strong = not all(cell.fill is not None and is_pale(cell.fill) and not cell.drawings for cell in column.cells)
+    if "target" in roles and column.is_result and column.is_numeric:
+        return is_strong and column.lights[0] != "amber" and len(column.lights) >= HEADED * rows
+    verdicts = [cell.text for cell in column.cells if light_in(cell)]
+    is_one_verdict = column.is_text and len({*verdicts}) == 1 < len(verdicts)
+    if shown < UNHEADED * rows or not (column.holds_ratings or is_one_verdict):
+        return False
+    is_supported = "title" in roles or (rows > 1 and not column.is_numeric)
+    return (is_strong and column.index > 0 and is_supported) or any(reading.raw for reading in column.grades)
+
+
+def _shows_directions(column: RagColumn) -> bool:
+    """Whether its cells are directions of travel, and their colours only repeat them."""
+    shown = {(arrow_in(c) or read_direction(c.text), one.status) for c in column.cells if (one := column.read(c))}
+    directions = {direction for direction, _ in shown}
+    return (
+        None not in directions
+        and not column.is_numeric
+        and (column.role == "direction" or len(shown) == len(directions))
+    )
+
+
+def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
+    """Whether words or symbols rate the rows without a status header. "On track" needs less support than "Green"."""
+    if column.is_result:
+        is_stated = column.variety > 1 and (scorecard or all(one.source != "colour" for one in column.grades))
+        return len(column.readings) >= HEADED * rows and (is_stated or any(one.named for one in column.grades))
+    may_be_rated = column.role in (None, "commentary", "group") or (column.role == "title" and column.index > 0)
+    if not may_be_rated or not _states_statuses(column, UNHEADED * rows) or not column.grades:
+        return False
+    assessed = scorecard or _ASSESSMENT.search(column.header) is not None
+    phrases = all(reading.named and not _names_colour(reading.raw) for reading in column.grades)
+    if column.variety == 1:
+        return phrases and assessed
+    return (phrases or assessed or column.variety < len(column.grades)) and not _shows_directions(column)
+
+
+def _states_statuses(column: RagColumn, count: float) -> bool:
+    """Whether so many cells show a status by words or a symbol. A single letter is too weak."""
+    possible = len(column.cells)  # the cells that show a status or have not been read yet
+    for cell in column.cells:
+        one = column.read(cell)
+        possible -= not (one and (one.named or one.source == "icon"))
+        if possible < count:  # most columns fail within a few cells
+            return False
+    return True
+
+
+def _names_colour(text: str | None) -> bool:
+    word = read_status(text or "", leading=False)
+    return word is not None and word.strength == "colour"
+
+
+def _is_rated_like(column: RagColumn, rated: Sequence[RagColumn]) -> bool:
+    """Whether a column of the same kind as the rated ones has grades, in their fills or in strong ones."""
+    alike = [other for other in rated if other.is_result == column.is_result]
+    if not alike or not (column.grades if column.is_result else column.lights and not column.texts):
+        return False
+    if _shows_directions(column) or not (column.is_result or 2 * len(column.lights) > len(alike[0].grades)):
+        return False
+    fills = {cell.fill for other in alike for cell in other.cells}
+    return any(cell.fill is None or cell.fill in fills or not is_pale(cell.fill) for cell in column.cells)
+
+
+def _is_all_complete(column: RagColumn, rows: int) -> bool:
+    if column.role != "status" and not _ASSESSMENT.search(column.header):
+        return False
+    return sum(reading.status == "complete" and not reading.rest for reading in column.readings) == rows
