@@ -114,7 +114,8 @@ _NO_WORDING = regex.compile(r"\W*(?:(?:it|this|them|that|these|as\s\w+|at\s.{0,3
 _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that the fee be £5"
     r"""
     \)?\s*(?:[,;]\s*)?
-    (?: (?:and\s+)? (?:it\s+was\s+|(?:the\s+)?(?i:council|committee|members)\s+)? (?:(?:\(?unanimously\)?|all)\s+)?
+    (?: (?:and\s+)? (?:it\s+was\s+|(?:the\s+)?(?i:council|committee|members)\s+)?
+        (?:(?:\(?unanimously\)?|all|by\s(?:a\s)?majority(?:\s\w+)?)\s+)?
         (?:resolved|agreed|carried|RESOLVED|AGREED)\b (?:\s+(?:by\s+all|unanimously)\b)?
       | (?:gyda|ac?\s+roedd|a)\s+(?:ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n|chytunwyd|chymeradwywyd)
         (?:\s+yn\s+unfrydol)?\b )

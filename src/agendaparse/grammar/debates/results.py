@@ -143,7 +143,8 @@ _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm 
     r"""
       \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition|proposal)\s+of\b
     | second(?:ed|er)\b.{0,600}(?:\band|\bbut|[;,(–-])\s*
-      (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?(?:\w+ly\s+)?
+      (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?
+      (?:\w+ly\s+|by\s(?:a\s)?majority\s(?:\w+\s)?)?
       (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
     """,
     _FLAGS,

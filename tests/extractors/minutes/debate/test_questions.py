@@ -47,6 +47,7 @@ def test_a_pending_amendment_takes_only_its_own_vote(text, expected):
         (f"The letting was put to the vote, with two abstentions.\n{LET}", "original carried 2"),
         (f"{MOTION}For: Councillor Ash\n(1) Against: Councillors Fir and Oak (2)", "original Ash lost 1-2"),
         (f"{MOTION.strip()} {LET} {REFUSAL}", "original Ash carried; original Fir"),
+        ("It was moved by Cllr Ash, seconded by Cllr Elm and by a majority agreed to let it.", "original Ash carried"),
         (f"The old lease was approved. {MOTION}", "original Ash"),
         ("Councillor Ash moved a point of order.\nFor: 4\nAgainst: 1", "original carried 4-1"),
     ],
