@@ -16,11 +16,11 @@ from tests.conftest import ROOT
 from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
+FAULT_SUITES = ("faults", "faults-0.3/papers", "faults-0.4/papers", "faults-0.4/tables")
 SUITES = (
     "packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider",
-    "bodies", "faults-0.3/papers",
+    "bodies", "faults-0.3/papers", "rag", "faults-0.4/papers", "faults-0.4/tables",
 )  # fmt: skip
-FAULT_SUITES = ("faults", "faults-0.3/papers")
 EXACT_SUITES = ("reported", "difficulties", "not-papers", *FAULT_SUITES)
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
