@@ -108,7 +108,8 @@ class Components:
 
     def select(self, chosen: NDArray[np.bool_]) -> Pixels:
         """Return a mask with 1 for the chosen components."""
-        return np.insert(chosen, 0, False).astype(np.uint8)[self._labels]
+        mask: Pixels = np.insert(chosen, 0, False).astype(np.uint8)[self._labels]
+        return mask
 
 
 def _extents(
