@@ -67,6 +67,13 @@ def test_a_declaration_during_an_item(business, expected):
     assert linked(pack_with("None.", during=f"Councillor Elm declared an interest in {business}.")) == expected
 
 
+def test_a_standing_item_is_not_the_business_of_a_declaration_below_another_heading():
+    during = "Staffing matters\n\nCouncillor Elm declared an interest as a cousin of the Clerk."
+    pack = pack_with("None.", during=during, titles=("Election of Vice-Chair", "Pier"))
+    assert pack.minutes[0].items[1].declarations
+    assert linked(pack) == []
+
+
 def test_an_item_may_be_given_by_its_number():
     minutes = pack_with("Councillor Elm declared an interest in item 2.").minutes[0]
     assert minutes.declarations_for(2) == minutes.items[0].declarations != ()

@@ -6,6 +6,7 @@ A wrong link accuses a named person, so evidence that fits several items, or tha
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -16,6 +17,7 @@ from agendaparse.matching.titles import Terms, is_procedural, terms_of, words_on
 from agendaparse.models import Declaration, MinuteItem, Minutes
 from agendaparse.models.common import number_key, same_number
 
+MAX_HEADING_WORDS = 8
 MIN_TITLE_WORDS = 2  # that two wordings of a title must share, unless they are the same
 
 _OPENING_TITLE = regex.compile(
@@ -94,9 +96,9 @@ class _Business:
         return referenced or {at for start in starts for at in self._by_title(terms_of(_title_at(words, start)))}
 
     def _during(self, words: str, under: int) -> set[int]:
-        """A declaration during an item concerns it, unless it may be printed between two."""
+        """A declaration during an item concerns it, unless it may belong to the business that follows."""
         item = self._all[under]
-        if not item.title:
+        if not item.title or (is_procedural(item.title) and _follows_subheading(item, words)):
             return set()
         if _NEXT_ITEM.search(words) and any(_NEXT_ITEM.search(last.text) for last in item.paragraphs[-1:]):
             return {under + 1} & self._items.keys()
@@ -164,6 +166,12 @@ def _only(positions: Iterable[int]) -> set[int]:
 def _collects_declarations(item: MinuteItem) -> bool:
     """Whether an item is where interests in the other items are declared, and so is no business itself."""
     return any(pattern.search(item.title or "") for pattern in (DECLARATIONS_TITLE, _OPENING_TITLE))
+
+
+def _follows_subheading(item: MinuteItem, words: str) -> bool:
+    """Whether some words are below a line that may head other business, which was not recognised as an item."""
+    above = takewhile(lambda text: words not in text, (one.text for one in item.paragraphs))
+    return any(len(text.split()) <= MAX_HEADING_WORDS and text[-1:].isalpha() for text in above)
 
 
 def _full_numbers(minutes: Minutes) -> list[str]:

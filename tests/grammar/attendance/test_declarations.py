@@ -34,6 +34,7 @@ DECLARED = [
      "diddordeb yn eitem 4"),
     ("Derbyniwyd datganiad o ddiddordeb gan y Cyng. M. Onnen yn eitem 4, fe wnaeth adael yr ystafell.", ["M. Onnen"], "yn eitem 4"),
     ("Cllr Ash declared an interest in the weir, left the room and did not vote.", ["Ash"], "an interest in the weir"),
+    ("Cllr Ash withdrew because she had declared an interest in the weir.", ["Ash"], "an interest in the weir"),
     ("Y Cynghorydd M. Onnen ynghylch y neuadd", ["M. Onnen"], "y neuadd"),
     ("412 re the lean-to – Cllrs Ash & Elm.", ["Ash", "Elm"], "412 re the lean-to"),
     ("Councillor Ash - 31/0417/FUL The Barn", ["Ash"], "31/0417/FUL The Barn"),

@@ -104,7 +104,7 @@ _APPOSITION = regex.compile(  # "Cllr Ash, as a trustee, declared"
 _INTRODUCTION = regex.compile(
     rf"""(?x) [\s,:–—-]*+
     (?: {ADVERBS} (?:ha[ds]\s|have\s)? {ADVERBS}
-        (?: (?i:declare[ds]|disclose[ds]|ddatgan) | wished\sto\sdeclare
+        (?: (?i:declare[ds]|disclose[ds]|ddatgan) | wished\sto\sdeclare | (?:left|withdrew)\s.{{0,60}}\sdeclared
           | (?:\p{{Ll}}+ed|said|made|had|has)                                   # "advised she", "raised an interest"
             (?= \s(?:s?he|they)\b | \san?\s[\w\s-]{{0,40}}(?:interest|declaration|statement) )
           | (?:\p{{Ll}}+ed|said) (?:\s\p{{L}}+){{0,4}}? (?=\sthat\b)            # "wished it to be noted that"
@@ -218,7 +218,8 @@ def declares_nothing(text: str) -> bool:
 def _clauses(sentence: str, subjects: Sequence[Subject]) -> Iterator[Statement]:
     """Give each subject the words up to the next one. The words before the first apply to all of them."""
     opening = sentence[: subjects[0].start]
-    if is_agent(sentence, subjects[0]) and _NONE.search(opening) and not _EXCEPTION.search(opening):
+    is_empty = _NONE.search(opening) or (_ADVICE.search(opening) and not _FORMAL_VERB.search(opening))
+    if is_agent(sentence, subjects[0]) and is_empty and not _EXCEPTION.search(opening):
         yield Statement(sentence, subjects[0], "", Force.NIL, None, InterestDetails())
         return
     if _NONE.search(opening) or (_ADVICE.search(opening) and not _ALREADY.search(sentence)):

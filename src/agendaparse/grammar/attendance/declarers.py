@@ -19,9 +19,9 @@ from agendaparse.grammar.names.parse import (
 from agendaparse.grammar.names.person import PARTICLE, name_shaped, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 
-MAX_CONTEXT_CHARS = 200  # searched before a name
+MAX_CONTEXT_CHARS = 200  # searched before or after a name
 
-ADVERBS = r"(?:(?:also|further|both|each|all|then|again|\p{Ll}{3,12}ly)\s){0,3}"
+ADVERBS = r"(?:(?:also|further|both|each|all|then|once|again|\p{Ll}{3,12}ly)\s){0,3}"
 """Words between a subject and its verb, for a pattern."""
 
 _BRACKETS = regex.compile(r"\s?\([^()]{1,200}\)")
@@ -73,6 +73,7 @@ _AGENT = regex.compile(
     r"""(?irx) (?: \b (?:interests?|declarations?|statements?) \b [^;]{0,120}
                    \b (?:declared|made|received|disclosed|registered|recorded|noted|than) \s (?:by|from)
                  | ^ (?:\w+\s){1,4} interests? \s (?:from|in\srespect\sof) | ^by | ^from
+                 | \b declarations? \s (?:of\s(?:\S+\s){0,3}interests?\s)? (?:by|from)
                  | \b (?:datganodd|datganwyd|gwnaeth|wnaeth) | (?:ddiddordeb|fuddiant)\sgan            # Welsh
                ) :? \s (?:y\s)?"""
 )
@@ -106,7 +107,9 @@ def find_subjects(sentence: str, names: Sequence[PersonText]) -> list[Subject]:
     for one in sorted([*named, *_unnamed(sentence, names, named)], key=lambda one: one.start):
         if subjects and one.start < subjects[-1].end:
             continue
-        if _is_next_subject(sentence, one, subjects[-1]) if subjects else _is_first_subject(sentence, one):
+        if one.people and subjects and subjects[-1].kind in ("group", "holder") and is_agent(sentence, one):
+            subjects[-1] = one  # "The Committee noted a declaration from Cllr Ash"
+        elif _is_next_subject(sentence, one, subjects[-1]) if subjects else _is_first_subject(sentence, one):
             subjects.append(one)
     return subjects
 
@@ -192,7 +195,8 @@ def _starts_list(sentence: str, above: Sequence[PersonText], person: PersonText)
     """Whether a name is separate from those just before it: "On the complaint against Cllr Ash, Cllr Elm said"."""
     gap = sentence[above[-1].end : person.start]
     if _OWN_BUSINESS.search(gap):
-        return not any(_DECLARES.match(sentence, note.end()) for note in _BRACKETS.finditer(sentence, person.end))
+        notes = _BRACKETS.finditer(sentence, person.end, person.end + MAX_CONTEXT_CHARS)
+        return not any(_DECLARES.match(sentence, note.end()) for note in notes)
     first = Subject("person", (), above[0].start, above[-1].end)
     is_object = _OBJECT.match(_before(sentence, first)) is not None and not is_agent(sentence, first)
     return is_object and starts_with_person(person.raw)
