@@ -16,7 +16,7 @@ from agendaparse.split.paper import Paper
 COLOURS = {
     "G": 0x00B050, "A": 0xFFC000, "R": 0xFF0000, "B": 0x0070C0, "grey": 0xBFBFBF, "pale": 0xDEEAF6, "g": 0xC6EFCE,
     "a": 0xFFEB9C, "r": 0xFFC7CE, "teal": 0x235F6F, "purple": 0x7030A0, "lilac": 0xB1A0C7, "pink": 0xFF66CC,
-    "silver": 0xDBDBDB,
+    "silver": 0xDBDBDB, "brown": 0xA05A14, "olive": 0x6B7A3A,
 }  # fmt: skip
 """Short names of fills; lower-case letters are tints."""
 

@@ -154,6 +154,7 @@ RATED = {
 }
 
 UNRATED = {
+    "muted stripes": "Project,,Budget; Pier,#brown,10; Pool,#olive,20; Hall,#olive,30",
     "a stripe": "Project,,Budget; Pier,#G,10; Pool,#G,20; Hall,#G,30",
     "a key that starts in its header": "#G Green,Target reached; #A Amber,Near it; #R Red,Far from it; @up,Better",
     "the scores of one risk": ",Likelihood,Impact,Total; Inherent,4,5,#R 20; Residual,3,4,#A 12; Target,2,2,#G 4",

@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 
 from agendaparse.document import Cell, Table
-from agendaparse.grammar.tables.colours import GRADES, Colour, is_pale, name_colour, plain_name
+from agendaparse.grammar.tables.colours import GRADES, Colour, is_pale, is_signal, name_colour, plain_name
 
 MAX_HIGHLIGHTED_SHARE = 0.3  # of the rows; a fill across more of them is banding
 
@@ -17,14 +17,34 @@ Colours = dict[tuple[int, int], str]
 def cell_colours(table: Table, header_rows: int) -> Colours:
     """The colour of the mark in each cell below the header, or else of its fill. Grey counts only among colours."""
     rows = table.rows[header_rows:]
-    colours: Colours = {}
-    if any(cell.fill is not None for row in rows for cell in row):
-        filled = _without_shaded_columns(without_shaded_rows(rows))
-        colours = {(cell.row, cell.column): name for cell in filled if (name := plain_name(cell.fill))}
-    marked = (cell for row in rows for cell in row if cell.drawings or (cell.blocks and len(cell.text) < 2))
-    colours |= {(cell.row, cell.column): name for cell in marked if (name := mark_colour(cell))}
+    marked = [c for c in table.cells if (c.drawings or (c.blocks and len(c.text) < 2)) and c.row >= header_rows]
+    marks: Colours = {(cell.row, cell.column): name for cell in marked if (name := mark_colour(cell))}
+    if not marks and {*map(plain_name, {cell.fill for row in rows for cell in row})} <= {None, "grey"}:
+        return {}
+    filled = _without_shaded_columns(_without_shaded_rows(rows))
+    colours = {(cell.row, cell.column): name for cell in filled if (name := plain_name(cell.fill))} | marks
     coloured_columns = {column for (_, column), name in colours.items() if name != "grey"}
-    return {position: name for position, name in colours.items() if position[1] in coloured_columns}
+    colours = {position: name for position, name in colours.items() if position[1] in coloured_columns}
+    return _without_stripes(colours, table) if colours else colours
+
+
+def is_stripe(cells: Sequence[Cell]) -> bool:
+    """Whether cells without text or icons only decorate a table: they have one colour, or only muted ones."""
+    if any(cell.blocks or any(shape.kind == "drawing" for shape in cell.drawings) for cell in cells):
+        return False
+    fills = {one.fill for cell in cells for one in cell.drawings} | {cell.fill for cell in cells}
+    return len({*map(plain_name, fills)} - {None, "grey"}) < 2 or not any(map(is_signal, fills))
+
+
+def _without_stripes(colours: Colours, table: Table) -> Colours:
+    """Leave out the rows and columns that are stripes. A table's only row under its header is not one."""
+    columns: dict[int, list[Cell]] = defaultdict(list)
+    for cell in table.cells:
+        if cell.colspan == 1 or (cell.row, cell.column) in colours:
+            columns[cell.column].append(cell)
+    down = {column for column, cells in columns.items() if len(table.rows) > 1 and is_stripe(cells)}
+    across = {row for row, cells in enumerate(table.rows) if len(table.rows) > 2 and is_stripe(cells)}
+    return {(row, column): name for (row, column), name in colours.items() if row not in across and column not in down}
 
 
 def icon_colour(cell: Cell) -> Colour | None:
@@ -46,7 +66,7 @@ def mark_colour(cell: Cell) -> Colour | None:
     return colour if colour != "grey" else None
 
 
-def without_shaded_rows(rows: Sequence[Sequence[Cell]]) -> list[Cell]:
+def _without_shaded_rows(rows: Sequence[Sequence[Cell]]) -> list[Cell]:
     """The cells, except those with the fill of a band, a heading row or a total.
 
     A fill across a row is kept if rows differ in red, amber and green, or if it highlights only a few.

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -11,7 +10,7 @@ from math import ceil
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.common.cell_colours import Colours, cell_colours
+from agendaparse.extractors.common.cell_colours import cell_colours, mark_colour
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
@@ -144,8 +143,6 @@ def read_printed(table: Table) -> TableText | None:
 def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]) -> TableText:
     """The text and colours of a table, given the cells to show in each row of its body."""
     named = cell_colours(table, header.rows)
-    if named:
-        named = _without_decoration(named, table)
     rows: list[list[str]] = []
     colours: list[dict[int, str]] = []
     pages: list[int] = []
@@ -170,22 +167,13 @@ def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]
     )
 
 
-def _without_decoration(colours: Colours, table: Table) -> Colours:
-    """Leave out stripes and spacers: rows and columns that have no text or icon, and are not traffic lights."""
-    for axis in (1, 0):
-        used = {(cell.row, cell.column)[axis] for cell in table.cells if cell.drawings or cell.blocks}
-        grades = Counter(line for line, _ in {(at[axis], name) for at, name in colours.items() if name in GRADES})
-        colours = {at: name for at, name in colours.items() if at[axis] in used or grades[at[axis]] > 1}
-    return colours
-
-
 def has_traffic_lights(table: Table) -> bool:
     """Whether the cells of a table's body show at least two of red, amber and green."""
-
-    def varies(header_rows: int) -> bool:
-        return len(GRADES.intersection(cell_colours(table, header_rows).values())) > 1
-
-    return table.width > 1 and varies(0) and varies(_count_header_rows(table.rows))  # the header is slow to find
+    shown = {*map(name_colour, {cell.fill for cell in table.cells})}
+    shown.update(mark_colour(cell) for cell in table.cells if cell.drawings or (cell.blocks and len(cell.text) < 2))
+    if table.width < 2 or len(shown & GRADES) < 2:  # nearly every table, without a search for its header
+        return False
+    return len(GRADES.intersection(cell_colours(table, _count_header_rows(table.rows)).values())) > 1
 
 
 def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:

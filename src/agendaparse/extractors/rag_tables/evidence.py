@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from agendaparse.extractors.common.cell_colours import is_stripe
 from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.colours import GRADES, is_pale
+from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
 from agendaparse.grammar.tables.columns import names_rag
 from agendaparse.grammar.tables.status import read_direction, read_status
 
@@ -56,11 +57,11 @@ def _is_coloured(column: RagColumn, rows: int, roles: Collection[str | None]) ->
     """Whether a column is red, amber or green row by row. A single colour may only make the column stand out."""
     if not column.lights or _shows_directions(column):
         return False
+    if is_stripe(column.cells) and not (column.header and any(is_signal(cell.fill) for cell in column.cells)):
+        return False
     shown = len(column.lights) + sum(one.status not in (None, *GRADES) for one in column.readings)
     if len({*column.lights}) > 1:
         return shown >= HEADED * rows
-    if not (column.header or column.texts or any(cell.drawings for cell in column.cells)):
-        return False  # a stripe down the table
     is_strong = not all(cell.fill is not None and is_pale(cell.fill) and not cell.drawings for cell in column.cells)
     if "target" in roles and column.is_result and column.is_numeric:
         return is_strong and column.lights[0] != "amber" and len(column.lights) >= HEADED * rows

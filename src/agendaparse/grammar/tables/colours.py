@@ -33,6 +33,8 @@ DULL_SATURATION, DULL_VALUE = 0.12, 0.6
 """A colour below both is a dark grey with a slight cast, and has no name."""
 PALE_VALUE = 0.75
 """Value above which a colour of low saturation is a tint."""
+MUTED_VALUE, PURE = 0.74, 0.9
+"""A colour below this value is muted, except a green above this saturation."""
 DARK = 0.30
 """Value below which a colour is too dark to classify."""
 
@@ -86,3 +88,11 @@ def is_pale(rgb: int) -> bool:
     """Whether it is a tint: near enough to white that it may be mere shading."""
     _, saturation, value = hsv(rgb)
     return saturation < PALE and value > PALE_VALUE
+
+
+@lru_cache(maxsize=1024)
+def is_signal(rgb: int | None) -> bool:
+    """Whether it is the red, amber or green of a traffic light, and not a muted brick, brown or olive."""
+    _, saturation, value = hsv(rgb or 0)
+    name = name_colour(rgb)
+    return name in GRADES and (value >= MUTED_VALUE or (name == "green" and saturation > PURE))

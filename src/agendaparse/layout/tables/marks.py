@@ -29,7 +29,7 @@ def with_marks(table: Table, pages: Iterable[Page]) -> Table:
     """The table with the coloured marks that are drawn among its cells on some pages."""
     marks: _Marks = defaultdict(lambda: defaultdict(list))
     for page in pages:
-        if 0 < len(shapes := list(filter(_is_mark, page.shapes))) <= MAX_MARKS:
+        if 0 < len(shapes := [shape for shape in page.shapes if shape.fill and _is_mark(shape)]) <= MAX_MARKS:
             for column, row, shape in _locate(shapes, table, page):
                 marks[column][row].append(shape)
     for column in sorted(marks, reverse=True):  # a new column moves those on its right
