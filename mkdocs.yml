@@ -12,6 +12,7 @@ nav:
   - Parsing:
       - parse.md
       - decisions.md
+      - interests.md
       - applications.md
       - rag-tables.md
       - work-plans.md

@@ -4,6 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse.checks.completeness.minutes import check_minutes_outline
+from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.reports import check_report
 from agendaparse.models import Minutes, Report, SectionBlock
 
@@ -62,3 +63,32 @@ def test_a_long_minute_is_a_warning_if_lines_in_it_may_be_headings(start, count)
     items = [{"title": "Reports", "paragraphs": paragraphs}]
     minutes = Minutes.model_validate({"date": "2031-06-04", "committee": "Parks and Leisure", "items": items})
     assert len(warnings(check_minutes_outline(minutes, ()))) == count
+
+
+ASH, ELM = {"name": "Ash"}, {"name": "Elm"}
+VOTERS = [ASH, ELM, {"name": "Oak"}]
+
+
+def motion_warnings(*items):
+    attendance = [{"person": one, "status": "present"} for one in (*VOTERS, {"name": "Yew"})]
+    return warnings(check_motions(Minutes.model_validate({"attendance": attendance, "items": items}), ()))
+
+
+@pytest.mark.parametrize(
+    ("lost", "harmless", "motion"),
+    [
+        ("Pier let: Ash (motion), Elm (second)", "The pier came second.", {}),
+        ("Proposed by Ash, seconded by Elm.", "It was proposed, and seconded by Elm.", {"seconder": ELM}),
+        ("Five were in favour.", "Of the letters, five were in favour of a pier.", {}),
+        ("For: Ash, Elm, Oak, Yew.", "For: Ash, Elm, Oak. In the Chair: Yew.", {"vote": {"ayes": {"people": VOTERS}}}),
+    ],
+)
+def test_a_lost_part_of_a_motion(lost, harmless, motion):
+    found = [motion_warnings({"paragraphs": [{"text": text}], "motions": [motion]}) for text in (lost, harmless)]
+    assert list(map(len, found)) == [1, 0]
+
+
+@pytest.mark.parametrize(("outcome", "count"), [(None, 1), ("carried", 0)])
+def test_a_vote_that_a_heading_separates_from_its_motion(outcome, count):
+    moved = {"motions": [{"proposer": ASH, "seconder": ELM, "outcome": outcome}]}
+    assert len(motion_warnings(moved, {"motions": [{"vote": {"ayes": {"count": 3}}}]})) == count

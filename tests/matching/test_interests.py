@@ -100,6 +100,7 @@ def test_the_withdrawal_may_be_minuted_under_the_business(during, withdrew):
         ("Councillor Elm declared an interest. The same went for Councillor Fir.", 1),
         ("Councillor Elm declared an interest as a cousin of Councillor Fir.", 0),
         ("Councillor Ash reminded Members of the code. Councillor Fir had no interest.", 0),
+        ("None. The Clerk read a letter from Councillor Fir.", 0),
     ],
 )
 def test_a_member_whom_no_record_explains_is_reported(text, warnings):

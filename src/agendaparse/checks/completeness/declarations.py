@@ -43,5 +43,6 @@ def _members(item: MinuteItem) -> Iterator[str]:
             is_nil |= statement.denies_all
             if is_nil and statement.is_lead_in and not statement.mentions_interests:
                 return  # other business follows, whose heading was not recognised
-            if statement.force not in (Force.NIL, Force.PROCEDURE):
+            is_other_business = is_nil and statement.force is Force.UNCLEAR and not statement.mentions_interests
+            if statement.force not in (Force.NIL, Force.PROCEDURE) and not is_other_business:
                 yield from (one.name for one in find_named(statement.text, ()) if one.office)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from itertools import pairwise
 
-from agendaparse.checks.completeness.findings import implausible, unclaimed
+from agendaparse.checks.completeness.findings import implausible, quoted, unclaimed
 from agendaparse.checks.completeness.printed import Blocks, count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
@@ -22,12 +22,15 @@ VOTING_VERB_CHARS = 120  # searched at the start of a list of voters
 MIN_UNREAD = 3  # cues in a set of minutes
 MIN_READ_SHARE = 0.75  # of the cues
 
-_VOTE_WORDS = ("vot", "against", "abst", "noes", "for the motion", "for the amendment")
+_VOTE_WORDS = ("vot", "against", "abst", "noes", "in favo", "for the motion", "for the amendment")
 _NAME_AFTER = regex.compile(r"(?:\ by)?[\s:.–(-]{1,4}(?<![.]\s)\p{Lu}")  # seconded by Councillor Brook
 _NAME_BEFORE = regex.compile(r"(?r)(?!It|This|The)\b\p{Lu}[\w’'-]{1,30}\ (?:\w{2,20}ly\ )?")  # Brook formally seconded
 _REFERENCE_BEFORE = regex.compile(  # "On a motion from Cllr Ash, |seconded"
     r"(?r)\b[Oo]n (?:a|the) (?:motion|amendment) (?:from|of|(?:moved|proposed) by) [^;]{3,50}"
 )
+_SECONDER_IN_BRACKETS = regex.compile(r"(?<=\p{L}\ )\(second(?:er|ed)?\)", regex.IGNORECASE)  # A. Brook (second)
+_NAMED_MOVER = regex.compile(r"\b(?i:proposed|moved):?\ (?:\p{Ll}{2}\ )?\p{Lu}")  # proposed by Brook
+_CHAIR_LABEL = regex.compile(r"\bin\ the\ chair\b", regex.IGNORECASE)
 _OUTCOME = regex.compile(
     r"""
       \b(?:CARRIED|LOST)\b
@@ -41,6 +44,7 @@ _COUNTED_VOTE = regex.compile(
     | \b(?:against|abstain(?:ed|ing)?|abstentions?|noes)[ :(–-]{1,4}\d{1,3}\b(?![.,/]\d) # Against: 4
     | \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ taken     # A recorded vote was taken
     | \b\d{1,3}\ (?:members|councillors)\ (?:voted|voting)\b                         # 12 members voted for
+    | \b(?:three|four|five|six|seven|eight|nine|ten)\ (?:were\ |voted\ )?in\ favou?r\b(?!\ of)  # six were in favour
     | \bfor\ the\ (?:motion|amendment)[ :(–-]{1,4}\d{1,3}\b                          # For the motion (12)
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -81,6 +85,7 @@ _ANY_AYES = regex.compile(r"^(?:yeas?|ayes?|(?:voting\ )?in\ favou?r)\ ?[:(–\t
 def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report wording of a motion, an outcome, a count or a list of voters that no record accounts for."""
     yield from _check_totals(minutes, list(lines_of(blocks)))
+    yield from _check_separated_votes(minutes)
     surnames = {word for one in minutes.attendance for word in words_in(one.person.name.partition(",")[0].lower())[-1:]}
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
@@ -103,12 +108,25 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
             yield Diagnostic(code=code, message=message, where=minutes.where[:1], counts={"cues": cues, "found": found})
 
 
+def _check_separated_votes(minutes: Minutes) -> Iterator[Diagnostic]:
+    """Report a seconded motion without an outcome, if the next debate starts with a vote on nothing that was moved."""
+    for item, following in pairwise(item for item in minutes.items if item.motions):
+        last, first = item.motions[-1], following.motions[0]
+        if last.seconder and not (last.outcome or last.vote) and first.vote and not first.proposer:
+            message = f"The vote under {quoted(following.title or '')} may be on a motion of an earlier minute."
+            yield Diagnostic(code="vote-unclaimed", message=message, where=(*last.where, *first.where))
+
+
 def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     seconded = sum(motion.seconder is not None for motion in item.motions)
     if (cues := _count_secondings(texts)) > seconded:
         yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
     elif (cues := sum(map(_is_declared, texts))) and not (item.motions or item.resolutions):
         yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, 0)
+    if any(motion.seconder and not motion.proposer for motion in item.motions):
+        moved = sum(motion.proposer is not None for motion in item.motions)
+        if (cues := count_cues(_NAMED_MOVER, texts, ("proposed", "moved"))) > moved:
+            yield unclaimed("motion-unclaimed", item, "the mover of a motion", cues, moved)
     if undecided := [motion for motion in item.motions if motion.outcome is None]:
         decided = len(item.motions) - len(undecided)
         cues = count_cues(_OUTCOME, texts, ("carried", "lost", "defeated", "fell"))
@@ -125,7 +143,8 @@ def _count_secondings(texts: Sequence[str]) -> int:
     """Count the named seconders. Those in a reference to a motion may be the same as the others."""
     named = [(text, cue.start) for text in texts for cue in find_seconder_cues(text) if _is_named(cue, text)]
     recalled = sum(_REFERENCE_BEFORE.match(text, 0, start) is not None for text, start in named)
-    return max(recalled, len(named) - recalled)
+    in_brackets = count_cues(_SECONDER_IN_BRACKETS, texts, ("(second",))
+    return max(recalled, len(named) - recalled, in_brackets)
 
 
 def _is_named(cue: MoveCue, text: str) -> bool:
@@ -173,7 +192,7 @@ def _voter_lists(texts: Sequence[str], surnames: AbstractSet[str]) -> Iterator[s
     for before, text in pairwise(["", *texts]):
         labelled = _SIDE_LABEL.match(text) or (len(before) <= MAX_SIDE_LABEL_CHARS and _SIDE_LABEL.match(before))
         if labelled or contains_any(text[:VOTING_VERB_CHARS].lower(), ("voted", "voting")):
-            words = words_in(text)
+            words = words_in(_CHAIR_LABEL.split(text, 1)[0])  # who presides need not vote
             listed = {word.lower() for word in words if word[0].isupper()} & surnames
             if len(listed) >= max(MIN_LISTED_VOTERS, MIN_SURNAME_SHARE * len(text.split())):
                 yield listed
