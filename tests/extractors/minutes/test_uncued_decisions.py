@@ -1,0 +1,140 @@
+"""Every decision is returned once and whole, with or without a cue."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.minutes.build import minutes_of, table
+
+MOVED = "Councillor Ash moved, seconded by Councillor Elm, that the pier be let. | "
+OPENING = """# Hazelmoor {council} Council
+
+Minutes of a meeting of the Harbour Committee held on 4 June 2031 at 7 pm
+
+Present: Councillors Ash (Chair), Elm, Fir and Oak
+
+## 1. Apologies
+
+There were none.
+
+## 2. {title}
+
+{text}
+
+## 3. Urgent Business
+
+There was none.
+"""
+
+
+def parsed(text, title="The Pier", council="Borough"):
+    return agendaparse.parse(OPENING.format(text=text.replace(" | ", "\n\n"), title=title, council=council).encode())
+
+
+def decisions(text, **setting):
+    return [f"{one.basis}: {one.text}" for one in parsed(text, **setting).minutes[0].decisions()]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The Committee approved the budget.",
+        "The minutes of 7 May 2031 were confirmed and signed.",
+        "Councillor Elm was elected Vice-Chair.",
+        "Lamps – It was unanimously agreed that two be bought.",
+        "The Clerk said that the gate was broken and it was agreed to mend it.",
+        "Members read the survey and agreed that the piles should be replaced.",
+        "The item was deferred until July.",
+        "The work programme was noted.",
+        "Agreed to paint the railings.",
+    ],
+)
+def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
+    assert decisions(f"The pier is old. {sentence} Nobody else spoke.") == [f"narrative: {sentence}"]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Members agreed that it was a pity.",
+        "All agreed that a kiosk would be an asset.",
+        "The Committee noted that the report was late.",
+        "Councillor Elm agreed to write to the owner.",
+        "The Director said that the budget was approved.",
+        "The lease was approved by Cabinet.",
+        "The Finance Committee approved the budget.",
+        "The budget was approved in February.",
+        "At the last meeting it was agreed to buy a bench.",
+        "Councillor Fir had met the owner and it was agreed to share the cost.",
+        "If the lease was approved, work could start.",
+        "Apologies were accepted.",
+    ],
+)
+def test_other_sentences_are_not(sentence):
+    assert decisions(f"The pier is old. {sentence}") == []
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (MOVED + "This was agreed.", ["motion: that the pier be let."]),
+        (MOVED + "The motion was lost.", []),
+        (MOVED + "The motion was carried. | RESOLVED that the pier be let.", ["cue: that the pier be let."]),
+        ("Councillor Ash moved, seconded by Councillor Elm, that the question be now put. | Carried.", []),
+        ("Members approved the design. | RESOLVED that the pier be let.", ["cue: that the pier be let."]),
+        ("RESOLVED that it be let. | Reasons for the decision | The Committee approved the rent.", ["cue: that it be let."]),
+        ("Rain fell. Mr Yew suggested a new roof. This was agreed.", ["narrative: Mr Yew suggested a new roof. This was agreed."]),
+        ("The following payments were agreed | Paint £12.00 | Rope £8.00 | The Clerk left.", ["narrative: The following payments were agreed Paint £12.00 Rope £8.00"]),
+        ("The Committee agreed in principle to let the pier.", ["cue: in principle to let the pier."]),
+        ("RESOLVED that the lease of the pier be | approved.", ["cue: that the lease of the pier be approved."]),
+        ("RESOLVED to permit it on the following conditions. | It shall shut at six. | Reason: Noise.", ["cue: to permit it on the following conditions. It shall shut at six. Reason: Noise."]),
+        ("RESOLVED: | 2.1 The Board approved the rent. | 2.2 The Board authorised the lease.", ["cue: 2.1 The Board approved the rent. 2.2 The Board authorised the lease."]),
+        ("Rates were discussed and after some thought it was resolved to keep them.", ["cue: to keep them."]),
+    ],
+)  # fmt: skip
+def test_each_decision_is_returned_once_and_whole(text, expected):
+    assert decisions(text) == expected
+
+
+def test_a_parish_does_not_decide_the_applications_that_it_is_told_of():
+    assert decisions("31/00412/FUL 2 Mill Lane, a porch. Permission granted.", title="Planning", council="Parish") == []
+
+
+def test_many_decisions_in_one_paragraph_keep_their_motions():
+    text = "Cllr Ash moved, seconded by Cllr Elm, that berth {0} be let. Carried. RESOLVED that berth {0} be let. "
+    found = parsed("".join(map(text.format, range(30)))).minutes[0].decisions()
+    assert [one.motion_index for one in found] == list(range(30))
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "to"),
+    [
+        ("RESOLVED: | 1) To note the rent. | 2) To note the tide.", "noted", None),
+        ("RESOLVED: | 1) To note the rent. | 2) To sell the kiosk.", "resolved", None),
+        ("Recommended: That Council adopt the plan.", "recommended", "Council"),
+        ("Members considered and noted the report.", "noted", None),
+        ("The Clerk had received a quote and it was agreed to buy the rope.", "resolved", None),
+        ("A quote was received and it was decided that a boat be hired.", "resolved", None),
+    ],
+)
+def test_kind(text, kind, to):
+    assert [(one.kind, one.to) for one in parsed(text).minutes[0].decisions()] == [(kind, to)]
+
+
+@pytest.mark.parametrize(
+    ("header", "count"),
+    [("(2) Decision and reasons", 2), ("Cabinet's decision", 2), ("Outcome", 2), ("Decision date", 0), ("Key decision", 0)],
+)  # fmt: skip
+def test_any_header_that_names_decisions_marks_their_column(header, count):
+    rows = [["1", "The Pier", "Let it for a year."], ["2", "The Kiosk", "Sell it at auction."]]
+    assert len(minutes_of("**Present**\nCllr Ash", table(["No.", "Subject", header], *rows)).decisions()) == count
+
+
+@pytest.mark.parametrize(
+    ("text", "code", "words"),
+    [
+        ("Mr Yew spoke. The new crest was adopted.", "decision-unclaimed", "“The new crest was adopted.”"),
+        ("RESOLVED that the lease of the pier be", "value-implausible", "cut short"),
+    ],
+)
+def test_a_possible_loss_is_reported(text, code, words):
+    assert [words in one.message for one in parsed(text).diagnostics if one.code == code] == [True]
