@@ -87,10 +87,10 @@ def python_reads(monkeypatch: pytest.MonkeyPatch) -> list[object]:
     return reads
 
 
-@pytest.mark.parametrize("suite", SUITES)
+@pytest.mark.parametrize("paths", SUITES.values(), ids=list(SUITES))
 def test_c_and_python_read_the_same_structure_trees(suite: str, python_reads: list[object]) -> None:
     fallbacks = 0
-    for path in SUITES[suite]:
+    for path in paths:
         python_reads.clear()
         try:
             found = tags_of(path)
@@ -98,7 +98,7 @@ def test_c_and_python_read_the_same_structure_trees(suite: str, python_reads: li
             continue
         fallbacks += len(python_reads)
         assert found == tags_of(path, compiled=False), path
-    assert fallbacks <= 1 + len(SUITES[suite]) // 20
+    assert fallbacks <= 1 + len(paths) // 20
 
 
 @pytest.mark.parametrize("object_streams", [False, True])
