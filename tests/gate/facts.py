@@ -101,6 +101,8 @@ def movers(motions: list[dict]) -> list[str]:
 def paired(name: str, gold, found) -> Iterator[tuple[dict | None, dict | None]]:
     """Gold and found records side by side; None where one has no partner."""
     golds, founds = records(gold), records(found)
+    if name == "declarations" and len(founds) > len(golds):  # these gold facts have one for each person
+        founds = list({(one["person"] or {}).get("name") or one["who"]: one for one in reversed(founds)}.values())[::-1]
     if not isinstance(gold, list):
         pairs = [(0, 0)] if golds and founds else []
     elif name in ("attendance", "membership", "people"):  # the order of people does not matter

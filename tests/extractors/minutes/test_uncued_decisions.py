@@ -81,18 +81,41 @@ def test_other_sentences_are_not(sentence):
         (MOVED + "The motion was carried. | RESOLVED that the pier be let.", ["cue: that the pier be let."]),
         ("Councillor Ash moved, seconded by Councillor Elm, that the question be now put. | Carried.", []),
         ("Members approved the design. | RESOLVED that the pier be let.", ["cue: that the pier be let."]),
-        ("RESOLVED that it be let. | Reasons for the decision | The Committee approved the rent.", ["cue: that it be let."]),
-        ("Rain fell. Mr Yew suggested a new roof. This was agreed.", ["narrative: Mr Yew suggested a new roof. This was agreed."]),
-        ("The following payments were agreed | Paint £12.00 | Rope £8.00 | The Clerk left.", ["narrative: The following payments were agreed Paint £12.00 Rope £8.00"]),
+        (
+            "RESOLVED that it be let. | Reasons for the decision | The Committee approved the rent.",
+            ["cue: that it be let."],
+        ),
+        (
+            "Rain fell. Mr Yew suggested a new roof. This was agreed.",
+            ["narrative: Mr Yew suggested a new roof. This was agreed."],
+        ),
+        (
+            "The following payments were agreed | Paint £12.00 | Rope £8.00 | The Clerk left.",
+            ["narrative: The following payments were agreed Paint £12.00 Rope £8.00"],
+        ),
         ("The Committee agreed in principle to let the pier.", ["cue: in principle to let the pier."]),
         ("RESOLVED that the lease of the pier be | approved.", ["cue: that the lease of the pier be approved."]),
-        ("RESOLVED to permit it on the following conditions. | It shall shut at six. | Reason: Noise.", ["cue: to permit it on the following conditions. It shall shut at six. Reason: Noise."]),
-        ("RESOLVED: | 2.1 The Board approved the rent. | 2.2 The Board authorised the lease.", ["cue: 2.1 The Board approved the rent. 2.2 The Board authorised the lease."]),
+        (
+            "RESOLVED to permit it on the following conditions. | It shall shut at six. | Reason: Noise.",
+            ["cue: to permit it on the following conditions. It shall shut at six. Reason: Noise."],
+        ),
+        (
+            "RESOLVED: | 2.1 The Board approved the rent. | 2.2 The Board authorised the lease.",
+            ["cue: 2.1 The Board approved the rent. 2.2 The Board authorised the lease."],
+        ),
         ("Rates were discussed and after some thought it was resolved to keep them.", ["cue: to keep them."]),
     ],
-)  # fmt: skip
+)
 def test_each_decision_is_returned_once_and_whole(text, expected):
     assert decisions(text) == expected
+
+
+def test_the_next_sentence_does_not_take_the_vote_of_a_motion():
+    text = "Cllr Ash proposed to hire a boat, seconded by Cllr Elm, all in favour. Members agreed to paint the gate."
+    assert [(one.basis, one.motion_index) for one in parsed(text).minutes[0].decisions()] == [
+        ("motion", 0),
+        ("narrative", None),
+    ]
 
 
 def test_a_parish_does_not_decide_the_applications_that_it_is_told_of():
@@ -122,8 +145,14 @@ def test_kind(text, kind, to):
 
 @pytest.mark.parametrize(
     ("header", "count"),
-    [("(2) Decision and reasons", 2), ("Cabinet's decision", 2), ("Outcome", 2), ("Decision date", 0), ("Key decision", 0)],
-)  # fmt: skip
+    [
+        ("(2) Decision and reasons", 2),
+        ("Cabinet's decision", 2),
+        ("Outcome", 2),
+        ("Decision date", 0),
+        ("Key decision", 0),
+    ],
+)
 def test_any_header_that_names_decisions_marks_their_column(header, count):
     rows = [["1", "The Pier", "Let it for a year."], ["2", "The Kiosk", "Sell it at auction."]]
     assert len(minutes_of("**Present**\nCllr Ash", table(["No.", "Subject", header], *rows)).decisions()) == count

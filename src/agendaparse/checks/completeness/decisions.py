@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.decision_sentences import MeetingBody, find_decision_sentences
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
+from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
@@ -147,7 +148,9 @@ def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> list[str]:
 
 
 def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    if not item.declarations and (cues := count_cues(_DECLARATION, texts, ("declared", "disclosed"))):
+    if item.declarations or DECLARATIONS_TITLE.search(item.title or ""):  # `declarations` checks such an item
+        return
+    if cues := count_cues(_DECLARATION, texts, ("declared", "disclosed")):
         yield unclaimed("declaration-unclaimed", item, "a declaration of interest", cues, 0)
 
 

@@ -6,11 +6,12 @@ Each decision is recorded once. A cue is preferred to a sentence, and a sentence
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence, Set
+from collections.abc import Callable, Iterator, Sequence, Set
 from dataclasses import replace
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.blocks import is_standalone_cue
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.minutes.blocks import cues_in, is_standalone_cue
 from agendaparse.extractors.minutes.body.clauses import find_clauses
 from agendaparse.extractors.minutes.body.continuation import refers_below
 from agendaparse.extractors.minutes.body.decisions import Decision, continue_below
@@ -27,7 +28,7 @@ from agendaparse.grammar.debates.decision_sentences import (
     statements,
 )
 from agendaparse.grammar.debates.decisions import Cue
-from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.motions import has_move, mentions_move
 from agendaparse.grammar.debates.narrative import is_action, is_afterword
 from agendaparse.grammar.debates.pairing import (
     PrintedMotion,
@@ -39,6 +40,7 @@ from agendaparse.grammar.debates.pairing import (
 )
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.grammar.vocabulary import cached
 
 MAX_ANTECEDENT_CHARS = 400  # of the sentence that "This was agreed" refers to
 NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
@@ -79,7 +81,24 @@ def _linked(decisions: Sequence[Decision], motions: Sequence[PrintedMotion], tak
         return list(decisions)
     free = [one._replace(outcome=None) if index in taken else one for index, one in enumerate(motions)]
     indexes = pair_resolutions(free, [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions])
-    return [replace(one, motion_index=index) for one, index in zip(decisions, indexes, strict=True)]
+    return [
+        replace(one, motion_index=index) if index is not None and _is_about(one, motions[index]) else one
+        for one, index in zip(decisions, indexes, strict=True)
+    ]
+
+
+def _is_about(decision: Decision, motion: PrintedMotion) -> bool:
+    """Whether a decision can record the motion beside it. The next sentence of a paragraph may be other business."""
+    if decision.basis == "cue" or not motion.text or not names_business(motion.text):
+        return True
+    is_in_paragraph = motion.first == decision.start == motion.last
+    return (
+        not is_in_paragraph
+        or repeats(motion.text, decision.text)
+        or bool(find_results(decision.text))
+        or mentions_move(decision.text)
+        or repeats(decision.text, motion.text)
+    )
 
 
 def _narrated(item: OutlineItem, meeting: MeetingBody, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
@@ -93,10 +112,10 @@ def _narrated(item: OutlineItem, meeting: MeetingBody, motions: Sequence[Printed
     for one, evidence in found:
         if evidence is Evidence.NOTING and one.start < last_decided and not one.first.label:
             continue
-        if evidence is Evidence.ASSENT:
+        if evidence is Evidence.ASSENT or (one.start in voted and not names_business(one.text)):
             if one.start in voted or (one.start in after_decision and not names_business(one.text)):
                 continue
-            one = _with_antecedent(one)
+            one = _with_antecedent(one, item.body)
         is_repeated = any(repeats(one.text, other.text) for other in _near(item.decisions, one.start))
         if not is_repeated and not is_conduct_of_debate(one.text):
             yield one
@@ -138,15 +157,24 @@ def _goes_on(sentence: str, below: Sequence[Block]) -> bool:
     return is_cut or is_unfinished(sentence) or refers_below(sentence)
 
 
-def _with_antecedent(decision: Decision) -> Decision:
-    """Extend "This was agreed" back to the sentence of its paragraph that says what was agreed."""
-    text, start = decision.first.text, decision.cue.start
-    window = max(0, start - MAX_ANTECEDENT_CHARS)
-    earlier = [window + offset for offset, _ in statements(text[window:start])][window > 0 :]
-    end = start + len(decision.inline_text)
-    while earlier and not names_business(text[start:end]):
-        start = earlier.pop()
-    return replace(decision, cue=Cue("resolved", start, start), inline_text=text[start:end])
+def _with_antecedent(decision: Decision, body: Sequence[Block]) -> Decision:
+    """Extend "This was agreed" back to the sentence that says what was agreed, if that is near."""
+    text = decision.inline_text
+    if names_business(text):
+        return decision
+    for index in range(decision.start, -1, -1):
+        block = body[index]
+        end = decision.cue.start if index == decision.start else len(block.text)
+        window = max(0, end - MAX_ANTECEDENT_CHARS)
+        for offset, sentence in reversed(list(statements(block.text[window:end]))):
+            text = f"{sentence.strip()} {text}"
+            if len(text) > MAX_ANTECEDENT_CHARS or block.table is not None or cues_in(block):
+                return decision
+            if names_business(sentence):
+                cue = Cue("resolved", window + offset, window + offset)
+                sources = list(sources_of(body[index : decision.end])) if index < decision.start else []
+                return replace(decision, cue=cue, first=block, inline_text=text, start=index, sources=sources)
+    return decision
 
 
 def _settled(item: OutlineItem) -> set[int]:
@@ -178,13 +206,17 @@ def _carried_motions(
 ) -> Iterator[Decision]:
     """Yield a decision for each carried motion that no other decision records."""
     linked = {one.motion_index for one in found}
+    first_in_block = {motion.first: index for index, motion in reversed(list(enumerate(motions)))}
     for index in deciding_motions(motions):
         motion = motions[index]
         if index in linked or any(_may_record(one, motion) for one in _near(found, motion.last)):
             continue
-        decision = _wording(motion, item) if motion.text else _record_of(motion, item.body)
+        after = index - first_in_block[motion.first]
+        decision = _wording(motion, item) if motion.text else _record_of(motion, item.body, after)
         if decision is not None and not is_conduct_of_debate(decision.text):
-            yield replace(decision, motion_index=index, basis="motion", sources=item.motions[index].sources)
+            yield replace(
+                decision, motion_index=index, basis="motion", sources=[*decision.sources, *item.motions[index].sources]
+            )
 
 
 def _wording(motion: PrintedMotion, item: OutlineItem) -> Decision:
@@ -195,16 +227,23 @@ def _wording(motion: PrintedMotion, item: OutlineItem) -> Decision:
     return Decision(Cue("resolved", offset, offset), block, text, start, motion.last + 1, clauses=clauses)
 
 
-def _record_of(motion: PrintedMotion, body: Sequence[Block]) -> Decision | None:
-    """The sentence that records a motion without wording: where it was moved, or else where it was carried."""
+def _record_of(motion: PrintedMotion, body: Sequence[Block], after: int) -> Decision | None:
+    """The sentence that records a motion without wording: where it was moved, or else where it was carried.
+
+    `after` is the number of earlier motions that start in the same block.
+    """
+    indexes = range(max(0, motion.first), motion.last + 1)
     for records in (has_move, find_results):
-        for index in range(max(0, motion.first), motion.last + 1):
-            for start, text in statements(body[index].text):
-                if records(text):
-                    return _with_antecedent(
-                        Decision(Cue("resolved", start, start), body[index], text, index, index + 1)
-                    )
+        found = [(index, *one) for index in indexes for one in _sentences_with(records, body[index].text)]
+        if len(found) > after:
+            index, start, text = found[after]
+            return _with_antecedent(Decision(Cue("resolved", start, start), body[index], text, index, index + 1), body)
     return None
+
+
+@cached(maxsize=8)  # for a paragraph with many motions
+def _sentences_with(records: Callable[[str], object], text: str) -> list[tuple[int, str]]:
+    return [(start, sentence) for start, sentence in statements(text) if records(sentence)]
 
 
 def _may_record(decision: Decision, motion: PrintedMotion) -> bool:

@@ -66,6 +66,7 @@ _ALSO_ACTS = regex.compile(
     | (?:\band|[;,])\s+(?:that\s+)?(?:the|its|all|this)\s+(?:\w+\s+){{1,5}}?(?:be\s+)?
       (?:approved|agreed|adopted|endorsed|accepted|authorised|confirmed|delegated|deferred|granted)\b
                                                                         # ... and the recommendations approved
+    | \band\s+that\s+(?:\w+\s+){{1,5}}(?:should|shall)\s+(?!be\s+noted)    # ... and that the Clerk should
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

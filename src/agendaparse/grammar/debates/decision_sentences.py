@@ -63,7 +63,7 @@ _PARTICIPLE = r"(?:\w+ly\ )?(?:\w+(?:ed|en|wn|ght)|made|sent|set|sold|paid|held|
 _CLAUSE_VERB = regex.compile(
     rf"""\b(?:
         (?P<directive> should | shall | must | (?<!\b(?:[cw]ould|will|can|may|might|to|not)\ )be
-          | (?:is|are|was|were|clerk)\ to | need\w*\ to\ be | (?:is|are)\ (?:approv|accept|adopt|not)ed
+          | (?:is|are|was|were|clerk)\ to | need\w*\ to\ be | (?:is|are)\ \w+ed
           | (?:would|will)(?:\ not|\ also|\ now)?+
             \ (?:be\ {_PARTICIPLE}|(?!(?:be|have|need|cause|encourage|help|benefit|result|harm)\b)) )
       | was | were | is | are | had | has | have | did | does | would | will | could | can | may | might | needs?
@@ -71,7 +71,9 @@ _CLAUSE_VERB = regex.compile(
     )\b""",
     _FLAGS,
 )
-_INTENTION = regex.compile(r"\b(?:need\w*|required|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b")
+_INTENTION = regex.compile(
+    r"\b(?:need\w*|required|agenda|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b"
+)
 _PRONOUN = regex.compile(
     r"""(?:.*\s)? (?: this | these | they | which | all | motion
                     | th(?:is|e|ese)\ (?:\w+\ )?(?:recommendations?|proposals?|suggestion|resolution) )
@@ -86,12 +88,13 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
     _FLAGS,
 )
 _NEXT_POINT = regex.compile(r"\s*•\s*|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|[a-z]\.)\s+(?=\p{Lu})")
-_COMMON_WORD = regex.compile(r"\b\p{Ll}{4,}|£")
+_COMMON_WORD = regex.compile(rf"\b(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
-    """above abstention abstentions accept accepted action adopted against agree agreed agreement approve approved being
-    carried contained councillors duly favour hands majority meeting members motion moved passed present proposal
-    proposed proposer recommendation recommendations report seconded seconder show suggestion that then these they this
-    unanimous unanimously vote voted votes were which with within""".split()
+    """above abstained abstention abstentions accept accepted action adopted against agree agreed agreement although
+    approve approved being carried contained councillors declared duly favour from hands majority meeting
+    members motion moved passed present proposal proposals proposed proposer recommendation recommendations
+    report seconded seconder show suggestion taken that then these they this unanimous unanimously vote voted
+    votes voting were which with within""".split()
 )
 _GENERIC_BODIES = frozenset({"committee", "subcommittee", "sub", "meeting", "full", "and"})
 _SMALL_COUNCILS = frozenset({"parish", "town", "community"})
@@ -173,7 +176,7 @@ def statements(text: str) -> Iterator[tuple[int, str]]:
 
 def names_business(text: str) -> bool:
     """Return whether a text says what was decided, and not only who moved it and how the vote went."""
-    return any(word not in _PROCEDURE_WORDS for word in _COMMON_WORD.findall(text))
+    return any(word.lower() not in _PROCEDURE_WORDS for word in _COMMON_WORD.findall(text))
 
 
 def is_opinion(sentence: str) -> bool:
@@ -278,4 +281,6 @@ def _evidence_of_object(one: Predicate) -> Evidence:
     is_business = is_business or (one.verb in ("agree", "approve") and "£" in one.subject)
     if is_business or one.agent is not None or (one.form == "passive" and one.verb in {"agree", *_DISPOSE}):
         return Evidence.DECISION
-    return Evidence.DOUBTFUL if one.verb in {"adopt", *_DISPOSE} and not has_open_bracket(one.subject) else Evidence.NONE
+    return (
+        Evidence.DOUBTFUL if one.verb in {"adopt", *_DISPOSE} and not has_open_bracket(one.subject) else Evidence.NONE
+    )

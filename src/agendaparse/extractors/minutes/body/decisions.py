@@ -90,7 +90,7 @@ class Decision:
         clauses: Its lettered or numbered clauses.
         motion_index: The position among the minute's motions of the one that it records.
         basis: How it is recorded. Without a printed cue, `cue` is empty and marks where the text starts.
-        sources: The printed blocks of the motion, if that is its basis.
+        sources: The printed blocks to cite, if they are not those of `first` and `continuation`.
     """
 
     cue: Cue

@@ -49,7 +49,7 @@ _DECISION_COLUMN = regex.compile(  # the decision is the main noun: not "Decisio
     r"""
     (?: (?:summary|details?|record|notice|text)\s+of\s+ )? (?:(?!(?:key|for|of|on|by|and|or)\b)[\w'’]+\s+){0,3}
     (?: (?:decision|resolution|outcome)(?:s|\(s\))? | decided | resolved | agreed )
-    (?:\s+(?:taken|made|reached))? \s* (?: (?:(?:and|with|including|of)\b|[&/(,]).* )? :?""",
+    (?:\s+(?:taken|made|reached))? \s* (?: (?:(?:and|with|including|of)\b|[&/(,])(?!.*action).* )? :?""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _COLUMN_NUMBER = regex.compile(r"^\(?\w[.)]\s+")  # "(2) Decision"
