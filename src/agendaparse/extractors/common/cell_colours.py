@@ -18,7 +18,7 @@ def cell_colours(table: Table, header_rows: int) -> Colours:
     """The colour of the mark in each cell below the header, or else of its fill. Grey counts only among colours."""
     rows = table.rows[header_rows:]
     marked = [c for c in table.cells if (c.drawings or (c.blocks and len(c.text) < 2)) and c.row >= header_rows]
-    marks: Colours = {(cell.row, cell.column): name for cell in marked if (name := mark_colour(cell))}
+    marks: Colours = {(cell.row, cell.column): mark for cell in marked if (mark := mark_colour(cell))}
     if not marks and {*map(plain_name, {cell.fill for row in rows for cell in row})} <= {None, "grey"}:
         return {}
     filled = _without_shaded_columns(_without_shaded_rows(rows))

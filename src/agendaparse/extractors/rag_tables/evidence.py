@@ -9,7 +9,7 @@ from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
-from agendaparse.grammar.tables.columns import names_rag
+from agendaparse.grammar.tables.columns import FIGURE, names_rag
 from agendaparse.grammar.tables.status import read_direction, read_status
 
 _ASSESSMENT = regex.compile(
@@ -17,6 +17,7 @@ _ASSESSMENT = regex.compile(
 )
 
 # Shares of the rows that must show a status.
+MIN_COLOURED = 0.1  # in red, amber or green, where the colours are the evidence; the rest may be complete
 HEADED_RAG = 0.15  # in a column headed "RAG"; the rest may be indicators without a target
 HEADED = 0.4  # in another status column, in results, or in a column that has several of red, amber and green
 UNHEADED = 0.8  # in any other column
@@ -55,11 +56,12 @@ def is_headed_rating(column: RagColumn, rows: int) -> bool:
 
 def _is_coloured(column: RagColumn, rows: int, roles: Collection[str | None]) -> bool:
     """Whether a column is red, amber or green row by row. A single colour may only make the column stand out."""
-    if not column.lights or _shows_directions(column):
+    if len(column.lights) < MIN_COLOURED * rows or _shows_directions(column):
         return False
     if is_stripe(column.cells) and not (column.header and any(is_signal(cell.fill) for cell in column.cells)):
         return False
-    shown = len(column.lights) + sum(one.status not in (None, *GRADES) for one in column.readings)
+    others = (column.read(cell) for cell in column.cells if not (cell.text[-1:].isdecimal() or light_in(cell)))
+    shown = len(column.lights) + sum(one is not None and one.status not in (None, *GRADES) for one in others)
     if len({*column.lights}) > 1:
         return shown >= HEADED * rows
     is_strong = not all(cell.fill is not None and is_pale(cell.fill) and not cell.drawings for cell in column.cells)
@@ -75,6 +77,9 @@ def _is_coloured(column: RagColumn, rows: int, roles: Collection[str | None]) ->
 
 def _shows_directions(column: RagColumn) -> bool:
     """Whether its cells are directions of travel, and their colours only repeat them."""
+    first = next(filter(column.read, column.cells), None)
+    if first is None or not (arrow_in(first) or read_direction(first.text)):
+        return False
     shown = {(arrow_in(c) or read_direction(c.text), one.status) for c in column.cells if (one := column.read(c))}
     directions = {direction for direction, _ in shown}
     return (
@@ -87,6 +92,8 @@ def _shows_directions(column: RagColumn) -> bool:
 def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     """Whether words or symbols rate the rows without a status header. "On track" needs less support than "Green"."""
     if column.is_result:
+        if not scorecard and all(FIGURE.fullmatch(cell.text) and not cell.drawings for cell in column.cells):
+            return False  # a budget, whose thousands of cells need not be read
         is_stated = column.variety > 1 and (scorecard or all(one.source != "colour" for one in column.grades))
         return len(column.readings) >= HEADED * rows and (is_stated or any(one.named for one in column.grades))
     may_be_rated = column.role in (None, "commentary", "group") or (column.role == "title" and column.index > 0)

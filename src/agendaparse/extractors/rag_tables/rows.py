@@ -21,7 +21,7 @@ from agendaparse.extractors.common.printed_tables import (
 )
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.colours import GRADES, is_pale
+from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
@@ -229,15 +229,16 @@ def _is_group_heading(row: Sequence[Cell]) -> bool:
 
 
 def _remove_banding(rows: Sequence[BodyRow]) -> None:
-    """Clear a tint that shades whole rows, so that it is not read as a status."""
+    """Clear the tints that shade whole rows, so that they are not read as a status."""
     banded: dict[int, list[BodyRow]] = {}
     for row in rows:
         fills = [cell.fill for cell in row.cells.values()]
         first = fills[0] if len(fills) > 2 else None
         if first is not None and is_pale(first) and 2 * fills.count(first) > len(fills):
             banded.setdefault(first, []).append(row)
-    if len(banded) == 1:  # rows in several tints are coloured by their status
-        ((tint, shaded),) = banded.items()
+    if len(GRADES.intersection(map(name_colour, banded))) > 1:  # the rows are coloured by their status
+        return
+    for tint, shaded in banded.items():
         for row in shaded:
             row.cells = {n: _without_fill(cell) if cell.fill == tint else cell for n, cell in row.cells.items()}
 
