@@ -88,7 +88,7 @@ def python_reads(monkeypatch: pytest.MonkeyPatch) -> list[object]:
 
 
 @pytest.mark.parametrize("paths", SUITES.values(), ids=list(SUITES))
-def test_c_and_python_read_the_same_structure_trees(suite: str, python_reads: list[object]) -> None:
+def test_c_and_python_read_the_same_structure_trees(paths: list[Path], python_reads: list[object]) -> None:
     fallbacks = 0
     for path in paths:
         python_reads.clear()
