@@ -137,7 +137,7 @@ def unaccounted_names(
     attendees = {one.person.name for one in roster.entries}
     found: list[str] = []
     for line in lines:
-        started = started or (line.label is not None and not line.text[line.label[1] - 1].isdigit())  # a page number
+        started = started or (line.label is not None and not line.text[line.label[1] - 1].isdecimal())  # a page number
         text = line.text[line.label[1] if line.label else 0 :]
         if not started or all(word.islower() or word.strip("(),;.*") in known_words for word in text.split()):
             continue
