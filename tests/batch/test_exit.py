@@ -11,7 +11,7 @@ import pytest
 from typer.testing import Result
 
 from agendaparse import SourceError, UsageError
-from agendaparse.archive.storage import folder, lock
+from agendaparse.archive.storage import lock
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.errors import NOTHING_READ
 from tests.cli.commands import run
@@ -52,10 +52,10 @@ def test_a_folder_of_broken_files(tmp_path: Path) -> None:
 def test_write_errors_name_their_cause(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int, words: str, remedy: str
 ) -> None:
-    def refuse(path: str) -> None:
+    def refuse(path: str, *_: object, **__: object) -> None:
         raise OSError(number, os.strerror(number), path)
 
-    monkeypatch.setattr(folder, "_open_for_writing", refuse)
+    monkeypatch.setattr("agendaparse.atomic.open", refuse, raising=False)
     with pytest.raises(SourceError, match=words) as caught:
         open_store(tmp_path / "archive", create=True)
     assert remedy in caught.value.remedy

@@ -82,7 +82,7 @@ def top_of_first_page(path: Path, share: float) -> bytes:
     return file.getvalue()
 
 
-@pytest.mark.skipif(availability.ocr_missing() is not None, reason="needs OCR")
+@pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
     plan = stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf")
     data = scanned(top_of_first_page(plan, 0.36), dpi=150, stamp=False)
