@@ -11,7 +11,7 @@ from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
 from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.debates.decision_sentences import MeetingBody, find_decision_sentences
+from agendaparse.grammar.debates.decision_sentences import ItemContext, find_decision_sentences
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.values import has_digits
@@ -73,7 +73,9 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
         is_planning = "planning" in (item.title or "").lower()
-        yield from _check_resolutions(item, texts, MeetingBody(minutes.council, minutes.committee, is_planning))
+        yield from _check_resolutions(
+            item, texts, ItemContext(minutes.council, minutes.committee, is_notified=is_planning)
+        )
         for check in (_check_declarations, _check_applications):
             yield from check(item, texts)
         for one in item.resolutions:
@@ -85,7 +87,7 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
                 yield implausible("resolution", one.text, fault, one.where)
 
 
-def _check_resolutions(item: MinuteItem, texts: Sequence[str], body: MeetingBody) -> Iterator[Diagnostic]:
+def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemContext) -> Iterator[Diagnostic]:
     """Report a cue or a clause that is in no record, or a possible decision in an item that has none."""
     failed = sum(one.outcome == "lost" and "resolved" in (one.text or "").lower() for one in item.motions)
     carried = [one for one in item.motions if one.outcome == "carried"]
@@ -96,7 +98,7 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], body: MeetingBody
         sum(one.text is None for one in carried) :
     ]
     if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
-        sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, body))
+        sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
         lost = [text for text in sentences if not is_conduct_of_debate(text)]
     if lost:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"

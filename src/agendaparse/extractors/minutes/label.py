@@ -22,7 +22,7 @@ from agendaparse.extractors.minutes.declarations import label_declarations
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.extractors.minutes.title_block import find_minutes_heading
 from agendaparse.extractors.minutes.uncued_decisions import all_decisions
-from agendaparse.grammar.debates.decision_sentences import MeetingBody
+from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
 
@@ -48,7 +48,7 @@ def label_minutes(
     powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:
-            _label_item(heading, presiding, powers, MeetingBody(council, committee))
+            _label_item(heading, presiding, powers, ItemContext(council, committee))
         except Exception as error:  # a defect costs one item, which the extractor reports
             heading.failure = error
     _assign_annex(outline, powers)
@@ -56,7 +56,7 @@ def label_minutes(
     return outline
 
 
-def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, meeting: MeetingBody) -> None:
+def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, context: ItemContext) -> None:
     heading.body = join_movers(footnotes_last(heading.body))
     attending = presiding.through(heading)
     names = attending[0]
@@ -71,7 +71,7 @@ def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, 
         title, heading.title or "", heading.body, heading.decisions, powers, carried
     )
     is_notified = powers.consultee and (bool(heading.applications) or "planning" in (heading.title or "").lower())
-    heading.decisions = all_decisions(heading, meeting._replace(is_notified=is_notified))
+    heading.decisions = all_decisions(heading, context._replace(title=heading.title or "", is_notified=is_notified))
     if parse_movers_heading(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
         heading.title = None
 

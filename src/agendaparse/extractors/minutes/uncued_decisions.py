@@ -22,7 +22,7 @@ from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_sentences import (
     Evidence,
-    MeetingBody,
+    ItemContext,
     find_decision_sentences,
     names_business,
     statements,
@@ -48,11 +48,11 @@ NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
 _SUBJECT_HEADING = regex.compile(r"\p{Lu}[^.:–—]{2,60}(?:\s[-–—]|:)\s")  # "Precept – It was agreed"
 
 
-def all_decisions(item: OutlineItem, meeting: MeetingBody) -> list[Decision]:
+def all_decisions(item: OutlineItem, context: ItemContext) -> list[Decision]:
     """Return the cued decisions of an item and its others, in printed order and linked to their motions."""
     motions = _printed_motions(item)
     found = _linked(item.decisions, motions, set())
-    narrated = list(_narrated(item, meeting, motions))
+    narrated = list(_narrated(item, context, motions))
     found += _linked(narrated, motions, {one.motion_index for one in found})
     found.sort(key=_position)
     return sorted([*found, *_carried_motions(item, motions, found)], key=_position)
@@ -101,9 +101,9 @@ def _is_about(decision: Decision, motion: PrintedMotion) -> bool:
     )
 
 
-def _narrated(item: OutlineItem, meeting: MeetingBody, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
+def _narrated(item: OutlineItem, context: ItemContext, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
     """Yield the sentences that record a decision which no cue or motion records."""
-    found = list(_sentences(item, meeting))
+    found = list(_sentences(item, context))
     decided = [*item.decisions, *(one for one, evidence in found if evidence is Evidence.DECISION)]
     last_decided = max((one.start for one in decided), default=-1)
     # There "This was agreed" is the result of a vote on something that is recorded already.
@@ -126,7 +126,7 @@ def _near(decisions: Sequence[Decision], index: int) -> Sequence[Decision]:
     return decisions[max(0, at - NEARBY_DECISIONS) : at + NEARBY_DECISIONS]
 
 
-def _sentences(item: OutlineItem, meeting: MeetingBody) -> Iterator[tuple[Decision, Evidence]]:
+def _sentences(item: OutlineItem, context: ItemContext) -> Iterator[tuple[Decision, Evidence]]:
     """Yield a decision for each deciding sentence that is outside the wording of resolutions and motions."""
     body = item.body
     skipped = _settled(item) | inside_quotations(body)
@@ -136,7 +136,7 @@ def _sentences(item: OutlineItem, meeting: MeetingBody) -> Iterator[tuple[Decisi
         if index in skipped or block.table is not None or starts_quotation(block) or is_standalone_cue(block):
             continue
         cued = [(one.cue.start, one.cue.end + len(one.inline_text)) for one in item.decisions if one.start == index]
-        for start, end, evidence in find_decision_sentences(block.text, meeting):
+        for start, end, evidence in find_decision_sentences(block.text, context):
             text = block.text[start:end]
             is_taken = text.rstrip(".") in wording or any(low < end and start < high for low, high in cued)
             if is_taken or evidence is Evidence.DOUBTFUL:

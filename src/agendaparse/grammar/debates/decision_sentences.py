@@ -15,6 +15,7 @@ from agendaparse.grammar.debates.predicates import Predicate, find_predicates, h
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.sentences import has_open_bracket, sentences
 from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.values import has_digits
 
 MAX_BRACKET_CHARS = 40  # from a full stop inside brackets to their end
 
@@ -36,7 +37,8 @@ _BUSINESS = rf"""
 _HEAD = r"\W*(?:(?!(?:that|in|of|to|from|with|on|about|for|by)\b)[\w'’/&.-]+\ ){0,7}?"  # the words before the main noun
 _IS_PAPER = regex.compile(rf"{_HEAD}{_PAPER}\b(?!['’])", _FLAGS)
 _IS_BUSINESS = regex.compile(rf"{_HEAD}{_BUSINESS}\b(?!['’])", _FLAGS)
-_NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?)\b", _FLAGS)
+_PHRASE_END = regex.compile(r"[,;:(.]|\b(?:that|in|of|to|from|with|on|for|by|as|which|subject|ha[ds]|was|were)\b")
+_NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?|declarations?|interests?)\b", _FLAGS)
 _MINUTES = regex.compile(rf"{_HEAD}minutes\b", _FLAGS)
 _TRUE_RECORD = regex.compile(
     r"\b(?:true|correct|accurate)\ (?:record|copy|account|reflection)|\bas\ (?:being\ )?(?:correct|accurate|read)\b",
@@ -71,6 +73,7 @@ _CLAUSE_VERB = regex.compile(
     )\b""",
     _FLAGS,
 )
+_FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
 _INTENTION = regex.compile(
     r"\b(?:need\w*|required|agenda|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b"
 )
@@ -118,16 +121,23 @@ class DecisionSentence(NamedTuple):
     evidence: Evidence
 
 
-class MeetingBody(NamedTuple):
-    """The names of the body that met, as far as they are known.
+class ItemContext(NamedTuple):
+    """The body that met and the business before it, as far as they are known.
 
     Attributes:
+        title: The title of the item.
         is_notified: Whether the business is applications that another authority decides.
     """
 
     council: str | None = None
     committee: str | None = None
+    title: str = ""
     is_notified: bool = False
+
+    def is_title(self, phrase: str) -> bool:
+        """Whether a noun phrase names the item: "the Tree Strategy" under that title."""
+        words = [word for word in folded_words(_PHRASE_END.split(phrase, maxsplit=1)[0]) if len(word) > len("the")]
+        return bool(words) and words[-1] in folded_words(self.title)
 
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
@@ -141,7 +151,7 @@ class MeetingBody(NamedTuple):
         return words <= set(own) or (self.committee is None and len(words) == 1)
 
 
-def find_decision_sentences(text: str, body: MeetingBody) -> Iterator[DecisionSentence]:
+def find_decision_sentences(text: str, context: ItemContext) -> Iterator[DecisionSentence]:
     """Yield the sentences of a paragraph that record a decision of the meeting, or may do so."""
     if not has_past_form(text):
         return
@@ -149,7 +159,7 @@ def find_decision_sentences(text: str, body: MeetingBody) -> Iterator[DecisionSe
     for start, sentence in statements(text):
         best = Evidence.NONE
         for one in find_predicates(sentence, past_only=True):
-            evidence = _evidence(one, sentence, body)
+            evidence = _evidence(one, sentence, context)
             if evidence and one.agent is None and _ELSEWHERE.search(text, previous, start + one.start):
                 evidence = evidence if _MINUTES.match(one.subject) else Evidence.DOUBTFUL
             best = max(best, evidence)
@@ -194,28 +204,30 @@ def _is_view(clause: str) -> bool:
     return bool(verbs) and not any(verb["directive"] for verb in verbs)
 
 
-def _evidence(one: Predicate, sentence: str, body: MeetingBody) -> Evidence:
+def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
     if one.form in ("operative", "modifier") or sentence.endswith("?"):
         return Evidence.NONE
     if one.status != "stated":
         is_assent = one.verb in ("agree", "approve") and one.status in ("subordinate", "reported")
         is_assent = is_assent and one.form == "passive" and one.subject.endswith(("which", "this"))
         return (
-            Evidence.DECISION if is_assent and _complement(one)[0] == "none" and _is_ours(one, body) else Evidence.NONE
+            Evidence.DECISION
+            if is_assent and _complement(one)[0] == "none" and _is_ours(one, context)
+            else Evidence.NONE
         )
     if one.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(sentence):
-        return Evidence.DECISION if one.verb == "sign" or _is_ours(one, body) else Evidence.DOUBTFUL
-    if not _is_ours(one, body):
+        return Evidence.DECISION if one.verb == "sign" or _is_ours(one, context) else Evidence.DOUBTFUL
+    if not _is_ours(one, context):
         return Evidence.NONE
-    if body.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
+    if context.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
         return Evidence.NONE
-    if one.verb in _TAKE_A_CLAUSE and (one.form != "passive" or one.is_impersonal):
-        return _evidence_of_complement(one)
-    return _evidence_of_object(one)
+    if one.verb in _TAKE_A_CLAUSE and (one.form != "passive" or one.is_impersonal or one.rest.startswith(" that ")):
+        return _evidence_of_complement(one, context)
+    return _evidence_of_object(one, context)
 
 
-def _is_ours(one: Predicate, body: MeetingBody) -> bool:
-    return one.agent != "other" and (one.body is None or body.is_called(one.body))
+def _is_ours(one: Predicate, context: ItemContext) -> bool:
+    return one.agent != "other" and (one.body is None or context.is_called(one.body))
 
 
 def _complement(one: Predicate) -> tuple[str | None, str]:
@@ -224,11 +236,11 @@ def _complement(one: Predicate) -> tuple[str | None, str]:
     return (match.lastgroup, one.rest[match.end() :]) if match else (None, one.rest)
 
 
-def _evidence_of_complement(one: Predicate) -> Evidence:
+def _evidence_of_complement(one: Predicate, context: ItemContext) -> Evidence:
     """Judge "agreed to ...", "agreed that ..." and "agreed" alone."""
     kind, text = _complement(one)
     if one.form == "fragment" and not (_PRONOUN.fullmatch(one.subject) or one.subject.endswith(",")):
-        return _evidence_of_object(one)
+        return _evidence_of_object(one, context)
     if kind == "none":
         if one.rest.rstrip("-– ").endswith(":"):
             return Evidence.NONE if one.verb == "vote" else Evidence.DECISION
@@ -242,11 +254,11 @@ def _evidence_of_complement(one: Predicate) -> Evidence:
     if one.verb == "resolve" and kind is None and one.is_impersonal and not text.startswith(("to ", "not ")):
         return Evidence.DOUBTFUL  # "it was resolved the next day"
     if one.verb == "vote" and not text.startswith(("to ", "not to ")):
-        return Evidence.DECISION if "in favour of the recommendation" in text else Evidence.NONE
+        return Evidence.DECISION if _FOR_BUSINESS.search(text) and not has_digits(one.subject) else Evidence.NONE
     return Evidence.DECISION
 
 
-def _evidence_of_object(one: Predicate) -> Evidence:
+def _evidence_of_object(one: Predicate, context: ItemContext) -> Evidence:
     """Judge a verb by what it acts on: the subject of a passive, or else the words after it."""
     is_active = one.form == "active" or one.is_impersonal or not one.subject
     kind, text = _complement(one)
@@ -260,12 +272,13 @@ def _evidence_of_object(one: Predicate) -> Evidence:
     )
     if undertakes or any(map(_NOT_BUSINESS.match, things)):  # "Cllr Ash was asked and agreed to go"
         return Evidence.NONE
+    things = [] if is_active and kind == "clause" else things
+    is_item = one.form != "fragment" and any(map(context.is_title, things))
     if one.verb == "note":
-        is_noted = any(map(_IS_PAPER.match, things)) and not (is_active and kind == "clause")
-        return Evidence.NOTING if is_noted else Evidence.NONE
+        return Evidence.NOTING if is_item or any(map(_IS_PAPER.match, things)) else Evidence.NONE
     if one.verb in _APPOINT and kind != "clause" and _OFFICE.search(text.partition(",")[0]):
         return Evidence.DECISION if one.verb != "confirm" or text.startswith("as ") else Evidence.NONE
-    is_business = any(map(_IS_BUSINESS.match, things)) and not (is_active and kind == "clause")
+    is_business = any(map(_IS_BUSINESS.match, things)) or (is_item and one.verb in ("adopt", "accept"))
     if one.verb in ("confirm", "sign"):
         return Evidence.DECISION if is_business and any(map(_MINUTES.match, things)) else Evidence.NONE
     if one.verb in _COMMENT:

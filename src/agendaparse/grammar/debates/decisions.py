@@ -8,10 +8,12 @@ and `after` for the vote and punctuation between the verb and the decision.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from itertools import islice
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import find_moves, has_move
+from agendaparse.grammar.debates.narrative import is_proceedings
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
@@ -229,6 +231,7 @@ _NO_DECISION = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _OBJECT = regex.compile(r"(?:and\s+\w+\s+)?(?:the|this|its|their|both|all)\b(?!\s+following)")
+_TASK = regex.compile(r"(?:\p{Lu}[\p{L}.]*\s){1,3}(?:agreed\s)?to\s(?!be\b|the\b)\p{Ll}")  # "Clerk to write"
 _UNANIMOUS = regex.compile(r"unanimous|nem\.?\s*con", regex.IGNORECASE)
 
 
@@ -350,8 +353,12 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     """Return the offset at which a decision ends inside the paragraph of its cue.
 
     A cue that starts the paragraph or is in capitals governs the rest of the paragraph, any other only its sentence.
+    An informal one ends where the narrative resumes, or at somebody's task.
     """
     limit = cue.start + trailer_start(text[cue.start : following.start if following else None], cue.end - cue.start)
+    if cue.starts_paragraph and not (cue.formal or cue.in_text):
+        later = islice(sentences(text[cue.end : limit]), 1, None)
+        return next((cue.end + at for at, one in later if is_proceedings(one) or _TASK.match(one)), limit)
     return limit if cue.starts_paragraph or cue.capitals else min(limit, sentence_end(text, cue.end))
 
 
@@ -469,7 +476,7 @@ def _is_inner_cue(match: regex.Match[str], *, takes_clause: bool = False) -> boo
     rest = _rest(match)
     if is_denied(match.string, match.start("verb")):
         return False
-    if takes_clause and _CLAUSE.match(rest):
+    if (takes_clause or match["verb"] == "RESOLVED") and _CLAUSE.match(rest):
         return True
     ends_paragraph = not rest and match["verb"] == "RESOLVED" and "." not in match["after"]
     return ends_paragraph or _is_punctuated(match) or _DECISION_START.match(rest) is not None

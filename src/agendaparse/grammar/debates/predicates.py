@@ -267,6 +267,8 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "active"
     if _FRAGMENT_START.match(before) or subject.endswith((",", " and", "&")):
         return "fragment"
+    if printed in ("deferred", "postponed") and rest.lower().startswith(" to "):
+        return "modifier" if _FINITE_VERB.search(subject) else "fragment"
     if _OBJECT_START.match(rest) or (_PERSON.match(subject) and not printed.endswith(("elected", "opted", "pointed"))):
         return "active"
     return "modifier" if _FINITE_VERB.search(subject) or _NOUN_START.match(rest) else "fragment"
