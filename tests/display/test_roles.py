@@ -107,3 +107,10 @@ def test_sources_without_pages_are_one_list(tmp_path: Path) -> None:
 )
 def test_a_block_has_the_role_that_it_is_read_as(roles: Roles, page: int, words: str, role: str) -> None:
     assert next(explained.name for explained in roles.on(page) if explained.block.text.startswith(words)) == role
+
+
+def test_a_block_that_cannot_head_an_item_shows_why() -> None:
+    items = "".join(f"## {at}. Pier {at}\n\n**Discussion**\n\nRESOLVED that it be let.\n\n" for at in (1, 2, 3))
+    minutes = f"# Minutes of the Cabinet held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n{items}"
+    explained = Roles(lay_out_pack(read(minutes.encode()))).explain(None, "Discussion")
+    assert "score     vetoed as an item heading, because it is a label that several items have" in explained

@@ -21,6 +21,7 @@ from agendaparse.pipeline.stages import run_stages
 from agendaparse.split.pages.features import features
 from agendaparse.split.pages.kinds import ranked
 from tests.conftest import GC_THRESHOLD, ROOT
+from tests.folders import REAL_PAPERS
 from tests.gate import facts
 from tests.gate.figures import figures_from, verdicts_by_kind
 from tests.gate.papers import Paper, fixture_papers, missing_suites, papers
@@ -43,8 +44,8 @@ def main(arguments: Sequence[str] | None = None) -> None:
     args = parser.parse_args(arguments)
     if missing := missing_suites():
         raise SystemExit(
-            f"The weights were not changed, because these suites of papers are not in ../shared: {', '.join(missing)}. "
-            "Weights that are fitted without them would be worse."
+            f"The weights were not changed, because these suites of papers are not in {REAL_PAPERS}: "
+            f"{', '.join(missing)}. Weights that are fitted without them would be worse."
         )
     gc.set_threshold(GC_THRESHOLD)
     if args.only != "headings":

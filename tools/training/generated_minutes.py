@@ -6,6 +6,7 @@ look like its heading, in every combination of styles.
 
 from __future__ import annotations
 
+import itertools
 from collections.abc import Iterator
 from random import Random
 
@@ -58,6 +59,24 @@ INSIDE = (
     ["These letters had come:", "1. County Council", "2. Water Company", "3. Mill Trust"],
     ["a) The wall was painted.", "b) The lamp was out."],
 )
+SERIALS = ("HB{}/31 ", "P&R{}/31 ", "31/{:03} ", "C.{} ", "2031-{} ")
+CAPTIONS = ("Resolution", "Resolutions", "RESOLVED", "RESOLVED:", "Decision", "Council Resolution", "Motion")
+CLAUSES = (
+    "Approve the new lease", "Notes the cost of the work.", "Ask for a further report", "Agrees to the sale.",
+    "The Committee recommends that the Council adopt the plan",
+)  # fmt: skip
+GROUPS = ("Reports", "Staff Reports", "New Business", "Deputations", "Petitions", "Communications", "Public Works")
+DETAILS = ("", "", " Review", " Contract Award, Report {}-31", " - Annual Update and Next Steps (File {})")
+EXCLUSIONS = (
+    "Exclusion of the Press and Public", "Exclusion of Press and Public", "Exclusion of the Public",
+    "Resolution to Exclude the Public", "Motion to Exclude the Press and Public", "Local Government Act 1972",
+)  # fmt: skip
+EXCLUDED = (
+    "That the press and public be excluded, as exempt information may be disclosed.",
+    "That the rest of the meeting be held in private.",
+    "RESOLVED that the meeting continue in private.", "The press and public left the meeting.",
+    "It was moved, seconded and agreed that the next item be taken in private.",
+)  # fmt: skip
 
 
 def generate(seed: int) -> str:
@@ -102,6 +121,52 @@ def generate(seed: int) -> str:
         if pattern and title in SUBJECTS and rng.random() < 0.1:
             lines += [line for one in rng.sample(SUBHEADINGS, 2) for line in (f"**{one}**", rng.choice(NARRATIVE))]
     return "\n".join([*lines, *rng.choice([[], [], ["The meeting closed at 8.15 pm.", "CHAIR"]])])
+
+
+def generate_formal(seed: int) -> str:
+    """Minutes that record little but motions, with serial numbers or with unnumbered items among the others."""
+    rng = Random(seed)
+    pattern, mark = rng.choice(["{}. ", "{}. ", "{} ", "", ""]), rng.choice(MARKS[:-2])
+    case, is_grouped = rng.choice([str, str.upper]), not pattern and rng.random() < 0.8
+    inner = rng.choice(["{}", "{}", "__{}__", "**{}**"])
+    motions = _motions(rng, is_moved=is_grouped or rng.random() < 0.5)
+    subjects = rng.sample(GROUPS, rng.randint(1, 3)) if is_grouped else rng.sample(SUBJECTS, rng.randint(3, 8))
+    first_exempt = rng.choice([None, *subjects[-2:]]) if pattern else None
+    lines = [*rng.choice(HEADS), *rng.choice(ATTENDANCE)]
+    for number, title in enumerate([*_some(rng, OPENING, 0.5), *subjects, *_some(rng, CLOSING[1:], 0.5)], 1):
+        if title == first_exempt:
+            lines += ["> " + mark.format(case(rng.choice(EXCLUSIONS))), rng.choice(EXCLUDED)]
+        heading = mark.format(pattern.format(number) + case(title))
+        if title in GROUPS:
+            lines.append(heading)
+            for subject in rng.sample(SUBJECTS, rng.randint(1, 5)):
+                lines += ["> " + inner.format(subject + rng.choice(DETAILS).format(len(lines))), *next(motions)]
+        else:
+            lines += [f"> {heading}", *(next(motions) if title in (*subjects, "Minutes") else [rng.choice(NARRATIVE)])]
+        if pattern and title == "Declarations of Interest" and rng.random() < 0.4:
+            reference = f"{rng.choice(['Agenda item', 'Item', 'Minute'])} {number + rng.randint(2, 5)}"
+            lines += [inner.format(f"{reference} - {rng.choice(subjects)}"), "Councillor Ash declared an interest."]
+    return "\n".join(lines)
+
+
+def _motions(rng: Random, *, is_moved: bool) -> Iterator[list[str]]:
+    """Any number of motions in one style. With `is_moved` they have movers and an outcome."""
+    serial, caption = rng.choice(SERIALS) if rng.random() < 0.4 else "", rng.choice(CAPTIONS)
+    caption_mark, mark = rng.choice(["**{}**", "# {}", "{}"]), rng.choice(["{}", "{}", "**{}**"])
+    outcome = rng.choice(["CARRIED", "**CARRIED**", "Carried"])
+    above, below = rng.choice([([MOVERS], []), (["Moved by Councillor Elm"], []), ([], ["Ash/Elm"])])
+    for number in itertools.count(rng.choice([1, 18, 140])):
+        clauses = rng.sample(rng.choice([WORDINGS, CLAUSES]), rng.randint(2, 4))
+        texts = (
+            [f"{at}. {text}" for at, text in enumerate(clauses, 1)] if rng.random() < 0.4 else [rng.choice(WORDINGS)]
+        )
+        lines = list(map(mark.format, texts))
+        lines = [*above, *lines, *below, outcome] if is_moved else lines
+        if serial and len(texts) == 1 and not above and rng.random() < 0.2:  # the number is beside the wording
+            lines[:1] = [caption_mark.format(caption), mark.format(serial.format(number) + texts[0])]
+        elif serial or not is_moved:
+            lines.insert(0, caption_mark.format(serial.format(number) + caption))
+        yield [*rng.sample(NARRATIVE, rng.choice([0, 0, 1, 2])), *lines]
 
 
 def _some(rng: Random, titles: tuple[str, ...], share: float) -> list[str]:

@@ -8,16 +8,17 @@ from pathlib import Path
 from typing import Any
 
 from agendaparse.document import Block, Item
+from agendaparse.extractors.minutes.headings.business import Business
 from agendaparse.extractors.minutes.headings.features import Candidate, find_candidates, words_in
 from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.extractors.minutes.headings.titles import emphasis_of
 from agendaparse.extractors.minutes.outline import prepare_blocks
 from tests.extractors.minutes.build import block, table
 from tests.gate.fields import fold
-from tools.training.generated_minutes import generate
+from tools.training.generated_minutes import generate, generate_formal
 
 SKETCHES = Path(__file__).with_name("minutes.txt")
-GENERATED = 400
+GENERATED, GENERATED_FORMAL = 400, 120
 TITLE_WORDS = 5  # by which a title is found
 MAX_NUMBER_WORDS = 5  # that may precede it
 
@@ -61,7 +62,7 @@ def examples_of(body: str, kind: str, papers: Sequence[Sequence[Item]], gold: An
 
 
 def _example(body: str, kind: str, blocks: Sequence[Block], headings: set[int]) -> Example:
-    candidates = find_candidates(blocks)
+    candidates = find_candidates(blocks, Business(blocks))
     return Example(body, kind, candidates, [one.heading.index in headings for one in candidates])
 
 
@@ -114,6 +115,9 @@ def _match(number: list[str], title: list[str], text: list[str]) -> float:
             return 1 + has_number + min(len(title), len(text) - start) / max(len(title), len(text) - start) / 2
         if start < len(text) and text[start].isalpha() and len(text[start]) > len("minute"):
             break
+    prefix = text[: -len(title)] if title and text[-len(title) :] == title else []
+    if 0 < len(prefix) <= MAX_NUMBER_WORDS and prefix[-1].isdecimal():  # "Discussion point 2: Fees"
+        return 1.0
     if has_number and title:  # a title that is cut short, or has a misprint
         shared = len(set(title) & set(text[: len(title) + MAX_NUMBER_WORDS])) / len(set(title))
         return 0.3 + shared
@@ -123,7 +127,8 @@ def _match(number: list[str], title: list[str], text: list[str]) -> float:
 def sketches() -> Iterator[Example]:
     """The invented minutes of `minutes.txt`, whose first lines explain the format, and generated ones."""
     _, *written = SKETCHES.read_text("utf8").split("\n=\n")
-    for position, part in enumerate([*written, *map(generate, range(GENERATED))], 1):
+    generated = [*map(generate, range(GENERATED)), *map(generate_formal, range(GENERATED_FORMAL))]
+    for position, part in enumerate([*written, *generated], 1):
         lines = part.strip().split("\n")
         items = [_item(line.removeprefix("> ")) for line in lines]
         marked = [item for item, line in zip(items, lines, strict=True) if line.startswith("> ")]

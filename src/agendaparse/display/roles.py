@@ -66,6 +66,8 @@ class Roles:
         self._rag_roles = cell_roles(stitch(items)) if self._pack.rag_tables else {}
         scored = (one for _, outline in self._labelled.minutes for one in outline.scores.candidates)
         self._probabilities = {id(source): one.probability for one in scored for source in one.block.sources}
+        vetoes = (one for _, outline in self._labelled.minutes for one in outline.scores.vetoes)
+        self._vetoes = {id(source): reason for block, reason in vetoes for source in block.sources}
 
     def role_of(self, block: Block) -> Role | None:
         """The role of a block, or None if it is running text."""
@@ -158,9 +160,11 @@ class Roles:
                 yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
 
     def _score(self, block: Block) -> Iterator[str]:
-        """The probability that a block heads an item of minutes, if it is a candidate."""
+        """The probability that a block heads an item of minutes, or the reason why it was ruled out."""
         if (probability := self._probabilities.get(id(block))) is not None:
             yield f"item heading with probability {probability:.2f}"
+        elif (reason := self._vetoes.get(id(block))) is not None:
+            yield f"vetoed as an item heading, because it {reason}"
 
     def _sections(self, page: int | None) -> list[Section]:
         """The papers that a page belongs to."""

@@ -540,3 +540,10 @@ def test_a_numbered_list_under_an_unnumbered_item_is_not_the_agenda() -> None:
     lines[4:4] = listed
     page = ["260 70 **AGENDA**", *(f"{left} {110 + 30 * row} {text}" for row, (left, text) in enumerate(lines))]
     assert [item.title for item in read_agenda([printed(page)], context()) if not item.level] == titles
+
+
+@pytest.mark.parametrize(("text", "severity"), [("To sign them.", "info"), ("To sign them 3 pier fees", "warning")])
+def test_a_missing_number_is_a_warning_only_if_it_is_printed(text: str, severity: str) -> None:
+    ctx = context()
+    read_agenda([paper_of(f"# AGENDA\n1. Apologies\n2. Minutes\n{text}\n4. Budget\n5. Close")], ctx)
+    assert [note.severity for note in ctx.diagnostics] == [severity]

@@ -135,6 +135,8 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
     for block in blocks:
         last = outline.items[-1] if outline.items else None
         if block.has_role(RoleName.ITEM):
+            if last is not None and last.group == group and _ends_group(outline.groups, last.sources[0], block):
+                group = None
             outline.items.append(_start_item(block, group))
         elif block.has_role(RoleName.GROUP_NOTE):
             outline.groups.append(block)
@@ -152,6 +154,12 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
         else:
             (last.body if last is not None else outline.preamble).append(block)
     return outline
+
+
+def _ends_group(groups: Sequence[Block], above: Block, heading: Block) -> bool:
+    """Whether an unnumbered heading is set like that of the open group, whose items are unnumbered and plainer."""
+    is_unnumbered = heading.number is None and above.number is None
+    return bool(groups) and is_unnumbered and heading.emphasis == groups[-1].emphasis > above.emphasis
 
 
 def _start_item(block: Block, group: str | None) -> OutlineItem:

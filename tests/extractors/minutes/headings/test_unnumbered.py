@@ -121,3 +121,43 @@ def test_a_heading_above_the_first_item_is_not_an_item(preamble, others):
     (minutes,) = agendaparse.parse(MINUTES.format(preamble=preamble).encode(), form="markdown").minutes
     assert [item.title for item in minutes.items] == ["Minutes", "Lamps"]
     assert [(one.person.name, one.status) for one in minutes.attendance[2:]] == others
+
+
+SUBJECTS = ["Ferry Fares", "Slipway Repairs", "Beach Huts", "Mooring Rents"]
+
+
+@pytest.mark.parametrize("caption", ["**QC{}/30 Resolution**", "**30/{} RESOLVED**", "**QC{} Decision**"])
+def test_a_cue_with_a_serial_number_is_not_an_item(caption):
+    parts = [
+        f"**{at}. {title}**\n{TEXT}\n{caption.format(at + 20)}\nThat the plan be adopted."
+        for at, title in enumerate(SUBJECTS, 1)
+    ]
+    items = minutes_of(PRESENT, *parts).items
+    assert [(item.title, len(item.resolutions)) for item in items] == [(title, 1) for title in SUBJECTS]
+
+
+@pytest.mark.parametrize(
+    "title", ["EXCLUSION OF THE PRESS AND PUBLIC", "EXCLUSION OF PUBLIC AND PRESS", "MOTION TO EXCLUDE THE PUBLIC"]
+)
+def test_an_unnumbered_exclusion_ends_the_resolution_above_it(title):
+    parts = [
+        f"**{at}. {one.upper()}**\n**RESOLVED:**\n1. That it be done.\n2. That it be paid for."
+        for at, one in enumerate(SUBJECTS, 1)
+    ]
+    items = minutes_of(PRESENT, *parts[:3], f"**{title}**\nThat visitors withdraw for the last item.", parts[3]).items
+    assert (items[2].resolutions[-1].text[-9:], items[3].title) == ("paid for.", title)
+
+
+def test_plain_headings_under_a_bold_one_are_the_items_of_its_group():
+    motions = [f"{title}\nMoved by Councillor Ash\nThat the plan be adopted.\nCarried" for title in SUBJECTS]
+    items = minutes_of(
+        PRESENT, f"**Minutes**\n{TEXT}\n**Harbour Reports**", *motions, f"**Other Business**\n{TEXT}"
+    ).items
+    grouped = [(title, "Harbour Reports") for title in SUBJECTS]
+    assert [(item.title, item.group) for item in items] == [("Minutes", None), *grouped, ("Other Business", None)]
+
+
+def test_a_closing_list_of_attendees_need_not_be_under_an_item_heading():
+    parts = [f"**{at}. {title.upper()}**\n{TEXT}" for at, title in enumerate(SUBJECTS, 1)]
+    found = minutes_of(*parts, "# Around the table\n- Ann Ash (Chair)\n- Ben Elm\n- Cy Fir\n- Di Yew")
+    assert (len(found.items), len(found.attendance)) == (4, 4)

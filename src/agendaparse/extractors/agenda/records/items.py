@@ -34,6 +34,8 @@ _NAME = regex.compile(
 )
 MAX_WITHDRAWAL_CHARS = 90  # a longer paragraph that mentions a withdrawal is about something else
 
+MAX_SKIPPED_NUMBERS = 2  # that a council may leave out by mistake
+
 
 @dataclass(frozen=True, slots=True)
 class _Closure:
@@ -182,6 +184,11 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
 
 
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
+    """Report each gap in the numbers. A small one whose numbers are not printed is the council's own slip."""
     for before, after, missing in agenda.gaps:
         message = f"The agenda has no item {', '.join(missing)} between items {before.value} and {after.value}."
-        ctx.add_diagnostic("agenda-number-gap", message, [agenda.entries[one.index] for one in (before, after)])
+        between = agenda.entries[before.index : after.index]
+        words = {word.strip(".:()") for entry in between for word in entry.full_text.split()}
+        is_lost = len(missing) > MAX_SKIPPED_NUMBERS or not words.isdisjoint(missing)
+        cited = [agenda.entries[one.index] for one in (before, after)]
+        ctx.add_diagnostic("agenda-number-gap", message, cited, severity="warning" if is_lost else "info")

@@ -167,8 +167,11 @@ def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster)
     )
     if start is not None:
         read_lists(choose_attendance(ending[start:], _tables_of(ending[start:], tables)).best.value.lines, roster)
-    elif outline.items and _is_column_with_chair(outline.items[-1].body):
-        _read_lists_in_item(outline.items[-1], outline.items[-1].body, tables, roster, "present")
+    elif outline.items:
+        last = outline.items[-1]
+        below_heading = max((at for at, one in enumerate(last.body, 1) if one.kind == "heading"), default=0)
+        if column := next(filter(_is_column_with_chair, (last.body, last.body[below_heading:])), None):
+            _read_lists_in_item(last, column, tables, roster, "present")
 
 
 def _is_column_with_chair(blocks: Sequence[Block]) -> bool:

@@ -58,7 +58,7 @@ class Business:
         records: The positions of the blocks that record a motion, its outcome or a decision.
         in_motions: The positions of the blocks between the movers of a motion and its outcome.
         numbered_paragraphs: The positions of the blocks whose numbers, such as "6.1", count the paragraphs of an item.
-        not_headings: The positions that the paper as a whole shows not to head an item.
+        not_headings: The positions that the paper as a whole shows not to head an item, each with the reason.
         end: The position of the last outcome, or else of the last decision; the number of blocks if there is none.
     """
 
@@ -72,19 +72,20 @@ class Business:
         first = decided[0] if decided else len(blocks)
         self.in_motions = _within_motions(blocks, outcomes)
         self.numbered_paragraphs = _numbered_paragraphs(blocks)
-        self.not_headings = {
-            *_cover(blocks, first),
-            *_table_of_contents(blocks, first),
-            *_attachments(blocks, decided),
-            *_introduced_lists(blocks, decided),
-            *_lists_of_attendees(blocks, first),
-            *outcomes,
-            *_advice_captions(blocks),
-            *(index for index, block in enumerate(blocks) if _is_caption(block)),
-            *serial_numbers(blocks),
-            *_recurring_labels(blocks),
-            *_recurring_leads(blocks),
+        vetoes: dict[str, Iterable[int]] = {
+            "is on a cover or in an address": _cover(blocks, first),
+            "is in a table of contents": _table_of_contents(blocks, first),
+            "is in an attachment after the close of the meeting": _attachments(blocks, decided),
+            "is in a list that a motion or decision introduces": _introduced_lists(blocks, decided),
+            "is a list of attendees": _lists_of_attendees(blocks, first),
+            "is a label that several items have": _recurring_labels(blocks),
+            "starts with a label that several paragraphs have": _recurring_leads(blocks),
+            "is the outcome of a motion": outcomes,
+            "is the caption of a recommendation": _advice_captions(blocks),
+            "is the caption of a motion": (index for index, block in enumerate(blocks) if _is_caption(block)),
+            "has the serial number of a motion": serial_numbers(blocks),
         }
+        self.not_headings = {index: reason for reason, indices in vetoes.items() for index in indices}
 
     def under(self, starts: Iterable[int]) -> set[int]:
         """Of the positions of some headings, those that have a motion or decision before the next."""
@@ -135,6 +136,11 @@ def names_movers(block: Block) -> bool:
     parts = parts_of(block.text)
     is_pair = Part.SLASH in parts and (Part.CUE in parts or starts_with_person(block.text.partition("/")[0]))
     return is_pair or Part.MOVER in parts
+
+
+def starts_wording(block: Block) -> bool:
+    """Whether a block starts as the wording of a motion or decision does, with "That"."""
+    return _WORDING.match(block.text) is not None
 
 
 def _lists_of_attendees(blocks: Sequence[Block], first_business: int) -> Iterator[int]:

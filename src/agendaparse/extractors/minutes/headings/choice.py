@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import NamedTuple
@@ -12,6 +12,7 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.common.outlines import HeadingCandidate, continuity, describe_heading
 from agendaparse.extractors.common.outlines.examples import propose_by_example
 from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, SMALL_GAP
+from agendaparse.extractors.minutes.headings.business import Business
 from agendaparse.extractors.minutes.headings.features import (
     LIKELY,
     Candidate,
@@ -44,9 +45,15 @@ class ScoredBlock(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class HeadingScores:
-    """The candidates for the headings of one set of minutes, in reading order."""
+    """How the headings of one set of minutes were chosen.
+
+    Attributes:
+        candidates: The blocks that were scored, in reading order.
+        vetoes: The blocks that were ruled out before that, each with the reason.
+    """
 
     candidates: tuple[ScoredBlock, ...] = ()
+    vetoes: tuple[tuple[Block, str], ...] = ()
 
     @property
     def confidence(self) -> float:
@@ -67,10 +74,15 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     """
     stated = {index: block for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)}
     is_listed = any(block.role is LISTED_ITEM for block in stated.values())
-    candidates = [] if is_listed else find_candidates(blocks)
+    business = Business([] if is_listed else blocks)
+    candidates = [] if is_listed else find_candidates(blocks, business)
     chance = _with_examples(blocks, candidates, score(candidates)) | dict.fromkeys(stated, 1.0)
     found = _with_numbers(blocks, _choose(candidates, chance))
-    chosen = {one.index: one for one in found} | {
+    groups = _group_headings(blocks, candidates, found) - stated.keys()
+    for index in groups:
+        blocks[index].set_role(Role(RoleName.GROUP_HEADING, "is directly above a plainer heading", RoleName.ITEM))
+        del chance[index]
+    chosen = {one.index: one for one in found if one.index not in groups} | {
         index: replace(describe_heading(blocks, index), number=block.number) for index, block in stated.items()
     }
     for one in _with_levels([chosen[index] for index in sorted(chosen)]):
@@ -79,7 +91,10 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
         if one.index not in stated:
             set_heading_number(block, one.number)
             block.set_role(Role(RoleName.ITEM, "scored as a likely heading", RoleName.PARAGRAPH))
-    return HeadingScores(tuple(ScoredBlock(blocks[at], chance[at], at in chosen) for at in sorted(chance)))
+    return HeadingScores(
+        tuple(ScoredBlock(blocks[at], chance[at], at in chosen) for at in sorted(chance)),
+        tuple((blocks[at], reason) for at, reason in business.not_headings.items()),
+    )
 
 
 def score(candidates: Sequence[Candidate]) -> dict[int, float]:
@@ -101,7 +116,43 @@ def _choose(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> lis
     series = [one.index for one in best_series(candidates, chance) if chance[one.index] >= MIN_IN_SERIES]
     likely = [index for index in series if chance[index] >= LIKELY]
     between = {index for index in series if likely[0] < index < likely[-1]} if likely else set()
-    return [one.heading for one in candidates if chance[one.heading.index] >= LIKELY or one.heading.index in between]
+    chosen = {index for index, value in chance.items() if value >= LIKELY} | between
+    chosen = chosen.union(_shared_headings(candidates, chance)).difference(_stray_paragraphs(candidates, chosen))
+    return [one.heading for one in candidates if one.heading.index in chosen]
+
+
+def _shared_headings(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
+    """The likelier of a title and the plainer one below it, where either may head the item and neither is likely."""
+    for above, below in pairwise(one.heading for one in candidates):
+        is_pair = below.index == above.index + 1 and below.number is None and below.emphasis < above.emphasis
+        if is_pair and all(LIKELY / 2 <= chance[one.index] < LIKELY for one in (above, below)):
+            yield max(above.index, below.index, key=chance.__getitem__)
+
+
+def _stray_paragraphs(candidates: Sequence[Candidate], chosen: Set[int]) -> Iterator[int]:
+    """The numbered paragraphs without a title whose numbers count among others that are mostly not chosen."""
+    sizes = Counter(one.chain for one in candidates)
+    taken = Counter(one.chain for one in candidates if one.heading.index in chosen)
+    return (
+        one.heading.index for one in candidates if not one.heading.title and 2 * taken[one.chain] < sizes[one.chain]
+    )
+
+
+def _group_headings(
+    blocks: Sequence[Block], candidates: Sequence[Candidate], headings: Sequence[HeadingCandidate]
+) -> set[int]:
+    """The positions of the lines that are set like an earlier unnumbered item, but only head plainer ones."""
+    unnumbered = {one.index for one in headings if one.number is None}
+    item_styles: set[Hashable] = set()
+    found: set[int] = set()
+    for one in candidates:
+        index = one.heading.index
+        is_bare = one.style in item_styles and one.heading.title == blocks[index].text
+        if is_bare and index + 1 in unnumbered and blocks[index + 1].emphasis < blocks[index].emphasis:
+            found.add(index)
+        elif index in unnumbered:
+            item_styles.add(one.style)
+    return found
 
 
 def _with_examples(

@@ -21,7 +21,7 @@ from agendaparse.extractors.common.outlines import EDGE_TOLERANCE, BlockStyle, H
 from agendaparse.extractors.common.outlines.proposals import starts_in_lower_case
 from agendaparse.extractors.minutes.block_roles import starts_attendance
 from agendaparse.extractors.minutes.blocks import is_standalone_cue
-from agendaparse.extractors.minutes.headings.business import Business
+from agendaparse.extractors.minutes.headings.business import Business, names_movers, starts_wording
 from agendaparse.extractors.minutes.headings.subheadings import labels_decision, states_decision
 from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, emphasis_of, set_heading_number, title_end
 from agendaparse.grammar import lazy_regex as regex
@@ -83,9 +83,8 @@ class Candidate:
     chain: int
 
 
-def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
+def find_candidates(blocks: Sequence[Block], business: Business) -> list[Candidate]:
     """Describe each block that may head an item. The blocks have the roles that do not depend on the headings."""
-    business = Business(blocks)
     body = body_style(blocks)
     margin = _text_margin(blocks)
     headings = [_as_heading(block, at, is_ruled_out=at in business.not_headings) for at, block in enumerate(blocks)]
@@ -114,6 +113,9 @@ def find_candidates(blocks: Sequence[Block]) -> list[Candidate]:
             "below a cue": above.table is None and is_standalone_cue(above),
             "above a reference": below.has_role(RoleName.ITEM_REFERENCE),
             "above narrative": below.table is None and is_narrative(below.text),
+            "above movers": after in business.records and names_movers(below),
+            "above wording": starts_wording(below),
+            "below an outcome": above.has_role(RoleName.VOTE),
             "no text": features["run-in length"] < 2 and features["below: emphasis"] != 0,
         }
         words = _words(heading.title or block.text, first_words[before], first_words[after])
@@ -211,6 +213,7 @@ def _wording(block: Block, heading: HeadingCandidate) -> Features:
     """What the title of a candidate says."""
     title = (heading.title or block.text)[:OPENING_CHARS]
     long_words = [word for word in title.split() if len(word) > len("and")]
+    cue = opening_cue(title, emphasised=True)
     role = block.role.name if block.role else None
     return {key: role is name for key, name in _ROLE_NAMES.items()} | {
         "title length": len(heading.title),
@@ -224,7 +227,8 @@ def _wording(block: Block, heading: HeadingCandidate) -> Features:
         "usual words": has_standing_words(title),
         "standing title": is_standing_title(title),
         "group title": GROUP_HEADING.match(title.strip(" :")) is not None,
-        "decision cue": (opening_cue(title, emphasised=True) is not None) + states_decision(title),
+        "decision cue": (cue is not None) + states_decision(title),
+        "only a decision cue": cue is not None and cue.end >= len(title),
         "decision label": labels_decision(title),
         "subject label": label_field(title.partition(":")[0]) == "title",
         "application": find_reference(title) is not None,
