@@ -139,9 +139,11 @@ def test_a_cue_with_a_serial_number_is_not_an_item(caption):
 @pytest.mark.parametrize(
     "title", ["EXCLUSION OF THE PRESS AND PUBLIC", "EXCLUSION OF PUBLIC AND PRESS", "MOTION TO EXCLUDE THE PUBLIC"]
 )
-def test_an_unnumbered_exclusion_ends_the_resolution_above_it(title):
+@pytest.mark.parametrize("case", [str.upper, str.title])
+def test_an_unnumbered_exclusion_ends_the_resolution_above_it(title, case):
+    title = case(title)
     parts = [
-        f"**{at}. {one.upper()}**\n**RESOLVED:**\n1. That it be done.\n2. That it be paid for."
+        f"**{at}. {case(one)}**\n**RESOLVED:**\n1. That it be done.\n2. That it be paid for."
         for at, one in enumerate(SUBJECTS, 1)
     ]
     items = minutes_of(PRESENT, *parts[:3], f"**{title}**\nThat visitors withdraw for the last item.", parts[3]).items
@@ -159,5 +161,5 @@ def test_plain_headings_under_a_bold_one_are_the_items_of_its_group():
 
 def test_a_closing_list_of_attendees_need_not_be_under_an_item_heading():
     parts = [f"**{at}. {title.upper()}**\n{TEXT}" for at, title in enumerate(SUBJECTS, 1)]
-    found = minutes_of(*parts, "# Around the table\n- Ann Ash (Chair)\n- Ben Elm\n- Cy Fir\n- Di Yew")
-    assert (len(found.items), len(found.attendance)) == (4, 4)
+    found = minutes_of(*parts, "# Around the table\n- Ann Ash (Chair)\n- Ben Elm\n- Cy Fir\n- Di Yew\n- Ed Oak")
+    assert (len(found.items), len(found.attendance)) == (4, 5)

@@ -22,7 +22,7 @@ from agendaparse.extractors.minutes.headings.features import (
     find_candidates,
 )
 from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
-from agendaparse.extractors.minutes.headings.titles import set_heading_number
+from agendaparse.extractors.minutes.headings.titles import heads_exclusion, set_heading_number
 from agendaparse.extractors.minutes.headings.weights import weights
 from agendaparse.grammar.numbers.references import find_reference
 
@@ -76,7 +76,9 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     is_listed = any(block.role is LISTED_ITEM for block in stated.values())
     business = Business([] if is_listed else blocks)
     candidates = [] if is_listed else find_candidates(blocks, business)
-    chance = _with_examples(blocks, candidates, score(candidates)) | dict.fromkeys(stated, 1.0)
+    chance = _with_examples(blocks, candidates, _with_exclusions(candidates, score(candidates))) | dict.fromkeys(
+        stated, 1.0
+    )
     found = _with_numbers(blocks, _choose(candidates, chance))
     groups = _group_headings(blocks, candidates, found) - stated.keys()
     for index in groups:
@@ -152,6 +154,23 @@ def _group_headings(
             found.add(index)
         elif index in unnumbered:
             item_styles.add(one.style)
+    return found
+
+
+def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) -> dict[int, float]:
+    """Make certain an unnumbered heading that excludes the public, if it is set like the item above and has text.
+
+    It often has no number among numbered items. Most such lines are subheadings, so the weights alone are unsure.
+    """
+    found = dict(chance)
+    above: HeadingCandidate | None = None
+    for one in (candidate.heading for candidate in candidates):
+        is_like_item = above is not None and one.number is None and one.emphasis and one.style == above.style
+        if above and is_like_item and heads_exclusion(one.title) and not heads_exclusion(above.title):
+            is_between_text = one.index > above.index + 1 and chance.get(one.index + 1, 0.0) < LIKELY
+            found[one.index] = 1.0 if is_between_text else chance[one.index]
+        if found[one.index] >= LIKELY:
+            above = one
     return found
 
 

@@ -62,6 +62,19 @@ _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB N
          | (?P<list> • | i\. | \(?[ai]\) )\s )""",
     regex.VERBOSE,
 )
+_EXCLUSION_TITLE = regex.compile(
+    r"""
+    (?: [^.:–-]{1,50} [:–-] \s )?                                       # Local Government Act 1972 -
+    (?: exclusion\sof | (?:motion|resolution)\sto\sexclude ) \s         # Exclusion of
+    (?:the\s)? (?:press|public) \b                                      # the Press and Public
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+
+
+def heads_exclusion(title: str) -> bool:
+    """Whether a title is that of the item which excludes the press and public."""
+    return _EXCLUSION_TITLE.match(title) is not None
 
 
 def emphasis_of(block: Block) -> frozenset[str]:
