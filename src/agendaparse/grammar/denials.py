@@ -22,7 +22,7 @@ _DENIAL = regex.compile(
       | \bno\s(?:other\s)?(?:members?|councillors?|cllrs?)(?:\s(?:present))?
       | \b(?:none|neither)(?:\sof(?:\s{_SUBJECT_WORD}){{1,4}})?(?=\s{_AUXILIARY}\s|\s(?-i:\p{{Ll}}))
       | (?:\bneither(?:\s{_SUBJECT_WORD}){{1,5}}\s|(?:^|[,;]\s))nor(?:\s{_SUBJECT_WORD}){{1,4}} | \b(?:neither|nor)
-      | (?<!\b(?:{_AUXILIARY}|with|\p{{L}}{{2,20}}ing)\s) \b(?:(?-i:[Nn]o)(?![.\s]*\d)|nothing)
+      | (?<!\b(?:{_AUXILIARY}|with|\p{{L}}{{2,20}}ing|to\s\p{{L}}{{2,12}})\s) \b(?:(?-i:[Nn]o)(?![.\s]*\d)|nothing)
         (?:\s(?!the\b|this\b){_SUBJECT_WORD}){{0,3}}                                 # no motion
         (?:\s(?:to|of|for|on)(?:\s{_SUBJECT_WORD}){{1,6}})? \s{_AUXILIARY}           # to sell the pier was
       | \bwould\shave                                                               # it did not happen either

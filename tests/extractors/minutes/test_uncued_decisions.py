@@ -78,6 +78,14 @@ def test_other_sentences_are_not(sentence):
     [
         (MOVED + "This was agreed.", ["motion: that the pier be let."]),
         (MOVED + "The motion was lost.", []),
+        (MOVED + "The motion was carried. | That it be let for a year.", ["motion: That it be let for a year."]),
+        ("It was agreed to buy a bell. Clerk to order it.", ["cue: to buy a bell."]),
+        ("Cabinet considered a report. Cabinet approved the rent.", ["narrative: Cabinet approved the rent."]),
+        ("The rent is low. Cabinet approved the rent.", []),
+        (
+            "A motion to take no action was moved by Cllr Ash, seconded by Cllr Elm and carried.",
+            ["motion: to take no action"],
+        ),
         (MOVED + "The motion was carried. | RESOLVED that the pier be let.", ["cue: that the pier be let."]),
         ("Councillor Ash moved, seconded by Councillor Elm, that the question be now put. | Carried.", []),
         ("Members approved the design. | RESOLVED that the pier be let.", ["cue: that the pier be let."]),
@@ -116,6 +124,17 @@ def test_the_next_sentence_does_not_take_the_vote_of_a_motion():
         ("motion", 0),
         ("narrative", None),
     ]
+
+
+def test_the_title_names_what_is_noted():
+    text = "Members noted the rain. The Tide Scorecard was noted."
+    assert decisions(text, title="Tide Scorecard") == ["narrative: The Tide Scorecard was noted."]
+
+
+def test_a_cue_may_label_the_row_of_a_table():
+    framed = table(["RESOLVED:", "That the pier be let."], ["Reason:", "To raise money."])
+    minutes = minutes_of("**Present**\nCllr Ash\n**1. PIER**\nThe Clerk spoke.", framed, "**2. ROADS**\nNothing.")
+    assert [one.text for one in minutes.decisions()] == ["That the pier be let."]
 
 
 def test_a_parish_does_not_decide_the_applications_that_it_is_told_of():

@@ -71,7 +71,9 @@ def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, 
         title, heading.title or "", heading.body, heading.decisions, powers, carried
     )
     is_notified = powers.consultee and (bool(heading.applications) or "planning" in (heading.title or "").lower())
-    heading.decisions = all_decisions(heading, context._replace(title=heading.title or "", is_notified=is_notified))
+    opening = heading.body[0].text if heading.body else ""
+    context = context._replace(title=heading.title or "", opening=opening, is_notified=is_notified)
+    heading.decisions = all_decisions(heading, context)
     if parse_movers_heading(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
         heading.title = None
 

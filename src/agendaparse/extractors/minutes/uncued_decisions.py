@@ -8,6 +8,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence, Set
 from dataclasses import replace
+from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
@@ -41,6 +42,7 @@ from agendaparse.grammar.debates.pairing import (
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.sentences import is_finished, is_unfinished
 from agendaparse.grammar.vocabulary import cached
+from agendaparse.models import ResolutionBasis
 
 MAX_ANTECEDENT_CHARS = 400  # of the sentence that "This was agreed" refers to
 NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
@@ -52,7 +54,8 @@ def all_decisions(item: OutlineItem, context: ItemContext) -> list[Decision]:
     """Return the cued decisions of an item and its others, in printed order and linked to their motions."""
     motions = _printed_motions(item)
     found = _linked(item.decisions, motions, set())
-    narrated = list(_narrated(item, context, motions))
+    found = found or list(_set_out_after_votes(item, motions))
+    narrated = list(_narrated(replace(item, decisions=found), context, motions))
     found += _linked(narrated, motions, {one.motion_index for one in found})
     found.sort(key=_position)
     return sorted([*found, *_carried_motions(item, motions, found)], key=_position)
@@ -99,6 +102,27 @@ def _is_about(decision: Decision, motion: PrintedMotion) -> bool:
         or mentions_move(decision.text)
         or repeats(decision.text, motion.text)
     )
+
+
+def _set_out_after_votes(item: OutlineItem, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
+    """Yield the wording that is printed without a cue under the vote that carried it: "That it be refused"."""
+    carried = {motions[index].last: index for index in deciding_motions(motions)}
+    in_motions = {index for one in motions for index in range(one.first, one.last + 1)}
+    for index, (above, block) in enumerate(pairwise(item.body), 1):
+        if not block.text.startswith("That ") or index in in_motions:
+            continue
+        if [one.outcome for one in find_results(above.text) if one.outcome][-1:] != ["carried"]:
+            continue
+        if not any(has_move(below.text) and not find_results(below.text) for below in item.body[index : index + 2]):
+            motion_index = carried.get(index - 1)
+            basis: ResolutionBasis = "narrative" if motion_index is None else "motion"
+            end = len(above.text)
+            decision = Decision(
+                Cue("resolved", end, end), above, "", index - 1, index, motion_index=motion_index, basis=basis
+            )
+            continue_below(decision, item.body, paragraph_starts(item.paragraphs))
+            if decision.continuation:
+                yield replace(decision, clauses=find_clauses(decision.text, above, decision.continuation))
 
 
 def _narrated(item: OutlineItem, context: ItemContext, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:

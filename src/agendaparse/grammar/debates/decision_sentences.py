@@ -75,7 +75,7 @@ _CLAUSE_VERB = regex.compile(
 )
 _FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
 _INTENTION = regex.compile(
-    r"\b(?:need\w*|required|agenda|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b"
+    r"\b(?:need\w*|required|agenda|(?:content|happy)\ to|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b"
 )
 _PRONOUN = regex.compile(
     r"""(?:.*\s)? (?: this | these | they | which | all | motion
@@ -99,7 +99,7 @@ _PROCEDURE_WORDS = frozenset(
     report seconded seconder show suggestion taken that then these they this unanimous unanimously vote voted
     votes voting were which with within""".split()
 )
-_GENERIC_BODIES = frozenset({"committee", "subcommittee", "sub", "meeting", "full", "and"})
+_GENERIC_BODIES = frozenset("committee subcommittee sub board panel forum commission meeting full and".split())
 _SMALL_COUNCILS = frozenset({"parish", "town", "community"})
 
 
@@ -126,12 +126,14 @@ class ItemContext(NamedTuple):
 
     Attributes:
         title: The title of the item.
+        opening: Its first paragraph, which may name the body: "Cabinet considered a report".
         is_notified: Whether the business is applications that another authority decides.
     """
 
     council: str | None = None
     committee: str | None = None
     title: str = ""
+    opening: str = ""
     is_notified: bool = False
 
     def is_title(self, phrase: str) -> bool:
@@ -141,6 +143,8 @@ class ItemContext(NamedTuple):
 
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
+        if self.opening.removeprefix("The ").startswith((f"{name} considered ", f"{name} received ")):
+            return True
         own, council = folded_words(self.committee or ""), folded_words(self.council or "")
         words = set(folded_words(name)) - _GENERIC_BODIES
         if len(name) <= len("ABCPC") and name.isupper() and name.endswith("C"):

@@ -208,6 +208,7 @@ _MARKED_VERBS = (
 )  # fmt: skip
 _INNER_VERBS = (*_MARKED_VERBS, "resolved", "decided")
 _AFTER_VOTE_VERBS = ("agreed", "approved")  # these count only after the movers or a vote, or before a list
+_BEFORE_LIST = (":", " that", " that:", " the following:", " as follows:")
 _VOTE_STEMS = ("second", "proposed", "moved", "carried", "finding", ":", "and agreed")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
 _BODY_ONLY = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
@@ -333,7 +334,7 @@ def _is_formula(one: Predicate, sentence: str) -> bool:
         return one.form != "operative"
     if one.verb == "decide":
         return one.is_impersonal and _AFTER_CLAUSE.match(before) is not None
-    return is_ours and one.form == "active" and one.rest.rstrip("-–— ") in (":", " that", " that:")
+    return is_ours and one.form == "active" and one.rest.rstrip("-–— ") in _BEFORE_LIST
 
 
 def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:

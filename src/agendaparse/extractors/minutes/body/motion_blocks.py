@@ -252,6 +252,8 @@ def frames_motion(table: Table) -> bool:
     """Return whether a table only lays out a motion: it is narrow, and has a line with the movers or with a cue."""
     if table.width > MAX_FRAME_COLUMNS:
         return False
+    if any(len(row) == 2 and row[0].text.upper().rstrip(" -") == "RESOLVED:" for row in table.rows[:1]):
+        return True
     found = {part for cell in table.cells for block in cell.blocks for part in parts_of(block.text)}
     return {Part.MOVER, Part.SECONDER} <= found or {Part.CUE, Part.SLASH, Part.OUTCOME} <= found
 
