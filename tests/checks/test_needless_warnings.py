@@ -92,3 +92,9 @@ def test_a_lost_part_of_a_motion(lost, harmless, motion):
 def test_a_vote_that_a_heading_separates_from_its_motion(outcome, count):
     moved = {"motions": [{"proposer": ASH, "seconder": ELM, "outcome": outcome}]}
     assert len(motion_warnings(moved, {"motions": [{"vote": {"ayes": {"count": 3}}}]})) == count
+
+
+@pytest.mark.parametrize(("resolutions", "count"), [([], 1), ([{"text": "That the pier be let."}], 0)])
+def test_a_resolution_accounts_for_its_outcome(resolutions, count):
+    minutes = Minutes.model_validate({"items": [{"resolutions": resolutions}] * 3})
+    assert len(warnings(check_motions(minutes, [SectionBlock(kind="paragraph", text="Carried")] * 3))) == count

@@ -97,13 +97,15 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
 def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic]:
     """Report minutes whose motions or votes are printed in a style that is mostly not understood."""
     motions = [motion for item in minutes.items for motion in item.motions]
+    without_motion = sum(len(item.resolutions) for item in minutes.items if not item.motions)
     for code, what, cues, records in (
         ("motion-unclaimed", "a seconder", sum(len(find_seconder_cues(line)) for line in lines), "seconder"),
         ("motion-unclaimed", "an outcome", count_cues(_ANY_CARRIED, lines, ("carried", "motion")), "outcome"),
         ("vote-unclaimed", "a vote", count_cues(_ANY_AYES, lines, ("yea", "aye", "favo")), "vote"),
     ):
         found = sum(getattr(motion, records) is not None for motion in motions)
-        if cues - found >= MIN_UNREAD and found < MIN_READ_SHARE * cues:
+        explained = found + (without_motion if records == "outcome" else 0)  # "Carried" after a resolution
+        if cues - explained >= MIN_UNREAD and explained < MIN_READ_SHARE * cues:
             message = f"The minutes mention {what} {cues} times, but only {found} of their motions have one."
             yield Diagnostic(code=code, message=message, where=minutes.where[:1], counts={"cues": cues, "found": found})
 
