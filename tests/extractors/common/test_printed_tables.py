@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.extractors.common.printed_tables import read_header
+from agendaparse.grammar.vocabulary import Vocabulary, using
 from tests.extractors.rag_tables.builders import table
 
 
@@ -16,3 +17,14 @@ def test_years_and_units_are_a_header_without_any_emphasis():
         ["", "2031/32", "2032/33"], ["", "£m", "£m"], ["Funding", "", ""], ["Grants", "4", "5"], header=False
     )
     assert read_header(budget).columns == ("", "2031/32 £m", "2032/33 £m")
+
+
+def test_the_header_of_one_table_depends_on_the_active_profile():
+    names = ("Pledge", "Champion", "Weather")
+    pledges = table(list(names), ["Plant oaks", "Ann Ash", "Sunny"], ["Mend gates", "Bo Elm", "Stormy"], header=False)
+    words = dict(zip(names, ("title", "lead", "status"), strict=True))
+
+    assert read_header(pledges).rows == 0
+    with using(Vocabulary(words={"rag_columns": words})):
+        assert read_header(pledges).columns == names
+    assert read_header(pledges).rows == 0

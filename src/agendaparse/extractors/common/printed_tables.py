@@ -8,6 +8,7 @@ from functools import lru_cache
 from itertools import islice
 from math import ceil
 from typing import NamedTuple
+from weakref import WeakKeyDictionary
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.cell_colours import cell_colours, mark_colour
@@ -19,6 +20,7 @@ from agendaparse.grammar.tables.payments import has_money
 from agendaparse.grammar.tables.periods import is_period
 from agendaparse.grammar.tables.status import COLOUR_WORDS
 from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.vocabulary import Vocabulary, active
 
 _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE
@@ -90,9 +92,19 @@ class BodyRow:
         return cell.text if cell is not None else ""
 
 
+_headers: WeakKeyDictionary[Table, dict[Vocabulary, TableHeader]] = WeakKeyDictionary()
+"""The header of a table is needed for its section, its report and its statuses. A profile's words can change it."""
+
+
 def read_header(table: Table) -> TableHeader:
     """The captions and column headers of a table. A column without a header has an empty string."""
-    rows, width = table.rows, table.width
+    known, vocabulary = _headers.setdefault(table, {}), active()
+    if vocabulary not in known:
+        known[vocabulary] = _header_of(table.rows, table.width)
+    return known[vocabulary]
+
+
+def _header_of(rows: Sequence[Sequence[Cell]], width: int) -> TableHeader:
     count = _count_header_rows(rows)
     captions: list[str] = []
     for row in rows[:count]:
@@ -173,7 +185,7 @@ def has_traffic_lights(table: Table) -> bool:
     shown.update(mark_colour(cell) for cell in table.cells if cell.drawings or (cell.blocks and len(cell.text) < 2))
     if table.width < 2 or len(shown & GRADES) < 2:  # nearly every table, without a search for its header
         return False
-    return len(GRADES.intersection(cell_colours(table, _count_header_rows(table.rows)).values())) > 1
+    return len(GRADES.intersection(cell_colours(table, read_header(table).rows).values())) > 1
 
 
 def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
@@ -252,7 +264,7 @@ def _is_numeric(cell: Cell) -> bool:
     return _is_figure(cell.text)
 
 
-@lru_cache(maxsize=4096)  # the header of a table is read for its section, its report and its statuses
+@lru_cache(maxsize=4096)  # the same figures recur
 def _is_figure(text: str) -> bool:
     return not (FIGURE.fullmatch(text) is None or _YEAR.fullmatch(text) or names_unit(text))
 

@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.columns import ColumnRole, names_rag
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.periods import Period, counts_down
 from agendaparse.grammar.tables.status import LETTERS, has_words
+from agendaparse.grammar.vocabulary import cached
 
 RANK = regex.compile(
     r"(?:very )?(?:high|medium|med|low|critical|significant|moderate|minor|major)(?: priority| risk)?|[HML\d]", regex.I
@@ -154,6 +155,7 @@ class RagColumn:
         return _YEAR_AGO.search(self.header) is not None
 
 
+@cached(maxsize=2048)  # the same figures recur
 def _is_value(text: str) -> bool:
     if _NUMBERED_TEXT.match(text):
         return False

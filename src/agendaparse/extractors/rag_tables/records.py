@@ -26,8 +26,9 @@ def extract_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tupl
 def report_unrated_tables(papers: Sequence[Paper], found: Sequence[LabelledRagTable], ctx: Context) -> None:
     """Add a diagnostic for each table of traffic lights that gave no rows: a warning if the reason is uncertain."""
     for table, objection in unrated_tables(papers, found):
+        start = shorten(table.text[: 2 * QUOTED_CHARS], QUOTED_CHARS, placeholder=" …")
         message = (
-            f"The coloured table that starts {shorten(table.text, QUOTED_CHARS, placeholder=' …')!r} gave no RAG rows, "
+            f"The coloured table that starts {start!r} gave no RAG rows, "
             f"because {objection.value}. Its colours are in `table.colours` of its block in `Section.blocks`."
         )
         ctx.add_diagnostic("table-not-rated" if objection.is_certain else "table-unclaimed", message, table)

@@ -48,8 +48,10 @@ def names_columns(row: Sequence[Cell]) -> bool:
     texts = [cell.text for cell in row if cell.text]
     if ADDED_HEADERS.added and any(ADDED_HEADERS.get(text.strip(" :.?")) == "status" for text in texts):
         return True
+    if len(texts) < 2 or not any(map(is_known_header, texts)):
+        return False
     known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) is not None]
-    if len(known) < 2 or 2 * len(known) < len(texts) or not any(map(is_known_header, texts)):
+    if len(known) < 2 or 2 * len(known) < len(texts):
         return False
     return not any(_is_status_value(cell, row) for cell in row)
 

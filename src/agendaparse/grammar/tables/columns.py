@@ -249,9 +249,10 @@ def column_role(header: str) -> ColumnRole | None:
     return None
 
 
+@cached(maxsize=2048)
 def is_known_header(header: str) -> bool:
     """Whether a header has a role and consists only of the usual header words."""
-    return column_role(header) not in (None, "period") and not names_subject(header)
+    return not names_subject(header) and column_role(header) not in (None, "period")
 
 
 def names_rag(header: str) -> bool:

@@ -203,6 +203,7 @@ def read_status(text: str, *, leading: bool = True) -> StatusText | None:
     return (_leading(text) or _trailing(text)) if leading else None
 
 
+@cached(maxsize=4096)
 def could_start_with_status(text: str) -> bool:
     """Whether a text's first word is the start of some status. This cheap test rules out nearly every other cell."""
     word = _FIRST_WORD.search(text)
