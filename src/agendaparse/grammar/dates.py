@@ -203,7 +203,7 @@ def find_dates(text: str, *, default_year: int | None = None) -> list[DateText]:
     return list(_dates_in(text, default_year)) if _DIGIT.search(text) else []
 
 
-@lru_cache(maxsize=512)  # several stages search the same paragraph
+@lru_cache(maxsize=2048)  # several stages search the same paragraph
 def _dates_in(text: str, default_year: int | None) -> tuple[DateText, ...]:
     found: list[DateText] = []
     following: DateText | None = None  # the next date, if its year can apply to this one

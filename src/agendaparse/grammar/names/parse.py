@@ -6,6 +6,8 @@ of people. A wrong person is worse than a missing one.
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.lists import assemble
 from agendaparse.grammar.names.person import (
@@ -53,6 +55,7 @@ def names_somebody(text: str) -> bool:
     return len(people) == 1 and len(people[0].name) >= len(plain) - 1
 
 
+@lru_cache(maxsize=1024)  # the roles, the attendance and the declarations test each paragraph
 def starts_with_person(text: str) -> bool:
     """Whether a text starts with an office or an honorific and a name, as "Cllr Ash" does."""
     return TITLED_NAME.match(text) is not None

@@ -6,6 +6,7 @@ They are tested on every page of a pack. `labels` knows many more and reads thei
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDICES
@@ -77,6 +78,11 @@ def title_label(text: str) -> int | None:
 
 def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] = ()) -> int:
     """The number of different report labels that texts start with, not counting those in `besides`."""
-    labelled = [text for text in texts if ANY_REPORT_LABEL.match(text)]  # one pattern rules out most texts
-    patterns = [pattern for pattern in REPORT_LABELS if pattern not in besides] if labelled else []
-    return sum(any(pattern.match(text) for text in labelled) for pattern in patterns)
+    return len({label for text in texts for label in _labels_at_start(text)}.difference(besides))
+
+
+@lru_cache(maxsize=1024)  # several tests read the top of each page
+def _labels_at_start(text: str) -> tuple[regex.Pattern[str], ...]:
+    if not ANY_REPORT_LABEL.match(text):  # one pattern rules out most texts
+        return ()
+    return tuple(label for label in REPORT_LABELS if label.match(text))
