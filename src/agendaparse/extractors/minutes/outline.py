@@ -157,9 +157,8 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
 
 
 def _ends_group(groups: Sequence[Block], above: Block, heading: Block) -> bool:
-    """Whether an unnumbered heading is set like that of the open group, whose items are unnumbered and plainer."""
-    is_unnumbered = heading.number is None and above.number is None
-    return bool(groups) and is_unnumbered and heading.emphasis == groups[-1].emphasis > above.emphasis
+    """Whether an unnumbered heading is set like that of the open group, whose items are plainer."""
+    return bool(groups) and heading.number is None and heading.emphasis == groups[-1].emphasis > above.emphasis
 
 
 def _start_item(block: Block, group: str | None) -> OutlineItem:
