@@ -67,6 +67,10 @@ def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
         "Councillor Fir had met the owner and it was agreed to share the cost.",
         "If the lease was approved, work could start.",
         "Apologies were accepted.",
+        "Policies agreed by the Committee are working.",
+        "Minutes approved: N/A",
+        "The payment was approved by email.",
+        "There had been a public meeting. Forty came. It was agreed to form a trust.",
     ],
 )
 def test_other_sentences_are_not(sentence):
@@ -78,6 +82,7 @@ def test_other_sentences_are_not(sentence):
     [
         (MOVED + "This was agreed.", ["motion: that the pier be let."]),
         (MOVED + "The motion was lost.", []),
+        ("The minutes were agreed. The Chair signed them as a true record.", ["narrative: The minutes were agreed."]),
         (MOVED + "The motion was carried. | That it be let for a year.", ["motion: That it be let for a year."]),
         ("It was agreed to buy a bell. Clerk to order it.", ["cue: to buy a bell."]),
         ("Cabinet considered a report. Cabinet approved the rent.", ["narrative: Cabinet approved the rent."]),

@@ -30,23 +30,27 @@ from agendaparse.grammar.debates.decision_sentences import (
 )
 from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import has_move, mentions_move
-from agendaparse.grammar.debates.narrative import is_action, is_afterword
+from agendaparse.grammar.debates.narrative import is_action, is_afterword, is_narrative
 from agendaparse.grammar.debates.pairing import (
+    MAX_GAP_PARAGRAPHS,
     PrintedMotion,
     PrintedResolution,
     deciding_motions,
     is_conduct_of_debate,
     pair_resolutions,
     repeats,
+    rephrases,
 )
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.grammar.line_breaks import needs_next_word
+from agendaparse.grammar.sentences import first_sentence, is_finished, is_unfinished
 from agendaparse.grammar.vocabulary import cached
 from agendaparse.models import ResolutionBasis
 
 MAX_ANTECEDENT_CHARS = 400  # of the sentence that "This was agreed" refers to
 NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
 
+_OPEN_NAME = regex.compile(r"\bthe \p{Lu}\p{Ll}+$")  # "the Bowls" above "Club"
 _SUBJECT_HEADING = regex.compile(r"\p{Lu}[^.:–—]{2,60}(?:\s[-–—]|:)\s")  # "Precept – It was agreed"
 
 
@@ -136,6 +140,8 @@ def _narrated(item: OutlineItem, context: ItemContext, motions: Sequence[Printed
     for one, evidence in found:
         if evidence is Evidence.NOTING and one.start < last_decided and not one.first.label:
             continue
+        if evidence is Evidence.SIGNING and (decided or any(motion.outcome and motion.text for motion in motions)):
+            continue
         if evidence is Evidence.ASSENT or (one.start in voted and not names_business(one.text)):
             if one.start in voted or (one.start in after_decision and not names_business(one.text)):
                 continue
@@ -167,12 +173,26 @@ def _sentences(item: OutlineItem, context: ItemContext) -> Iterator[tuple[Decisi
                 continue
             cue = Cue("noted" if evidence is Evidence.NOTING else "resolved", start, start)
             decision = Decision(cue, block, text, index, index + 1, basis="narrative")
-            if end >= len(block.text) and _goes_on(text, body[index + 1 : index + 2]):
+            if end >= len(block.text) and (rest := _wrapped_rest(text, block, body[index + 1 : index + 2])):
+                decision.inline_text, decision.sources = f"{text} {rest}", list(sources_of(body[index : index + 2]))
+            elif end >= len(block.text) and _goes_on(text, body[index + 1 : index + 2]):
                 continue_below(decision, body, paragraph_starts(item.paragraphs))
                 decision.clauses = find_clauses(decision.text, block, decision.continuation)
                 skipped.update(range(index, decision.end))
             if decision.continuation or names_business(text) or not is_unfinished(text):  # more than a lead-in
                 yield decision, evidence
+
+
+def _wrapped_rest(sentence: str, block: Block, below: Sequence[Block]) -> str:
+    """The end of a sentence that was broken before a capital, as by a typist who ends each line by hand."""
+    after = next((one for one in below if one.table is None and one.label is None and not one.emphasised), None)
+    if after is None or not sentence[-1].isalpha() or not after.text[:1].isupper() or refers_below(sentence):
+        return ""
+    rest = first_sentence(after.text)
+    is_open = needs_next_word(sentence) or (
+        len(block.lines) == 1 and _OPEN_NAME.search(sentence) and not is_narrative(rest)
+    )
+    return rest if is_open and not is_unfinished(rest) else ""
 
 
 def _goes_on(sentence: str, below: Sequence[Block]) -> bool:
@@ -272,10 +292,16 @@ def _sentences_with(records: Callable[[str], object], text: str) -> list[tuple[i
 
 def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
     """Whether a decision may be the record of a motion that it is not linked to."""
-    if motion.text and names_business(motion.text):
-        if decision.motion_index is None and motion.first <= decision.start <= motion.last and decision.basis == "cue":
-            return True
-        is_free = decision.motion_index is None or bool(decision.clauses)  # each clause may have had its own vote
-        return is_free and decision.end > motion.first and repeats(motion.text, decision.text)
-    is_formal = is_prominent(decision) and (decision.motion_index is None or decision.start >= motion.last)
-    return is_formal or motion.first <= decision.start <= motion.last
+    is_unlinked, is_inside = decision.motion_index is None, motion.first <= decision.start <= motion.last
+    if not (motion.text and names_business(motion.text)):
+        is_formal = is_prominent(decision) and (is_unlinked or decision.start >= motion.last)
+        is_above = (
+            is_unlinked and bool(decision.continuation) and 0 <= motion.first - decision.end <= MAX_GAP_PARAGRAPHS
+        )
+        return is_formal or is_inside or is_above
+    if decision.end <= motion.first:
+        return False
+    if is_unlinked and decision.basis == "cue":
+        return is_inside or repeats(motion.text, decision.text) or rephrases(motion.text, decision.text)
+    is_free = is_unlinked or bool(decision.clauses)  # each clause may have had its own vote
+    return is_free and repeats(motion.text, decision.text)

@@ -13,10 +13,12 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates, has_past_form
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.sentences import has_open_bracket, sentences
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 
+ACCOUNT_CHARS = 500  # from the mention of another meeting to the end of what is reported of it
 MAX_BRACKET_CHARS = 40  # from a full stop inside brackets to their end
 
 _TAKE_A_CLAUSE = frozenset("agree decide resolve vote determine".split())
@@ -84,9 +86,9 @@ _PRONOUN = regex.compile(
     _FLAGS,
 )
 _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of another meeting
-    r"""\b(?: (?:attended|had|held|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
+    r"""\b(?: (?:attended|had|held|been|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
               \ (?:[\w'’]+\ ){0,4}meeting
-            | attended\ the\ (?:[\w'’]+\ ){1,5}meeting | met\ (?:with|on) | had\ met
+            | attended\ the\ (?:[\w'’]+\ ){1,5}meeting | met\ (?:with|on) | had\ met | reported\ back
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     _FLAGS,
 )
@@ -109,8 +111,9 @@ class Evidence(IntEnum):
     NONE = 0
     DOUBTFUL = 1
     NOTING = 2  # "The report was noted"
-    ASSENT = 3  # "This was agreed", which refers to the text before it
-    DECISION = 4
+    SIGNING = 3  # "The minutes were signed", which counts if nothing else approves them
+    ASSENT = 4  # "This was agreed", which refers to the text before it
+    DECISION = 5
 
 
 class DecisionSentence(NamedTuple):
@@ -159,17 +162,21 @@ def find_decision_sentences(text: str, context: ItemContext) -> Iterator[Decisio
     """Yield the sentences of a paragraph that record a decision of the meeting, or may do so."""
     if not has_past_form(text):
         return
-    previous = 0
     for start, sentence in statements(text):
         best = Evidence.NONE
         for one in find_predicates(sentence, past_only=True):
             evidence = _evidence(one, sentence, context)
-            if evidence and one.agent is None and _ELSEWHERE.search(text, previous, start + one.start):
-                evidence = evidence if _MINUTES.match(one.subject) else Evidence.DOUBTFUL
+            if evidence and _is_elsewhere(one, text[max(0, start - ACCOUNT_CHARS) : start + one.start]):
+                evidence = Evidence.DOUBTFUL
             best = max(best, evidence)
         if best:
             yield DecisionSentence(start, start + len(sentence), best)
-        previous = start
+
+
+def _is_elsewhere(one: Predicate, before: str) -> bool:
+    """Whether a verb is in an account of another meeting, where "it was agreed" and "the committee" mean that one."""
+    is_vague = one.agent is None or one.subject.lower().endswith(("the committee", "the board", "the meeting"))
+    return is_vague and not _MINUTES.match(one.subject) and _ELSEWHERE.search(before) is not None
 
 
 def statements(text: str) -> Iterator[tuple[int, str]]:
@@ -211,6 +218,8 @@ def _is_view(clause: str) -> bool:
 def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
     if one.form in ("operative", "modifier") or sentence.endswith("?"):
         return Evidence.NONE
+    if one.form == "fragment" and one.rest.startswith(": ") and is_nil_value(one.rest[2:]):  # "Approved: N/A"
+        return Evidence.NONE
     if one.status != "stated":
         is_assent = one.verb in ("agree", "approve") and one.status in ("subordinate", "reported")
         is_assent = is_assent and one.form == "passive" and one.subject.endswith(("which", "this"))
@@ -220,7 +229,9 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
             else Evidence.NONE
         )
     if one.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(sentence):
-        return Evidence.DECISION if one.verb == "sign" or _is_ours(one, context) else Evidence.DOUBTFUL
+        if one.verb == "sign":
+            return Evidence.SIGNING
+        return Evidence.DECISION if _is_ours(one, context) else Evidence.DOUBTFUL
     if not _is_ours(one, context):
         return Evidence.NONE
     if context.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
@@ -252,7 +263,7 @@ def _evidence_of_complement(one: Predicate, context: ItemContext) -> Evidence:
     if kind == "view":
         return Evidence.DECISION if "recommendation" in text or "propos" in text else Evidence.NONE
     if kind == "clause" and one.verb != "resolve" and _is_view(text):
-        if one.is_impersonal and (one.verb == "decide" or _INTENTION.search(text)):  # nearly a formula
+        if one.is_impersonal and _INTENTION.search(text):  # nearly a formula
             return Evidence.DECISION
         return Evidence.DOUBTFUL if one.verb == "decide" else Evidence.NONE
     if one.verb == "resolve" and kind is None and one.is_impersonal and not text.startswith(("to ", "not ")):
@@ -284,7 +295,9 @@ def _evidence_of_object(one: Predicate, context: ItemContext) -> Evidence:
         return Evidence.DECISION if one.verb != "confirm" or text.startswith("as ") else Evidence.NONE
     is_business = any(map(_IS_BUSINESS.match, things)) or (is_item and one.verb in ("adopt", "accept"))
     if one.verb in ("confirm", "sign"):
-        return Evidence.DECISION if is_business and any(map(_MINUTES.match, things)) else Evidence.NONE
+        if not any(map(_MINUTES.match, things)):
+            return Evidence.NONE
+        return Evidence.SIGNING if one.verb == "sign" else Evidence.DECISION
     if one.verb in _COMMENT:
         is_comment = is_business or text.startswith(("approval", "refusal", "to "))
         return Evidence.DECISION if is_comment and one.agent == "body" else Evidence.NONE

@@ -106,6 +106,13 @@ def repeats(text: str, other: str) -> bool:
     return len(words & _stems(other)) >= MIN_REPEATED_SHARE * len(words)
 
 
+def rephrases(text: str, other: str) -> bool:
+    """Return whether two texts both grant, refuse or defer, and share some of their words."""
+    words, others = _stems(text), _stems(other)
+    is_related = len(words & others) >= MIN_RELATED_SHARE * min(len(words), len(others))
+    return is_related and aim_of(text) is not None and aim_of(text) == aim_of(other)
+
+
 def deciding_motions(motions: Sequence[PrintedMotion]) -> list[int]:
     """Return the indexes of the carried motions. An amendment counts only if it defeated the motion, in a division."""
     found, main = [], None

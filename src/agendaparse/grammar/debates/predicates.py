@@ -98,7 +98,10 @@ _OBJECT_START = regex.compile(r"\s*(?:that|to|the|an?|this|it|with|he|she|they|h
 _NOUN_START = regex.compile(  # "new co-opted | members"
     r"\s(?!(?:for|as|and|at|by|in|on|but|subject|until|pending|without|nem|prop\w*|\w+ly)\b)\p{Ll}"
 )
+_ANY_AUXILIARY = regex.compile(rf"\b{_AUXILIARY}\b")
+_VERB_FOLLOWS = regex.compile(rf"(?:\s(?!and\b|but\b|as\b)[\w'’]+){{1,6}}\s{_AUXILIARY}\b")  # "agreed | by us are"
 _PERSON = regex.compile(rf"\W*(?:{ANY_TITLE}|[Hh]e|[Ss]he|[Tt]hey|(?:[Tt]he\s)?(?:Chair\w*|Clerk|[Oo]fficers?))\b")
+_IMPERSONAL_SUBJECT = regex.compile(r"\s*it\s+")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 
 _CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", _FLAGS)
@@ -123,7 +126,7 @@ _OTHER_TIME = rf"""
       | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
       | (?:at|during)\ (?:its|their|that|an?|the(?!\ (?:meeting(?!\ (?:of|on|in|held|with))|start|end|beginning|next)))
         \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM|committee)
-      | at\ (?:full\ )?(?:council|cabinet)
+      | at\ (?:full\ )?(?:council|cabinet) | online(?=\W*$|,|\ via) | (?:by|via)\ e-?mail | between\ meetings
       | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{_MONTH}|(?:19|20)\d\d) )\b"""
 _TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ ){_OTHER_TIME}", _FLAGS)
 _TIME_AFTER = regex.compile(  # not in the object: "agreed to meet in May", "approved the minutes of last month"
@@ -225,7 +228,7 @@ def _clause_starts(text: str) -> list[int]:
         is_subject_open = mark["weak"] and (
             not text[mark.end() :].strip() or not _FINITE_VERB.search(text, starts[-1], mark.start())
         )
-        if not is_subject_open:
+        if not is_subject_open or _IMPERSONAL_SUBJECT.fullmatch(text, mark.end()):
             starts.append(mark.end())
     return starts
 
@@ -271,7 +274,13 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "modifier" if _FINITE_VERB.search(subject) else "fragment"
     if _OBJECT_START.match(rest) or (_PERSON.match(subject) and not printed.endswith(("elected", "opted", "pointed"))):
         return "active"
-    return "modifier" if _FINITE_VERB.search(subject) or _NOUN_START.match(rest) else "fragment"
+    if not rest.strip(". "):  # any other "-ed" word is an adjective: "Fixed rate agreed"
+        return "modifier" if _ANY_AUXILIARY.search(subject) else "fragment"
+    return (
+        "modifier"
+        if _FINITE_VERB.search(subject) or _NOUN_START.match(rest) or _VERB_FOLLOWS.match(rest)
+        else "fragment"
+    )
 
 
 def _agent(collective: regex.Match[str] | None) -> tuple[Agent, str | None]:
