@@ -103,7 +103,7 @@ ENTRIES = (
     CatalogueEntry(
         "agenda-number-gap",
         "warning",
-        "The agenda's item numbers skip or repeat a number.",
+        "The agenda's item numbers skip or repeat a number. It is only `info` for a few that are not printed.",
         "Check the numbering on the front sheet. If it has no gap, an item was missed.",
         parts=("agenda",),
     ),
