@@ -40,7 +40,7 @@ _MINUTES_HEADING = regex.compile(
     r"(?:(?:draft|unconfirmed|unapproved|approved|printed|public)\s+)*minutes(?:\s+\(draft\))?|cofnodion(?:\s+drafft)?",
     regex.IGNORECASE,
 )
-_FRONT_KINDS = ("front_sheet", "supplement_letter")
+_FRONT_KINDS: tuple[SectionKind, ...] = ("front_sheet", "supplement_letter")
 
 
 @dataclass(slots=True)

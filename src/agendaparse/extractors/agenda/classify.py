@@ -170,7 +170,7 @@ class EntryClassifier:
         if number.isdecimal() or "/" in number or not number[:1].isdecimal() or parse_range(number):
             return 0
         has_integers = any(one.value.isdecimal() for one in self.series)
-        return int(has_integers or not all("." in one.value for one in self.series))
+        return 1 if has_integers or not all("." in one.value for one in self.series) else 0
 
     def _is_exclusion_motion(self, entry: Block) -> bool:
         """Whether a paragraph that is no item is the motion to exclude the public from the items after it."""

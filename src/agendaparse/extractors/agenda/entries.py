@@ -28,6 +28,7 @@ from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.text import join_lines
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
 
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
@@ -143,11 +144,12 @@ def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
     kept: list[Block] = []
     for entry in entries:
         span = _RANGE_ONLY.fullmatch(entry.full_text)
+        is_range = span is not None and (parse_int(span[1]) or 0) <= (parse_int(span[2]) or 0)
         pages = entry.attached(RoleName.PAGES)
         if kept and not entry.full_text and pages and not entry.struck:  # all that a leader has left
             kept[-1].attach(RoleName.PAGES, *pages)
             kept[-1].sources += entry.sources
-        elif kept and span and int(span[1]) <= int(span[2]) and not pages and not kept[-1].attached(RoleName.PAGES):
+        elif kept and is_range and not pages and not kept[-1].attached(RoleName.PAGES):
             kept[-1].attach(RoleName.PAGES, entry)
             kept[-1].sources += entry.sources
         else:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import pairwise
-from math import sqrt
+from math import floor, sqrt
 from typing import NamedTuple
 
 from agendaparse.consecutive import group_consecutive
@@ -130,7 +130,7 @@ def _without_other_lists(
     entries: Sequence[Block], series: Sequence[HeadingCandidate], names_part: Callable[[Block], bool]
 ) -> list[HeadingCandidate]:
     """Where numbers restart, drop a run that is the members, an address, or guidance beside an agenda with papers."""
-    runs = group_consecutive(series, lambda run, one: one.ordinal >= int(run[-1].ordinal))
+    runs = group_consecutive(series, lambda run, one: one.ordinal >= floor(run[-1].ordinal))
     has_papers = any(has_page_range(entries[one.index]) for one in series)
 
     def is_business(run: Sequence[HeadingCandidate]) -> bool:

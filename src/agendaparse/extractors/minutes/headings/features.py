@@ -256,7 +256,7 @@ def _words(title: str, above: str, below: str) -> tuple[str, ...]:
 
 def words_in(text: str) -> list[str]:
     """The words of a text in lower case, with "0" for each number."""
-    return ["0" if word[0].isdigit() else word for word in _WORD.findall(text.lower().replace("’", "'"))]
+    return ["0" if word[0].isdecimal() else word for word in _WORD.findall(text.lower().replace("’", "'"))]
 
 
 def add_word_features(candidates: Sequence[Candidate], odds: WordOdds) -> None:
