@@ -92,7 +92,9 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     _FLAGS,
 )
-_NEXT_POINT = regex.compile(r"\s*•\s*|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|[a-z]\.)\s+(?=\p{Lu})")
+_NEXT_POINT = regex.compile(
+    r"\s*•\s*|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
+)
 _COMMON_WORD = regex.compile(rf"\b(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
     """above abstained abstention abstentions accept accepted action adopted against agree agreed agreement although
@@ -144,6 +146,10 @@ class ItemContext(NamedTuple):
         words = [word for word in folded_words(_PHRASE_END.split(phrase, maxsplit=1)[0]) if len(word) > len("the")]
         return bool(words) and words[-1] in folded_words(self.title)
 
+    def is_subordinate(self, name: str) -> bool:
+        """Whether "the Committee" is in the minutes of a whole council, which then only reports what it did."""
+        return name.lower() == "committee" and (self.committee or "").lower().endswith("council")
+
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
         if self.opening.removeprefix("The ").startswith((f"{name} considered ", f"{name} received ")):
@@ -166,7 +172,8 @@ def find_decision_sentences(text: str, context: ItemContext) -> Iterator[Decisio
         best = Evidence.NONE
         for one in find_predicates(sentence, past_only=True):
             evidence = _evidence(one, sentence, context)
-            if evidence and _is_elsewhere(one, text[max(0, start - ACCOUNT_CHARS) : start + one.start]):
+            before = text[max(0, start - ACCOUNT_CHARS) : start + one.start]
+            if evidence and (_is_elsewhere(one, before) or context.is_subordinate(one.body or "")):
                 evidence = Evidence.DOUBTFUL
             best = max(best, evidence)
         if best:
@@ -260,6 +267,8 @@ def _evidence_of_complement(one: Predicate, context: ItemContext) -> Evidence:
         if one.rest.rstrip("-– ").endswith(":"):
             return Evidence.NONE if one.verb == "vote" else Evidence.DECISION
         return Evidence.ASSENT if one.verb == "agree" else Evidence.NONE
+    if one.form == "fragment" and one.verb != "agree" and kind is None and not text.startswith(("to ", "not ")):
+        return Evidence.NONE
     if kind == "view":
         return Evidence.DECISION if "recommendation" in text or "propos" in text else Evidence.NONE
     if kind == "clause" and one.verb != "resolve" and _is_view(text):
@@ -285,6 +294,8 @@ def _evidence_of_object(one: Predicate, context: ItemContext) -> Evidence:
         and text.startswith("to ")
         and starts_with_person(one.subject)
     )
+    if one.verb == "accept" and "apolog" in context.title.lower():
+        return Evidence.NONE
     if undertakes or any(map(_NOT_BUSINESS.match, things)):  # "Cllr Ash was asked and agreed to go"
         return Evidence.NONE
     things = [] if is_active and kind == "clause" else things

@@ -256,7 +256,11 @@ class Continuation:
     def _is_announced(self, block: Block) -> bool:
         """Whether a block is one of "the following" payments or conditions."""
         opening = self.inline_text or (self._blocks[0].text if self._blocks else "")
-        if not refers_below(opening) or any(one.emphasised for one in self._unsure[1:]):
+        if not refers_below(opening):
+            return False
+        if block.position.follows_in_row and len(self._unsure) < 2:  # the next cell of a list without rules
+            return True
+        if any(one.emphasised for one in self._unsure[1:]):
             return False
         return has_money(block.text) or ("condition" in opening.lower() and " shall " in block.text)
 
