@@ -76,8 +76,10 @@ _CLAUSE_VERB = regex.compile(
     _FLAGS,
 )
 _FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
-_INTENTION = regex.compile(
-    r"\b(?:need\w*|required|agenda|(?:content|happy)\ to|will|could|wish\w*|no\ (?:further|action|object\w+|comment\w*))\b"
+_INTENTION = regex.compile(  # after "it was agreed that", enough to show that more than a view is recorded
+    r"""\b(?: need\w* | required | agenda | (?:content|happy)\ to | will | could | wish\w*
+            | no\ (?:further|action|object\w+|comment\w*) )\b""",
+    regex.VERBOSE,
 )
 _PRONOUN = regex.compile(
     r"""(?:.*\s)? (?: this | these | they | which | all | motion

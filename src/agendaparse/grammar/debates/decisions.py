@@ -142,6 +142,7 @@ _AFTER_VOTE = regex.compile(
 _AFTER_CLAUSE = regex.compile(
     r"(?r)(?:[;,:)]|\b(?:and|whereupon|vote|debate|discussion|consideration))\sit\swas\s(?:\w+\s)?"
 )
+_AFTER_MOVERS = regex.compile(rf"(?r)(?:\band|,)\s\(?(?:{_MAJORITY}\)?\s*)?", regex.VERBOSE)
 _IN_PRINCIPLE = regex.compile(r"in\s+principle", regex.IGNORECASE)
 
 VOTE_NOTE: regex.Pattern[str] = regex.compile(
@@ -329,7 +330,7 @@ def _is_formula(one: Predicate, sentence: str) -> bool:
         return False
     before = sentence[max(0, one.start - MAX_CHARS_BEFORE_VERB) : one.start]
     if one.verb != "resolve" and _AFTER_VOTE.search(before) and one.rest.lstrip(", ").startswith(("that", "to ")):
-        return is_ours or ("seconded" in before.lower() and before.replace("unanimously ", "").endswith(("and ", ", ")))
+        return is_ours or ("seconded" in before.lower() and _AFTER_MOVERS.match(before) is not None)
     if one.verb == "resolve":
         return one.form != "operative"
     if one.verb == "decide":

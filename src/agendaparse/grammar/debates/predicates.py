@@ -88,7 +88,9 @@ _BY_AGENT = regex.compile(
     )?""",
     _FLAGS,
 )
-_CONJUNCTION = regex.compile(r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with)\ (?:\w+,?\ ){1,3})?", _FLAGS)
+_CONJUNCTION = regex.compile(
+    r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with|by)\ (?:\w+,?\ ){1,3})?", _FLAGS
+)
 _CLAUSE_BREAK = regex.compile(r"[;:•]|\s[-–—]|(?P<weak>,?\s(?:and|but|so|whereupon)\b|,)", _FLAGS)
 _FRAGMENT_START = regex.compile(r"(?r)(?:^\W*|[;:•.)–—-]\s*)")
 _NOUN_PHRASE_START = regex.compile(

@@ -258,7 +258,8 @@ class Continuation:
         opening = self.inline_text or (self._blocks[0].text if self._blocks else "")
         if not refers_below(opening):
             return False
-        if block.position.follows_in_row and len(self._unsure) < 2:  # the next cell of a list without rules
+        previous = (self._unsure or self._blocks or [self.intro])[-1]
+        if len(self._unsure) < 2 and _is_beside(previous, block):  # the next cell of a list without rules
             return True
         if any(one.emphasised for one in self._unsure[1:]):
             return False
@@ -356,6 +357,12 @@ def refers_below(text: str) -> bool:
 def starts_list(block: Block) -> bool:
     """Return whether a block has the first label of a list."""
     return block.number is not None and block.number.value.lower() in ("a", "i", "1")
+
+
+def _is_beside(left: Block, block: Block) -> bool:
+    one, other = left.first_line_box, block.first_line_box
+    is_level = one is not None and other is not None and abs(one.top - other.top) < one.height / 2
+    return block.position.follows_in_row or (is_level and left.pages == block.pages)
 
 
 def _is_caption(block: Block) -> bool:
