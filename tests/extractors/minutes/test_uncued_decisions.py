@@ -82,6 +82,10 @@ def test_other_sentences_are_not(sentence):
     [
         (MOVED + "This was agreed.", ["motion: that the pier be let."]),
         (MOVED + "The motion was lost.", []),
+        (
+            "RESOLVED – That it be let. | (NOTE: A vote was taken on selling it, and this was lost)",
+            ["cue: That it be let."],
+        ),
         ("The minutes were agreed. The Chair signed them as a true record.", ["narrative: The minutes were agreed."]),
         (MOVED + "The motion was carried. | That it be let for a year.", ["motion: That it be let for a year."]),
         ("It was agreed to buy a bell. Clerk to order it.", ["cue: to buy a bell."]),

@@ -244,3 +244,11 @@ def test_a_list_under_an_attendance_label_is_no_heading():
         "Chief Executive (Dr. D. Fir), Director, Housing (Ms. E. Yew)\nThe Chair thanked everybody for coming."
     )
     assert [one.person.name for one in minutes.attendance if one.status == "officer"] == ["Dr. D. Fir", "Ms. E. Yew"]
+
+
+def test_the_business_of_a_declared_interest_is_not_an_item():
+    declared = "Agenda item {} - {}\nCouncillor Ash declared a pecuniary interest as a tenant.\n"
+    text = "**2. Declarations of Interest**\n" + declared.format(4, "The Pier") + declared.format(5, "The Kiosk")
+    minutes = minutes_of("**Present**\nCllr Ash\n**1. Apologies**\nNone.", text, "**3. Roads**\nRESOLVED to mend them.")
+    assert [item.number for item in minutes.items] == ["1", "2", "3"]
+    assert [one.items for one in minutes.items[1].declarations] == [("4",), ("5",)]

@@ -420,13 +420,18 @@ def _is_vote(row: _MotionRow) -> bool:
     return block.label is None and bool(find_results(block.text)) and not has_move(block.text)
 
 
+def _is_note(text: str) -> bool:
+    """Whether a block is the clerk's note under a decision, which may tell of an earlier motion that was lost."""
+    return text.lstrip("([").lower().startswith(("note", "n.b", "nb")) and is_afterword(text)
+
+
 def _outcome_below(rows: Sequence[_MotionRow]) -> Outcome | None:
     """The first outcome that is declared before the next motion."""
     for row in rows[:MAX_BLOCKS_ABOVE]:
         text = row.block.text
         if is_outcome_line(text):
             return outcome_of(text)
-        if row.parts & {*_LABELS, *_CAPTIONS, Part.SLASH} or has_move(text):
+        if row.parts & {*_LABELS, *_CAPTIONS, Part.SLASH} or has_move(text) or _is_note(text):
             break
         if row.block.table is None and (outcome := next((one.outcome for one in find_results(text)), None)):
             return outcome

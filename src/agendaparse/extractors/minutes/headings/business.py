@@ -18,13 +18,14 @@ from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item, labels_decision
 from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
-from agendaparse.grammar.meetings.minutes_words import CONCLUDED
+from agendaparse.grammar.meetings.minutes_words import CONCLUDED, DECLARATIONS_TITLE
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label, integers_in
@@ -78,6 +79,7 @@ class Business:
             "is in an attachment after the close of the meeting": _attachments(blocks, decided),
             "is in a list that a motion or decision introduces": _introduced_lists(blocks, decided),
             "is a list of attendees": _lists_of_attendees(blocks, first),
+            "names the business of a declared interest": _declared_business(blocks),
             "is a label that several items have": _recurring_labels(blocks),
             "starts with a label that several paragraphs have": _recurring_leads(blocks),
             "is the outcome of a motion": outcomes,
@@ -141,6 +143,16 @@ def names_movers(block: Block) -> bool:
 def starts_wording(block: Block) -> bool:
     """Whether a block starts as the wording of a motion or decision does, with "That"."""
     return _WORDING.match(block.text) is not None
+
+
+def _declared_business(blocks: Sequence[Block]) -> Iterator[int]:
+    """The plain lines such as "Agenda item 5 - The Pier" above each declaration, under a heading about interests."""
+    heading = ""
+    for index, (block, below) in enumerate(pairwise(blocks)):
+        if block.emphasised:
+            heading = block.text
+        elif "item" in (block.label or "").lower() and DECLARATIONS_TITLE.search(heading):
+            yield from [index] if has_formal_declaration(below.text) else []
 
 
 def _lists_of_attendees(blocks: Sequence[Block], first_business: int) -> Iterator[int]:
