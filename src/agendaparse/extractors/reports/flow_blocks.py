@@ -19,6 +19,7 @@ from agendaparse.grammar.reports.headings import (
     split_run_in,
     tidy_heading,
 )
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
 _MAX_HEADING_WORDS = 32  # of a block that layout classified as a heading
@@ -119,7 +120,7 @@ def is_heading(block: Block) -> bool:
     if block.position.grid == "form" or block.bullet or not (_WORD.search(text) or known_heading(block)):
         return False
     if block.kind == "heading":
-        return not _ADDRESS.search(text)
+        return not (contains_any(text, (":", "www.", "@")) and _ADDRESS.search(text))
     if block.lead and _BRACKETED.fullmatch(text.removeprefix(block.lead)):
         return True  # a bold heading with a plain reference after it
     if block.bold or block.underlined:

@@ -230,7 +230,7 @@ def _keywords(cue: str) -> tuple[str, ...]:
     return tuple({word.partition("'")[0] for word in words})
 
 
-@lru_cache(maxsize=1024)  # several tests read the top of each page
+@lru_cache(maxsize=4096)  # several tests read the top of each page
 def cues_in(text: str) -> tuple[str, ...]:
     """The cues in the text of a block, once for each word at which one of their phrases starts."""
     words = [word or "#" for word in _WORDS.findall(text.lower().replace("’", "'"))]

@@ -261,6 +261,7 @@ def heading_kind(text: str) -> PartKind | None:
     return None if heading is None else heading.kind
 
 
+@lru_cache(maxsize=1024)  # several steps ask about each table
 def is_implication_kind(text: str) -> bool:
     """Whether a cell names a kind of implication, as tables do: "Legal, Statutory and Procurement"."""
     tidied = tidy_heading(text)

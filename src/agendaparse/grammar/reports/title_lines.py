@@ -275,6 +275,7 @@ def names_deciding_member(text: str) -> bool:
     return _DECIDING_MEMBER.fullmatch(text) is not None and not _ABOUT_A_BODY.search(text)
 
 
+@cached(maxsize=64)  # each reading of a title block has the same values
 def read_decision_maker(value: str) -> str | None:
     """Read the value of a label such as "Report to": a committee, or the post of someone who decides alone.
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -51,6 +52,7 @@ class _MonthDay(NamedTuple):
     weekday: int | None
 
 
+@lru_cache(maxsize=512)  # a table is tried in each layout of a plan
 def is_planned_date(text: str) -> bool:
     """Whether a text gives only when a meeting is held: "Meeting 2: Tue 15 July, 7pm", "Autumn 2031"."""
     if not text or len(text) > MAX_LENGTH:
