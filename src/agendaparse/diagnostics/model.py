@@ -46,7 +46,8 @@ ENTRIES = (
         "model-disagrees",
         "warning",
         "The model and the rules disagree on a decision, a vote or an attendance status, and the message gives both. "
-        "It is `info` unless they contradict each other, or only one has a decision. It is also `info` if the rules "
+        "It is `info` unless they contradict each other, or only one has a decision with a cue. "
+        "It is also `info` if the rules "
         "flagged that part of the paper or left it empty.",
         "Compare both with the page given in `where`. `Section.model.parts` says whose value the result has.",
     ),

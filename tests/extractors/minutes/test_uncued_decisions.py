@@ -46,6 +46,7 @@ def decisions(text, **setting):
         "The item was deferred until July.",
         "The work programme was noted.",
         "Agreed to paint the railings.",
+        "A motion to sell the kiosk was put to the vote and carried.",
     ],
 )
 def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
@@ -67,6 +68,8 @@ def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
         "Councillor Fir had met the owner and it was agreed to share the cost.",
         "If the lease was approved, work could start.",
         "Apologies were accepted.",
+        "Members agreed the rota works well.",
+        "A motion to sell the kiosk was put to the vote and not carried.",
         "Policies agreed by the Committee are working.",
         "Minutes approved: N/A",
         "The payment was approved by email.",
@@ -82,6 +85,7 @@ def test_other_sentences_are_not(sentence):
     [
         (MOVED + "This was agreed.", ["motion: that the pier be let."]),
         (MOVED + "The motion was lost.", []),
+        ("Paint £12.00 | Rope £8.00 – all approved.", ["narrative: Paint £12.00 Rope £8.00 – all approved."]),
         (
             "RESOLVED – That it be let. | (NOTE: A vote was taken on selling it, and this was lost)",
             ["cue: That it be let."],

@@ -30,7 +30,7 @@ from agendaparse.grammar.debates.decision_sentences import (
 )
 from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import has_move, mentions_move
-from agendaparse.grammar.debates.narrative import is_action, is_afterword, is_narrative
+from agendaparse.grammar.debates.narrative import is_action, is_afterword, is_narrative, is_operative
 from agendaparse.grammar.debates.pairing import (
     MAX_GAP_PARAGRAPHS,
     PrintedMotion,
@@ -41,15 +41,24 @@ from agendaparse.grammar.debates.pairing import (
     repeats,
     rephrases,
 )
+from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.line_breaks import needs_next_word
-from agendaparse.grammar.sentences import first_sentence, is_finished, is_unfinished
+from agendaparse.grammar.sentences import ends_clause, first_sentence, is_finished, is_unfinished, last_sentence
+from agendaparse.grammar.tables.payments import has_money
 from agendaparse.grammar.vocabulary import cached
 from agendaparse.models import ResolutionBasis
 
 MAX_ANTECEDENT_CHARS = 400  # of the sentence that "This was agreed" refers to
+MIN_WORDING_WORDS = 6  # of a motion without a verb
 NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
 
+_ALL_APPROVED = regex.compile(r"(?i)\ball (?:approved|agreed|authorised)\b")
+_FIGURES = regex.compile(r"\d+")
+_OUTCOME_AT_END = regex.compile(
+    r"(?ir)(?:\s[-–]|,(?: and)?)\s"
+    r"(?:this (?:\w+ )?was |all )?(?:unanimously )?(?:agreed|carried|passed)(?: unanimously)?\.?$"
+)
 _OPEN_NAME = regex.compile(r"\bthe \p{Lu}\p{Ll}+$")  # "the Bowls" above "Club"
 _SUBJECT_HEADING = regex.compile(r"\p{Lu}[^.:–—]{2,60}(?:\s[-–—]|:)\s")  # "Precept – It was agreed"
 
@@ -146,9 +155,37 @@ def _narrated(item: OutlineItem, context: ItemContext, motions: Sequence[Printed
             if one.start in voted or (one.start in after_decision and not names_business(one.text)):
                 continue
             one = _with_antecedent(one, item.body)
-        is_repeated = any(repeats(one.text, other.text) for other in _near(item.decisions, one.start))
+        one = _with_start(one, item.body)
+        is_repeated = any(_is_repeated_by(one, other) for other in _near(item.decisions, one.start))
         if not is_repeated and not is_conduct_of_debate(one.text):
             yield one
+
+
+def _is_repeated_by(sentence: Decision, cued: Decision) -> bool:
+    follows = cued.start == sentence.start and cued.cue.start > sentence.cue.start
+    return repeats(sentence.text, cued.text) or (follows and repeats(_FIGURES.sub("", cued.text), sentence.text))
+
+
+def _with_start(decision: Decision, body: Sequence[Block]) -> Decision:
+    """Extend a decision back over a line break in its sentence, or over the payments that are "all approved"."""
+    while decision.start and not decision.cue.start and decision.first.label is None:
+        above, text = body[decision.start - 1], decision.inline_text
+        if above.table is not None or above.emphasised or not above.text or has_past_form(last_sentence(above.text)):
+            break
+        is_wrapped = text[0].islower() and not ends_clause(above.text)
+        is_listed = _ALL_APPROVED.search(text) and has_money(above.text) and not has_past_form(above.text)
+        if not (is_wrapped or is_listed):
+            break
+        start = 0 if is_listed else len(above.text) - len(last_sentence(above.text))
+        decision = replace(
+            decision,
+            cue=replace(decision.cue, start=start, end=start),
+            first=above,
+            inline_text=f"{above.text[start:]} {text}",
+            start=decision.start - 1,
+            sources=list(sources_of(body[decision.start - 1 : decision.end])),
+        )
+    return decision
 
 
 def _near(decisions: Sequence[Decision], index: int) -> Sequence[Decision]:
@@ -256,15 +293,23 @@ def _carried_motions(
         if index in linked or any(_may_record(one, motion) for one in _near(found, motion.last)):
             continue
         after = index - first_in_block[motion.first]
-        decision = _wording(motion, item) if motion.text else _record_of(motion, item.body, after)
+        decision = None if _is_worded(motion) else _record_of(motion, item.body, after)
+        decision = decision or (_wording(motion, item) if motion.text else None)
         if decision is not None and not is_conduct_of_debate(decision.text):
             yield replace(
                 decision, motion_index=index, basis="motion", sources=[*decision.sources, *item.motions[index].sources]
             )
 
 
+def _is_worded(motion: PrintedMotion) -> bool:
+    """Whether a motion has a wording that can stand alone, and not only a nominee or "the approval of the policy"."""
+    text = motion.text or ""
+    is_clause = is_operative(text) or is_narrative(text) or text.lower().startswith(("to ", "that "))
+    return is_clause or text.count(" ") >= MIN_WORDING_WORDS
+
+
 def _wording(motion: PrintedMotion, item: OutlineItem) -> Decision:
-    start, text = max(0, motion.first), motion.text or ""
+    start, text = max(0, motion.first), _OUTCOME_AT_END.sub("", motion.text or "", count=1)
     block = (item.body or item.sources)[start]
     offset = max(0, block.text.find(text))
     clauses = find_clauses(text, block, ())

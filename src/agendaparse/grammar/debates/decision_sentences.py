@@ -11,6 +11,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates, has_past_form
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.reports.nil_values import is_nil_value
@@ -36,7 +37,9 @@ _BUSINESS = rf"""
     (?: {_PAPER} | applications? | permission | licen[cs]e | payments? | cheques? | invoices? | budget | precept
       | quot(?:e|ation)s? | tender | estimate | proposals? | motion | request | polic(?:y|ies) | standing\ orders
       | regulations | code | statements? | return | agenda | assessment | register )"""
-_HEAD = r"\W*(?:(?!(?:that|in|of|to|from|with|on|about|for|by)\b)[\w'’/&.-]+\ ){0,7}?"  # the words before the main noun
+_HEAD = (
+    r"\W*+(?:(?!(?:that|in|of|to|from|with|on|about|for|by)\b)[\w'’/&.-]++\ ){0,7}?"  # the words before the main noun
+)
 _IS_PAPER = regex.compile(rf"{_HEAD}{_PAPER}\b(?!['’])", _FLAGS)
 _IS_BUSINESS = regex.compile(rf"{_HEAD}{_BUSINESS}\b(?!['’])", _FLAGS)
 _PHRASE_END = regex.compile(r"[,;:(.]|\b(?:that|in|of|to|from|with|on|for|by|as|which|subject|ha[ds]|was|were)\b")
@@ -75,6 +78,13 @@ _CLAUSE_VERB = regex.compile(
     )\b""",
     _FLAGS,
 )
+_NOT_A_FRAGMENT = regex.compile(  # a noun phrase, a progress report, or the caption of a line to sign on
+    r" decisions?\b| and (?:ordered|paid|sent|completed)\b|[^.:]*\brecord\b[^.:]*:$", regex.IGNORECASE
+)
+_PRAISE = regex.compile(
+    r"\b(?:(?:works?|worked|went|looks?|looked) (?:very )?(?:well|good)|be (?:\w+ly )?(?:missed|welcomed))\b"
+)
+_WORDED_MOTION = regex.compile(r"(?:A|The) (?:motion|proposal) (?:to|that) (?!amend|.*\b(?:lost|amendment)\b)")
 _FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
 _INTENTION = regex.compile(  # after "it was agreed that", enough to show that more than a view is recorded
     r"""\b(?: need\w* | required | agenda | (?:content|happy)\ to | will | could | wish\w*
@@ -95,7 +105,7 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
     _FLAGS,
 )
 _NEXT_POINT = regex.compile(
-    r"\s*•\s*|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
+    r"\s*•\s*|(?<=\betc\.)\s+(?=\p{Lu}\p{Ll})|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
 )
 _COMMON_WORD = regex.compile(rf"\b(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
@@ -229,6 +239,8 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
         return Evidence.NONE
     if one.form == "fragment" and one.rest.startswith(": ") and is_nil_value(one.rest[2:]):  # "Approved: N/A"
         return Evidence.NONE
+    if one.form == "fragment" and _NOT_A_FRAGMENT.match(one.rest):
+        return Evidence.NONE
     if one.status != "stated":
         is_assent = one.verb in ("agree", "approve") and one.status in ("subordinate", "reported")
         is_assent = is_assent and one.form == "passive" and one.subject.endswith(("which", "this"))
@@ -241,6 +253,9 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
         if one.verb == "sign":
             return Evidence.SIGNING
         return Evidence.DECISION if _is_ours(one, context) else Evidence.DOUBTFUL
+    if one.verb == "carry":
+        is_put = one.form == "passive" and _WORDED_MOTION.match(sentence) and not has_move(sentence)
+        return Evidence.ASSENT if is_put and _complement(one)[0] == "none" else Evidence.NONE
     if not _is_ours(one, context):
         return Evidence.NONE
     if context.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
@@ -277,6 +292,8 @@ def _evidence_of_complement(one: Predicate, context: ItemContext) -> Evidence:
         if one.is_impersonal and _INTENTION.search(text):  # nearly a formula
             return Evidence.DECISION
         return Evidence.DOUBTFUL if one.verb == "decide" else Evidence.NONE
+    if one.verb == "agree" and not text.startswith("to ") and _PRAISE.search(text.partition(",")[0]):
+        return Evidence.NONE
     if one.verb == "resolve" and kind is None and one.is_impersonal and not text.startswith(("to ", "not ")):
         return Evidence.DOUBTFUL  # "it was resolved the next day"
     if one.verb == "vote" and not text.startswith(("to ", "not to ")):

@@ -25,6 +25,7 @@ _CONDUCT_OF_DEBATE = regex.compile(
             | (?:recorded|named)\ vote(?=\ be\b|\W*$)
             | suspen\w+\ (?:of\ )?(?:\w+\ ){0,2}(?:standing\ orders?|procedure\ rules?)
             | (?:standing\ orders?|procedure\ rules?)\ (?:\S+\ ){0,3}suspended | next\ business
+            | (?:up|down|forward\ on)\ the\ agenda
             | (?:extend|adjourn|continue)\ (?:the\ )?meeting | meeting\ (?:be\ )?(?:extend|adjourn|continu)\w*
             | (?:to|be)\ adjourn(?:ed)?(?=\W*$|\ at\b) | order\ of\ (?:the\ )?(?:business|agenda) )\b""",
     regex.IGNORECASE | regex.VERBOSE,

@@ -35,7 +35,7 @@ _REGULAR_VERBS = """
     reject resolve revoke sign support suspend vote""".split()
 _PAST_FORMS = {f"{verb.removesuffix('e')}ed": verb for verb in _REGULAR_VERBS} | {
     "deferred": "defer", "referred": "refer", "permitted": "permit", "ratified": "ratify", "withdrawn": "withdraw",
-    "reappointed": "appoint", "agreement": "agree", "favour": "agree",
+    "carried": "carry", "reappointed": "appoint", "agreement": "agree", "favour": "agree",
 }  # fmt: skip
 _LEMMAS = {verb + ending: verb for verb in _PAST_FORMS.values() for ending in ("", "s")} | _PAST_FORMS
 del _LEMMAS["vote"], _LEMMAS["votes"]  # nouns
@@ -101,7 +101,9 @@ _NOUN_START = regex.compile(  # "new co-opted | members"
     r"\s(?!(?:for|as|and|at|by|in|on|but|subject|until|pending|without|nem|prop\w*|\w+ly)\b)\p{Ll}"
 )
 _ANY_AUXILIARY = regex.compile(rf"\b{_AUXILIARY}\b")
-_VERB_FOLLOWS = regex.compile(rf"(?:\s(?!and\b|but\b|as\b)[\w'’]+){{1,6}}\s{_AUXILIARY}\b")  # "agreed | by us are"
+_VERB_FOLLOWS = regex.compile(  # "agreed | by us are"
+    rf"(?:(?:\s(?!and\b|but\b|as\b)[\w'’]+){{1,6}}|\sby(?:\s(?!it\b|that\b)[\w'’]+){{1,24}})\s{_AUXILIARY}\b"
+)
 _PERSON = regex.compile(rf"\W*(?:{ANY_TITLE}|[Hh]e|[Ss]he|[Tt]hey|(?:[Tt]he\s)?(?:Chair\w*|Clerk|[Oo]fficers?))\b")
 _IMPERSONAL_SUBJECT = regex.compile(r"\s*it\s+")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
@@ -128,6 +130,7 @@ _OTHER_TIME = rf"""
       | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
       | (?:at|during)\ (?:its|their|that|an?|the(?!\ (?:meeting(?!\ (?:of|on|in|held|with))|start|end|beginning|next)))
         \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM|committee)
+      | \d\d?\ {_MONTH}\ \d{{4}}(?<=(?-i:ed|ED)\ \d\d?\ \w+\ \d+)       # "Approved 4 May 2031"
       | at\ (?:full\ )?(?:council|cabinet) | online(?=\W*$|,|\ via) | (?:by|via)\ e-?mail | between\ meetings
       | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{_MONTH}|(?:19|20)\d\d) )\b"""
 _TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ ){_OTHER_TIME}", _FLAGS)

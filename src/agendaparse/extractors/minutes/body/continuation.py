@@ -151,6 +151,11 @@ class Continuation:
             return _Judgement.STOP
         lead = self._unsure[-1].text if self._unsure else self._last_text
         captioned = len(self._unsure) < 2 and not self.is_narrative(lead)
+        if not self._blocks and not self._unsure and (self._expects_more or refers_below(lead)):
+            return _Judgement.INCLUDE
+        is_next_part = not self._unsure or (len(self._unsure) == 1 and _is_caption(self._unsure[0]))
+        if is_next_part and refers_below(self.inline_text) and is_narrative(self.inline_text):  # of a list of payments
+            return _Judgement.INCLUDE
         announced = self._expects_more or refers_below(self._last_text)
         return _Judgement.INCLUDE if announced and captioned else _Judgement.UNSURE
 

@@ -195,7 +195,7 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
         decision = Decision(
             cue, block, _LINK_TO_NEXT_CUE.sub("", inline_text) if following else inline_text, index, index + 1
         )
-        if following is None and not cue.in_text and (stop >= len(block.text.rstrip()) or inline_text.endswith(":")):
+        if following is None and ((not cue.in_text and stop >= len(block.text.rstrip())) or inline_text.endswith(":")):
             continue_below(decision, body, starts)
         found.append(decision)
     return found
