@@ -121,7 +121,8 @@ def timeline_of_hits(tables: Tables, words: str, hits: Sequence[Hit]) -> Timelin
     named = {item["matter_id"] for item in matching if _is_about(item, hits[0].words)}
     matters = {item["matter_id"] for item in matching}
     related = tables["items"].filter(is_in("matter_id", filter(None, matters))).rows()
-    related = [item for item in related if item["matter_id"] in named or item["matter_evidence"] != RECURRING]
+    running = {item["matter_id"] for item in related if item["matter_evidence"] == RECURRING} - named
+    related = [item for item in related if item["matter_id"] not in running]
     items = {item["id"]: item for item in (*matching, *related)}
     if not items:
         return None
