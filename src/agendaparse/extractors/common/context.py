@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any, TypeVar
 
-from agendaparse.diagnostics import CATALOGUE, Severity
+from agendaparse.diagnostics import Severity
 from agendaparse.document import Block, Box, Cell, Line, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
 from agendaparse.models.common import Where, on_synthetic_page
@@ -129,10 +129,10 @@ class Context:
         locations: list[Location] = []
         for thing in _flatten(things):  # not cached: this can be half a paper that no record cites
             _collect(thing, None, locations)
-        severity, where = severity or CATALOGUE[code].severity, self.cite_each(_by_page(locations))
-        self.diagnostics.append(
-            Diagnostic(code=code, severity=severity, message=message, where=where, counts=counts or {})
+        diagnostic = Diagnostic(
+            code=code, message=message, where=self.cite_each(_by_page(locations)), counts=counts or {}
         )
+        self.diagnostics.append(diagnostic.model_copy(update={"severity": severity}) if severity else diagnostic)
 
 
 def _by_page(locations: list[Location]) -> list[Location]:
