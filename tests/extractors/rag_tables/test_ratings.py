@@ -182,6 +182,8 @@ UNRATED = {
     "one subject of criteria": (
         "Distance to a school,Score; Under 400m,#G Green; 400m to 800m,#A Amber; Over 800m,#R Red"
     ),
+    "options": "Option,Jobs,Air,Soil,Noise,Homes,Roads; Quay,#G ↑,#G ↑,-,#A ↓,-,#A ↓; Mill,#G ↑,-,#G ↑,-,#G ↑,-; "
+    "Farm,-,#G ↑,-,#G ↑,-,-; Pit,-,-,#G ↑,-,#G ↑,#G ↑; Dock,-,-,-,-,-,-",
     "aspects": "Project,Time,Cost,Quality; Pier,#G,#R,#G; Pool,#G,#G,#A",
     "aspects of which one varies": "Project,Time,Cost,Quality; Pier,#g,#r,#g; Pool,#g,#g,#g",
     "aspects headed RAG": "Project,Time RAG,Cost RAG,Risk RAG; Pier,#G,#R,#G; Pool,#A,#G,#A",
@@ -267,6 +269,7 @@ def test_the_header_of_the_only_coloured_column_does_not_matter(words, cells, gr
 @pytest.mark.parametrize(
     ("name", "severity", "reason"),
     [
+        ("options", "info", "none is an overall rating"),
         ("aspects", "info", "none is an overall rating"),
         ("criteria", "info", "criteria"),
         ("a key to opinions", "info", "a key"),
@@ -325,3 +328,8 @@ def test_the_column_that_a_profile_names_always_gives_rows(tmp_path, text, expec
     (tmp_path / "paper.md").write_text(f"# Appendix A\n\n{lines}\n")
     (found,) = agendaparse.parse(tmp_path / "paper.md", profile=tmp_path / "profile.toml").rag_tables
     assert [row.status_raw for row in found.rows] == expected
+
+
+def test_coloured_results_under_a_header_that_also_names_the_status():
+    (found,) = read_tables(*tables("Measure,Target,RAG (actual); Boats moored,20,#A 19; Huts let,30,#G 33"))[0]
+    assert [(row.status, row.actual) for row in found.rows] == [("amber", "19"), ("green", "33")]

@@ -80,7 +80,8 @@ def assign_fields(columns: Sequence[RagColumn], ratings: Sequence[RagColumn], ro
 def _role_by_content(column: RagColumn, is_rating: bool) -> ColumnRole | None:
     """The header's role, unless the cells contradict it."""
     if is_rating and not _is_coloured_field(column):
-        return "actual" if column.role in ("actual", "period") and column.number_count else "status"
+        is_result = column.is_result or "actual" in column.header.lower()  # "Actual and RAG"
+        return "actual" if is_result and column.number_count else "status"
     if column.texts and all(read_direction(text) is not None for text in column.texts):
         return "direction"
     return _naming_role(column) if column.role in ("title", "group", "ref", None) else _value_role(column)

@@ -13,6 +13,7 @@ from agendaparse.extractors.rag_tables.ratings import MIN_ASPECTS
 from agendaparse.extractors.rag_tables.structure import structure_or_objection
 from agendaparse.extractors.rag_tables.totals import read_totals
 
+MIN_MATRIX_COLUMNS = 2 * MIN_ASPECTS  # coloured columns, of which a short table may have many in one colour
 DOUBTFUL_SHARE = 0.25  # of the rows, coloured in one column that may be a status after all
 
 
@@ -40,7 +41,8 @@ def _reason(table: Table) -> Objection:
         return found
     lights = [(cell.column, light) for cell in table.cells if cell.colspan == 1 and (light := light_in(cell))]
     counts, varieties = (Counter(column for column, _ in pairs) for pairs in (lights, {*lights}))
-    if sum(variety > 1 for variety in varieties.values()) >= MIN_ASPECTS:
+    is_matrix = sum(count > 1 for count in counts.values()) >= MIN_MATRIX_COLUMNS
+    if is_matrix or sum(variety > 1 for variety in varieties.values()) >= MIN_ASPECTS:
         return Objection.ASPECTS
     may_be_rated = any(
         varieties[column] > 1 and counts[column] >= DOUBTFUL_SHARE * len(table.rows) for column in counts
