@@ -3,10 +3,13 @@
 import pytest
 
 import agendaparse
+from agendaparse.checks.completeness.attendance import check_attendees
+from agendaparse.checks.completeness.decisions import check_decisions
 from agendaparse.checks.completeness.minutes import check_minutes_outline
 from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.reports import check_report
-from agendaparse.models import Minutes, Report, SectionBlock
+from agendaparse.checks.completeness.values import check_names
+from agendaparse.models import Minutes, Person, Report, SectionBlock
 
 
 def warnings(diagnostics):
@@ -79,6 +82,7 @@ def motion_warnings(*items):
     [
         ("Pier let: Ash (motion), Elm (second)", "The pier came second.", {}),
         ("Proposed by Ash, seconded by Elm.", "It was proposed, and seconded by Elm.", {"seconder": ELM}),
+        ("Seconded by Cllr. Elm.", "Seconded by Cllr .....", {}),
         ("Five were in favour.", "Of the letters, five were in favour of a pier.", {}),
         ("For: Ash, Elm, Oak, Yew.", "For: Ash, Elm, Oak. In the Chair: Yew.", {"vote": {"ayes": {"people": VOTERS}}}),
     ],
@@ -98,3 +102,55 @@ def test_a_vote_that_a_heading_separates_from_its_motion(outcome, count):
 def test_a_resolution_accounts_for_its_outcome(resolutions, count):
     minutes = Minutes.model_validate({"items": [{"resolutions": resolutions}] * 3})
     assert len(warnings(check_motions(minutes, [SectionBlock(kind="paragraph", text="Carried")] * 3))) == count
+
+
+def decision_warnings(*items, blocks=()):
+    return warnings(check_decisions(Minutes.model_validate({"items": items}), blocks))
+
+
+@pytest.mark.parametrize(
+    ("lost", "harmless"),
+    [
+        ("That no interest be charged on the loan.", "That it be recorded that no interests were declared."),
+        ("That issues of the newsletter be printed.", "That concludes the evening."),
+        ("Cllr Elm, having declared an interest, left.", "Cllr Ash, having declared an interest, left."),
+        ("Cllr Ash declared an interest in the pier.", "Cllr Ash having earlier declared an interest left."),
+    ],
+)
+def test_wording_that_needs_no_record(lost, harmless):
+    declared = {"declarations": [{"person": ASH, "text": "Cllr Ash declared an interest."}]}
+    found = [decision_warnings(declared, {"paragraphs": [{"text": text}]}) for text in (lost, harmless)]
+    assert list(map(len, found)) == [1, 0]
+
+
+@pytest.mark.parametrize(("title", "count"), [("Quotations", 1), ("Apologies", 0)])
+def test_accepting_apologies_is_no_lost_decision(title, count):
+    assert len(decision_warnings({"title": title, "paragraphs": [{"text": "They were accepted."}]})) == count
+
+
+@pytest.mark.parametrize(
+    ("overrun", "whole"),
+    [
+        ("To sell. 12 NEW PIER LAMPS", "12 NEW PIER LAMPS APPROVED"),
+        ("To sell. RESOLVED to buy.", "To sell, AND THAT IT BE RESOLVED to buy."),
+        ("1. To sell. 2. These fees apply: hire, £5.", "That 1. These fees apply: hire, £5."),
+    ],
+)
+def test_a_resolution_does_not_run_on_into_its_own_words(overrun, whole):
+    blocks = [SectionBlock(kind="heading", text="These fees apply:")]
+    found = [decision_warnings({"resolutions": [{"text": text}]}, blocks=blocks) for text in (overrun, whole)]
+    assert list(map(len, found)) == [1, 0]
+
+
+@pytest.mark.parametrize(("position", "count"), [(0, 0), (1, 1)])
+def test_the_chair_in_a_letterhead_need_not_preside(position, count):
+    lines = ["Minutes of 4 June 2031", "Present: Ash, Elm, Oak", "Pier"]
+    lines.insert(position, "Chair: Ann Ash")
+    attendance = [{"person": one, "status": "present"} for one in VOTERS]
+    minutes = Minutes.model_validate({"attendance": attendance, "items": [{"title": "Pier"}]})
+    assert len(warnings(check_attendees(minutes, [SectionBlock(kind="paragraph", text=one) for one in lines]))) == count
+
+
+@pytest.mark.parametrize(("name", "count"), [("OPEN FORUM", 1), ("MRS J YEW", 0)])
+def test_a_name_in_capitals_with_an_honorific_is_no_heading(name, count):
+    assert len(warnings(check_names(Person(name=one) for one in (name, "Ash", "Elm", "Oak")))) == count

@@ -51,10 +51,12 @@ def test_a_gap_in_the_minutes_is_a_reason(old, new, reason):
     assert reasons(MINUTES.replace(old, new)) == (reason,)
 
 
-def test_text_without_records_is_flagged():
-    assert reasons("The swifts came back early this year, and nested under the eaves of the mill. " * 4) == (
-        "nothing-recognised",
-    )
+@pytest.mark.parametrize(("start", "severity"), [("As the committee heard:", "warning"), ("Dear Ida,", "info")])
+def test_text_without_records_is_a_warning_if_it_may_be_a_meetings_paper(start, severity):
+    text = start + " The swifts came back early this year, and nested under the eaves of the mill." * 4
+    found = {one.code: one.severity for one in agendaparse.parse(text.encode()).diagnostics}
+    assert found["nothing-recognised"] == severity
+    assert bool(reasons(text)) == (severity == "warning")
 
 
 def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():

@@ -20,7 +20,8 @@ ENTRIES = (
     CatalogueEntry(
         "nothing-recognised",
         "warning",
-        "The file has text, but no meeting, minutes, report, RAG table or work plan was found in it.",
+        "The file has text, but no meeting, minutes, report, RAG table or work plan was found in it. It is only "
+        "`info` if the text does not start like a meeting's paper, as with a letter or a leaflet.",
         "Check whether it is a council paper. Its text is in `sections`.",
     ),
     CatalogueEntry(

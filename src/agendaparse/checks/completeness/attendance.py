@@ -34,6 +34,7 @@ _CHAIR = (
     (?! \s of \s (?!the\s(?:council|committee|meeting)) | \s \p{Ll}{3,} (?<=\bthe\s\w+\s(?-i:\p{Ll}+ed)) \b )"""
     )
 )
+_TITLE_OR_LIST = regex.compile(r"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|councillors|apolog)")
 _VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
@@ -79,13 +80,19 @@ def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
 def _lost_roles(minutes: Minutes, preamble: str) -> dict[str, str | None]:
     """The line that prints each role that nobody has. On a committee the mayor is an ordinary member."""
     roles = {one.role for one in minutes.attendance}
-    text = _ABSENCE_LINE.sub("", preamble)
+    text = _ABSENCE_LINE.sub("", _below_letterhead(preamble))
     is_committee = "committee" in (minutes.committee or "").lower()
     chair = next((one for one in _CHAIR.finditer(text) if not (is_committee and one["civic"])), None)
     return {
         "chair": None if "chair" in roles else _line_of(chair),
         "vice-chair": None if "vice_chair" in roles else _line_of(_VICE_CHAIR.search(preamble)),
     }
+
+
+def _below_letterhead(preamble: str) -> str:
+    """The text from the title on, if no list is above it. A letterhead says who holds an office, not who presided."""
+    first = _TITLE_OR_LIST.search(preamble)
+    return preamble[first.start() :] if first and first["title"] else preamble
 
 
 def _line_of(match: regex.Match[str] | None) -> str | None:

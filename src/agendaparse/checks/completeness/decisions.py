@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
 from itertools import pairwise
 from textwrap import shorten
 
@@ -14,6 +14,8 @@ from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.decision_sentences import ItemContext, find_decision_sentences
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
+from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
@@ -36,7 +38,15 @@ _DECISION_CUE = regex.compile(
     regex.VERBOSE,
 )
 _DECISIONS_HEADING = regex.compile(r"(?i)decisions\W{0,3}")
-_THAT_CLAUSE = regex.compile(r"(?:\(?\w{1,3}[.)] )?That (?!was|is|said|.{0,200}(?:exclu|Schedule 12A))")  # not a notice
+_THAT_CLAUSE = regex.compile(
+    r"""
+    (?:\(?\w{1,3}[.)]\ )? That[ ]
+    (?! (?:was|is|said|being|conclude[ds])\b                                # That concluded the business
+      | .{0,200} (?:exclu|Schedule\ 12A|disclosure\ of\ information)        # a notice that the public is excluded
+      | .{0,40} \bno\ [\w -]{0,40} interests?\ w\w+\ (?:declared|disclosed) # That no interests were declared
+    )""",
+    regex.VERBOSE,
+)
 _DECLARATION = regex.compile(
     r"""
     (?:Councillor|Cllr)s?\.?\ \p{Lu}[^.]{0,120}?                            # Councillor Brook
@@ -47,8 +57,8 @@ _DECLARATION = regex.compile(
 _APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permit|permission (?:be|is)\b)", regex.IGNORECASE)
 _NOT_IN_RESOLUTION = regex.compile(
     r"""
-      \b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                                # 10. DISPOSAL OF LAND
-    | .(?<!IT|FURTHER)\ RESOLVED\b                                                # the next decision
+      (?<!^)\b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                          # 10. DISPOSAL OF LAND
+    | .(?<!IT|IT\ BE|FURTHER)\ RESOLVED\b                                       # the next decision
     | \b[Mm]eeting\ (?:closed|ended|concluded|finished|terminated)\ at\b        # The meeting closed at
     | \bReasons?\ for\ (?:the\ )?[Dd]ecisions?\b
     | \.\ \(?(?:At\ this\ point|Voting|The\ Chair\w*\ (?:thanked|then))\b       # At this point Cllr Brook left
@@ -56,6 +66,7 @@ _NOT_IN_RESOLUTION = regex.compile(
     """,
     regex.VERBOSE,
 )
+_FIRST_CLAUSE = regex.compile(r"(?r)(?<!\S)\(?[1ai][.)]\s")
 _LATER_CLAUSE = regex.compile(r"\s\(?(?:[2-9]|[1-9]\d|[b-h])[.)]\s")
 _LEADING_CUE = regex.compile(
     r"""
@@ -70,14 +81,14 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report wording of a decision, declaration or application that gave no record, and implausible resolutions."""
     headings = {block.text for block in blocks if block.kind == "heading" and len(block.text) >= MIN_HEADING_CHARS}
     labels = sorted(text for text in headings if (text.isupper() and not has_digits(text)) or text.endswith(":"))
+    declarers = {surname(one.person.name) for item in minutes.items for one in item.declarations if one.person}
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
-        is_planning = "planning" in (item.title or "").lower()
-        yield from _check_resolutions(
-            item, texts, ItemContext(minutes.council, minutes.committee, is_notified=is_planning)
-        )
-        for check in (_check_declarations, _check_applications):
-            yield from check(item, texts)
+        title = item.title or ""
+        context = ItemContext(minutes.council, minutes.committee, title, is_notified="planning" in title.lower())
+        yield from _check_resolutions(item, texts, context)
+        yield from _check_declarations(item, texts, declarers)
+        yield from _check_applications(item, texts)
         for one in item.resolutions:
             is_last = bool(texts) and texts[-1].endswith(one.text[-COMPARED_CHARS:])
             text = one.text.removesuffix(",") if is_last else one.text  # with nothing after it, a mistyped full stop
@@ -135,9 +146,9 @@ def _fault_in(resolution: str, headings: Sequence[str]) -> str | None:
 
 
 def _ends_with_section(resolution: str, heading: str) -> bool:
-    """Whether a heading is inside a resolution, and is not the sub-heading of further numbered clauses."""
+    """Whether a heading is inside a resolution, and is neither its first clause nor the sub-heading of later ones."""
     at = resolution.find(heading)
-    return at > 0 and _LATER_CLAUSE.match(resolution, at + len(heading)) is None
+    return at > 0 and not (_FIRST_CLAUSE.match(resolution, 0, at) or _LATER_CLAUSE.match(resolution, at + len(heading)))
 
 
 def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> list[str]:
@@ -149,10 +160,12 @@ def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> list[str]:
     return [one.string for one in clauses if key_of(one.string[one.end() :][:COMPARED_CHARS]) not in held]
 
 
-def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+def _check_declarations(item: MinuteItem, texts: Sequence[str], declarers: Set[str]) -> Iterator[Diagnostic]:
+    """Report a declaration that gave no record, unless it recalls one that did: "Cllr Ash, having declared ..."."""
     if item.declarations or DECLARATIONS_TITLE.search(item.title or ""):  # `declarations` checks such an item
         return
-    if cues := count_cues(_DECLARATION, texts, ("declared", "disclosed")):
+    printed = (one for text in texts if "interest" in text for one in _DECLARATION.findall(text))
+    if cues := sum("having" not in one or declarers.isdisjoint(folded_words(one)) for one in printed):
         yield unclaimed("declaration-unclaimed", item, "a declaration of interest", cues, 0)
 
 

@@ -23,7 +23,13 @@ MIN_UNREAD = 3  # cues in a set of minutes
 MIN_READ_SHARE = 0.75  # of the cues
 
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "in favo", "for the motion", "for the amendment")
-_NAME_AFTER = regex.compile(r"(?:\ by)?[\s:.–(-]{1,4}(?<![.]\s)\p{Lu}")  # seconded by Councillor Brook
+_NAME_AFTER = regex.compile(
+    r"""
+    (?:\ by)? [\s:.–(-]{1,4} (?<![.]\s)
+    (?:(?:Cllr|Councillor)\b\W{0,4})?+ \p{Lu}  # seconded by Councillor Brook, but not a blank after "Councillor"
+    """,
+    regex.VERBOSE,
+)
 _NAME_BEFORE = regex.compile(r"(?r)(?!It|This|The)\b\p{Lu}[\w’'-]{1,30}\ (?:\w{2,20}ly\ )?")  # Brook formally seconded
 _REFERENCE_BEFORE = regex.compile(  # "On a motion from Cllr Ash, |seconded"
     r"(?r)\b[Oo]n (?:a|the) (?:motion|amendment) (?:from|of|(?:moved|proposed) by) [^;]{3,50}"

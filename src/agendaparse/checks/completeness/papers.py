@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import count_cues, lines_of
@@ -10,8 +10,17 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic, Section
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
+OPENING_WORDS = 50  # about a letterhead and a title
 MIN_PROCEEDINGS = 2  # a report may quote one decision
 
+_PAPER_WORD = regex.compile(
+    r"""\b(?: minutes? | agenda | report | decisions | decision\ notice | cofnodion | adroddiad  # a kind of paper
+            | meeting | committee | cabinet | board | panel | cyfarfod | pwyllgor                # who met
+            | present | apologies | resolved                                                     # a part of minutes
+            | performance | risk\ register | (?:work|forward)\ (?:plan|programme)                # a table
+    )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _PROCEEDINGS_WORDS = ("carried", "seconde", "present", "meeting")
 _PROCEEDINGS = regex.compile(
     r"""
@@ -27,9 +36,7 @@ _PROCEEDINGS = regex.compile(
 def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report a file without records, minutes taken for another kind, and papers that may be part of the one before."""
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
-        if (words := sum(len(section.text.split()) for section in pack.sections)) >= MIN_WORDS:
-            message = f"No meeting, minutes, report, RAG table or work plan was found in {words} words of text."
-            yield Diagnostic(code="nothing-recognised", message=message, counts={"words": words})
+        yield from _check_unrecognised(" ".join(section.text for section in pack.sections).split())
         return
     for section in () if pack.minutes else pack.sections:
         if not _is_confirmed(section):
@@ -42,6 +49,17 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
             f"The {second.kind} {quoted(second.title or '')} may be part of the paper before it."
         )
         yield Diagnostic(code="section-uncertain", message=message, where=second.where[:1])
+
+
+def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
+    """Report a file without records. It is only `info` unless it starts like a meeting's paper: a letter has none."""
+    if len(words) >= MIN_WORDS:
+        yield Diagnostic(
+            code="nothing-recognised",
+            severity="warning" if _PAPER_WORD.search(" ".join(words[:OPENING_WORDS])) else "info",
+            message=f"No meeting, minutes, report, RAG table or work plan was found in {len(words)} words of text.",
+            counts={"words": len(words)},
+        )
 
 
 def _is_confirmed(section: Section) -> bool:

@@ -102,7 +102,8 @@ def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:
     named = [(person.name, person.where) for person in people if person.name]
     mostly_mixed_case = sum(name.isupper() for name, _ in named) <= MAX_UPPER_CASE_SHARE * len(named)
     for name, where in named:
-        if not is_plausible_name(name) or (mostly_mixed_case and name.isupper()):
+        may_be_heading = mostly_mixed_case and name.isupper() and not name.startswith(("MR ", "MRS ", "MS ", "DR "))
+        if may_be_heading or not is_plausible_name(name):
             yield implausible("name", name, "does not look like one person's name", where)
             return
 
