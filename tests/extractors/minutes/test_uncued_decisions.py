@@ -85,6 +85,7 @@ def test_other_sentences_are_not(sentence):
     [
         (MOVED + "This was agreed.", ["motion: that the pier be let."]),
         (MOVED + "The motion was lost.", []),
+        ("The rent is low. DECISION: To raise it.", ["cue: To raise it."]),
         ("Paint £12.00 | Rope £8.00 – all approved.", ["narrative: Paint £12.00 Rope £8.00 – all approved."]),
         (
             "RESOLVED – That it be let. | (NOTE: A vote was taken on selling it, and this was lost)",
@@ -148,6 +149,13 @@ def test_a_cue_may_label_the_row_of_a_table():
     framed = table(["RESOLVED:", "That the pier be let."], ["Reason:", "To raise money."])
     minutes = minutes_of("**Present**\nCllr Ash\n**1. PIER**\nThe Clerk spoke.", framed, "**2. ROADS**\nNothing.")
     assert [one.text for one in minutes.decisions()] == ["That the pier be let."]
+
+
+def test_a_council_does_not_decide_what_its_committee_reports():
+    title = "Report on the meeting of the Pier Committee held on 2 June"
+    text = OPENING.format(council="Parish", title=title, text=MOVED + "Carried. | The Council approved the rent.")
+    pack = agendaparse.parse(text.replace("Harbour Committee", "Parish Council").replace(" | ", "\n\n").encode())
+    assert [one.text for one in pack.minutes[0].decisions()] == ["The Council approved the rent."]
 
 
 def test_a_parish_does_not_decide_the_applications_that_it_is_told_of():

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence, Set
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.blocks import cues_in, is_standalone_cue
 from agendaparse.extractors.minutes.body.clauses import find_clauses
@@ -59,6 +59,9 @@ _OUTCOME_AT_END = regex.compile(
     r"(?ir)(?:\s[-–]|,(?: and)?)\s"
     r"(?:this (?:\w+ )?was |all )?(?:unanimously )?(?:agreed|carried|passed)(?: unanimously)?\.?$"
 )
+_ON_THE_REPORT = regex.compile(  # what this meeting does itself, when it hears of another
+    r"(?i)\b(?:council(?:lors)?|members|minutes|report|recommendations?|record|adopted|noted|it was)\b"
+)
 _OPEN_NAME = regex.compile(r"\bthe \p{Lu}\p{Ll}+$")  # "the Bowls" above "Club"
 _SUBJECT_HEADING = regex.compile(r"\p{Lu}[^.:–—]{2,60}(?:\s[-–—]|:)\s")  # "Precept – It was agreed"
 
@@ -71,7 +74,10 @@ def all_decisions(item: OutlineItem, context: ItemContext) -> list[Decision]:
     narrated = list(_narrated(replace(item, decisions=found), context, motions))
     found += _linked(narrated, motions, {one.motion_index for one in found})
     found.sort(key=_position)
-    return sorted([*found, *_carried_motions(item, motions, found)], key=_position)
+    found += list(_carried_motions(item, motions, found))
+    if context.reports_other_meeting:
+        found = [one for one in found if one.basis == "cue" or _ON_THE_REPORT.search(one.text)]
+    return sorted(found, key=_position)
 
 
 def _position(decision: Decision) -> tuple[int, int]:
@@ -212,7 +218,9 @@ def _sentences(item: OutlineItem, context: ItemContext) -> Iterator[tuple[Decisi
             decision = Decision(cue, block, text, index, index + 1, basis="narrative")
             if end >= len(block.text) and (rest := _wrapped_rest(text, block, body[index + 1 : index + 2])):
                 decision.inline_text, decision.sources = f"{text} {rest}", list(sources_of(body[index : index + 2]))
-            elif end >= len(block.text) and _goes_on(text, body[index + 1 : index + 2]):
+            elif end >= len(block.text) and (
+                block.has_role(RoleName.CAPTION) or _goes_on(text, body[index + 1 : index + 2])
+            ):
                 continue_below(decision, body, paragraph_starts(item.paragraphs))
                 decision.clauses = find_clauses(decision.text, block, decision.continuation)
                 skipped.update(range(index, decision.end))
@@ -223,7 +231,7 @@ def _sentences(item: OutlineItem, context: ItemContext) -> Iterator[tuple[Decisi
 def _wrapped_rest(sentence: str, block: Block, below: Sequence[Block]) -> str:
     """The end of a sentence that was broken before a capital, as by a typist who ends each line by hand."""
     after = next((one for one in below if one.table is None and one.label is None and not one.emphasised), None)
-    if after is None or not sentence[-1].isalpha() or not after.text[:1].isupper() or refers_below(sentence):
+    if after is None or not sentence[-1].isalpha() or after.text[:1].islower() or refers_below(sentence):
         return ""
     rest = first_sentence(after.text)
     is_open = needs_next_word(sentence) or (

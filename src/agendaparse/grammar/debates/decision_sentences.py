@@ -61,7 +61,7 @@ _COMPLEMENT = regex.compile(
                 | (?:and|but|although|with\ \w+\ abst\w+)\b )
       | (?P<view> with\b )
       | (?P<clause> that\b
-          | (?=(?:(?!(?:to|and|which|who|as|subject|with)\b)[\w'’]+\ ){{1,7}}
+          | (?=(?:(?!(?:to|and|which|who|as|subject|with)\b)[\w'’]+\ ){{1,9}}
                (?:was|were|is|are|had|ha(?:s|ve)|[cw]ould|should|will)\b) )
     )?""",
     _FLAGS,
@@ -85,9 +85,13 @@ _PRAISE = regex.compile(
     r"\b(?:(?:works?|worked|went|looks?|looked) (?:very )?(?:well|good)|be (?:\w+ly )?(?:missed|welcomed))\b"
 )
 _WORDED_MOTION = regex.compile(r"(?:A|The) (?:motion|proposal) (?:to|that) (?!amend|.*\b(?:lost|amendment)\b)")
+_OTHER_MEETING = regex.compile(
+    r"\b(?:report|minutes)\ o[fn]\ .{0,80}\bcommittee\ (?:meeting\ )?held\b | \breports?\ from\ outside\ bodies", _FLAGS
+)
 _FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
 _INTENTION = regex.compile(  # after "it was agreed that", enough to show that more than a view is recorded
-    r"""\b(?: need\w* | required | agenda | (?:content|happy)\ to | will | could | wish\w*
+    r"""\b(?: (?<!(?:public|people|residents)\ )need\w* | required
+            | agenda | (?:content|happy)\ to | will | could | wish\w*
             | no\ (?:further|action|object\w+|comment\w*) )\b""",
     regex.VERBOSE,
 )
@@ -100,12 +104,14 @@ _PRONOUN = regex.compile(
 _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of another meeting
     r"""\b(?: (?:attended|had|held|been|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
               \ (?:[\w'’]+\ ){0,4}meeting
-            | attended\ the\ (?:[\w'’]+\ ){1,5}meeting | met\ (?:with|on) | had\ met | reported\ back
+            | (?:attended|at)\ the\ (?!next|start|end)(?:[\w'’]+\ ){1,5}meeting
+            | met\ (?:with|on) | had\ met | reported\ back
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     _FLAGS,
 )
 _NEXT_POINT = regex.compile(
-    r"\s*•\s*|(?<=\betc\.)\s+(?=\p{Lu}\p{Ll})|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
+    r"\s*[•∑]\s*|(?<=[\p{Ll}\d]\.)(?=(?:It|The) )|"
+    r"(?<=\betc\.)\s+(?=\p{Lu}\p{Ll})|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
 )
 _COMMON_WORD = regex.compile(rf"\b(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
@@ -161,6 +167,11 @@ class ItemContext(NamedTuple):
     def is_subordinate(self, name: str) -> bool:
         """Whether "the Committee" is in the minutes of a whole council, which then only reports what it did."""
         return name.lower() == "committee" and (self.committee or "").lower().endswith("council")
+
+    @property
+    def reports_other_meeting(self) -> bool:
+        """Whether the item is an account of another body's meeting, whose own decisions it may tell of."""
+        return _OTHER_MEETING.search(self.title) is not None and (self.committee or "").lower().endswith("council")
 
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""

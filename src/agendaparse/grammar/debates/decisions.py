@@ -123,7 +123,7 @@ _MARKED_INSIDE = regex.compile(
     (?: # a capital letter marks the cue, whatever is before it: "Parking is an issue. Resolved to write"
         (?<!\b(?:be|been|is|are|was|were|ha[sd]|have|as|[Tt]he)\s)
         (?P<verb> (?:Resolved|RESOLVED)\b(?=:|\s+(?i:(?:not\s+)?to|that)\b) | (?<=[.;]\s)Resolved(?=\s*[-–—]\s)
-                | (?<=[.;]\s)(?:Agreed|Decided)(?=:) )
+                | (?<=[.;]\s)(?:Agreed|Decided|DECISION)(?=:) )
       | # capitals after punctuation or a subject: "... and the Council RESOLVED"
         (?<=[.;,)–—]\s|\band\s|\b[Ii][ts]\swas:?\s|\b{_MEETING}\s{_ADVERB})
         (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
@@ -205,7 +205,7 @@ _STEMS = (
 )  # fmt: skip
 _MARKED_VERBS = (
     "Resolved", "Decided:", "Agreed:", "RESOLVED", "AGREED", "APPROVED", "RECOMMENDED", "ORDERED", "DECIDED",
-    "PENDERFYNWYD",
+    "PENDERFYNWYD", "DECISION:",
 )  # fmt: skip
 _INNER_VERBS = (*_MARKED_VERBS, "resolved", "decided")
 _AFTER_VOTE_VERBS = ("agreed", "approved")  # these count only after the movers or a vote, or before a list

@@ -38,6 +38,7 @@ _BODY_ONLY = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Comm
 _DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
 _FIELD = regex.compile(r"\p{Lu}[\p{L}-]+(?:\s[\p{L}-]+){0,3}:\s")  # "Eligible for call-in: Yes"
 _BARE_LETTER = regex.compile(r"[A-Z](?=\s\p{Lu})")
+_RECEIPTS = regex.compile(r"(?:receipts|income)\W*$", regex.IGNORECASE)  # ends a list of payments
 _AUXILIARY = regex.compile(r"\b(?:be|is|are|was|were|will|would|should)\b")
 _REFERS_BELOW = regex.compile(r"\b(?:below|the\s+following|as\s+follows)\b", regex.IGNORECASE)
 
@@ -151,9 +152,12 @@ class Continuation:
             return _Judgement.STOP
         lead = self._unsure[-1].text if self._unsure else self._last_text
         captioned = len(self._unsure) < 2 and not self.is_narrative(lead)
-        if not self._blocks and not self._unsure and (self._expects_more or refers_below(lead)):
+        is_announced = self._expects_more or refers_below(lead) or self.intro.has_role(RoleName.CAPTION)
+        if not self._blocks and not self._unsure and is_announced:
             return _Judgement.INCLUDE
         is_next_part = not self._unsure or (len(self._unsure) == 1 and _is_caption(self._unsure[0]))
+        if _RECEIPTS.match(lead) and not self._expects_more:
+            return _Judgement.STOP
         if is_next_part and refers_below(self.inline_text) and is_narrative(self.inline_text):  # of a list of payments
             return _Judgement.INCLUDE
         announced = self._expects_more or refers_below(self._last_text)
@@ -232,7 +236,7 @@ class Continuation:
             lead = self._unsure[-1]
             introduced = len(self._unsure) == 1 and _is_caption(lead) and not is_finished(self._last_text)
             return _Judgement.INCLUDE if introduced else _Judgement.UNSURE
-        next_point = self.intro.bullet and not self._blocks and not self._expects_more
+        next_point = self.intro.bullet and (not self._blocks or self._blocks[-1].table) and not self._expects_more
         restyled = bool(self._blocks) and is_finished(self._last_text) and block.bold != self._blocks[-1].bold
         return _Judgement.STOP if next_point or restyled else _Judgement.INCLUDE
 
