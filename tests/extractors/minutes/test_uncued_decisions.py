@@ -68,6 +68,7 @@ def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
         "Councillor Fir had met the owner and it was agreed to share the cost.",
         "If the lease was approved, work could start.",
         "Apologies were accepted.",
+        "The Chair, Ann Ash, agreed to pay half.",
         "Members agreed the rota works well.",
         "A motion to sell the kiosk was put to the vote and not carried.",
         "Policies agreed by the Committee are working.",

@@ -229,13 +229,15 @@ def _sentences(item: OutlineItem, context: ItemContext) -> Iterator[tuple[Decisi
 
 
 def _wrapped_rest(sentence: str, block: Block, below: Sequence[Block]) -> str:
-    """The end of a sentence that was broken before a capital, as by a typist who ends each line by hand."""
+    """The end of a sentence that was cut by a page break, or by a typist who ends each line by hand."""
     after = next((one for one in below if one.table is None and one.label is None and not one.emphasised), None)
-    if after is None or not sentence[-1].isalpha() or after.text[:1].islower() or refers_below(sentence):
+    if after is None or not sentence[-1].isalpha() or refers_below(sentence):
         return ""
     rest = first_sentence(after.text)
-    is_open = needs_next_word(sentence) or (
-        len(block.lines) == 1 and _OPEN_NAME.search(sentence) and not is_narrative(rest)
+    is_open = (
+        rest[:1].islower()
+        or needs_next_word(sentence)
+        or (len(block.lines) == 1 and _OPEN_NAME.search(sentence) and not is_narrative(rest))
     )
     return rest if is_open and not is_unfinished(rest) else ""
 

@@ -104,7 +104,7 @@ _PRONOUN = regex.compile(
 _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of another meeting
     r"""\b(?: (?:attended|had|held|been|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
               \ (?:[\w'’]+\ ){0,4}meeting
-            | (?:attended|at)\ the\ (?!next|start|end)(?:[\w'’]+\ ){1,5}meeting
+            | attended\ the\ (?:[\w'’]+\ ){1,5}meeting
             | met\ (?:with|on) | had\ met | reported\ back
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     _FLAGS,

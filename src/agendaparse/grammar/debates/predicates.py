@@ -273,6 +273,8 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "passive"
     if is_collective or group & {"has", "have", "had"}:
         return "active"
+    if subject.endswith(",") and _PERSON.match(subject) and rest.startswith(" to "):  # "The Chair, Ann Ash, agreed to"
+        return "active"
     if _FRAGMENT_START.match(before) or subject.endswith((",", " and", "&")):
         return "fragment"
     if printed in ("deferred", "postponed") and rest.lower().startswith(" to "):
