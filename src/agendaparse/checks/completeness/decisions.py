@@ -105,9 +105,9 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
     outcomes = min(len(carried), sum(text.lower() == "resolved." for text in texts))  # of motions, without wording
     cued = _cued_paragraphs(texts)
     cues, found = len(cued) - failed - outcomes, len(item.resolutions)
-    lost = (_not_held(item, cued) if cues > found else []) or _stray_clauses(item, texts)[
-        sum(one.text is None for one in carried) :
-    ]
+    unworded = sum(one.text is None for one in carried)  # each may account for one stray clause
+    lost = _not_held(item, cued) if cues > found else []
+    lost = lost or _stray_clauses(item, texts)[unworded:]
     if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
         sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
         lost = [text for text in sentences if not is_conduct_of_debate(text)]

@@ -157,8 +157,10 @@ def _narrated(item: OutlineItem, context: ItemContext, motions: Sequence[Printed
             continue
         if evidence is Evidence.SIGNING and (decided or any(motion.outcome and motion.text for motion in motions)):
             continue
-        if evidence is Evidence.ASSENT or (one.start in voted and not names_business(one.text)):
-            if one.start in voted or (one.start in after_decision and not names_business(one.text)):
+        if one.start in voted and (evidence is Evidence.ASSENT or not names_business(one.text)):
+            continue
+        if evidence is Evidence.ASSENT:
+            if one.start in after_decision and not names_business(one.text):
                 continue
             one = _with_antecedent(one, item.body)
         one = _with_start(one, item.body)
@@ -216,11 +218,10 @@ def _sentences(item: OutlineItem, context: ItemContext) -> Iterator[tuple[Decisi
                 continue
             cue = Cue("noted" if evidence is Evidence.NOTING else "resolved", start, start)
             decision = Decision(cue, block, text, index, index + 1, basis="narrative")
-            if end >= len(block.text) and (rest := _wrapped_rest(text, block, body[index + 1 : index + 2])):
+            is_last, below = end >= len(block.text), body[index + 1 : index + 2]
+            if is_last and (rest := _wrapped_rest(text, block, below)):
                 decision.inline_text, decision.sources = f"{text} {rest}", list(sources_of(body[index : index + 2]))
-            elif end >= len(block.text) and (
-                block.has_role(RoleName.CAPTION) or _goes_on(text, body[index + 1 : index + 2])
-            ):
+            elif is_last and (block.has_role(RoleName.CAPTION) or _goes_on(text, below)):
                 continue_below(decision, body, paragraph_starts(item.paragraphs))
                 decision.clauses = find_clauses(decision.text, block, decision.continuation)
                 skipped.update(range(index, decision.end))

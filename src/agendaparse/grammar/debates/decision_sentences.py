@@ -164,14 +164,18 @@ class ItemContext(NamedTuple):
         words = [word for word in folded_words(_PHRASE_END.split(phrase, maxsplit=1)[0]) if len(word) > len("the")]
         return bool(words) and words[-1] in folded_words(self.title)
 
+    @property
+    def _is_whole_council(self) -> bool:
+        return (self.committee or "").lower().endswith("council")
+
     def is_subordinate(self, name: str) -> bool:
         """Whether "the Committee" is in the minutes of a whole council, which then only reports what it did."""
-        return name.lower() == "committee" and (self.committee or "").lower().endswith("council")
+        return name.lower() == "committee" and self._is_whole_council
 
     @property
     def reports_other_meeting(self) -> bool:
         """Whether the item is an account of another body's meeting, whose own decisions it may tell of."""
-        return _OTHER_MEETING.search(self.title) is not None and (self.committee or "").lower().endswith("council")
+        return _OTHER_MEETING.search(self.title) is not None and self._is_whole_council
 
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""

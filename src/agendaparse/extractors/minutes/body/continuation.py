@@ -152,15 +152,14 @@ class Continuation:
             return _Judgement.STOP
         lead = self._unsure[-1].text if self._unsure else self._last_text
         captioned = len(self._unsure) < 2 and not self.is_narrative(lead)
-        is_announced = self._expects_more or refers_below(lead) or self.intro.has_role(RoleName.CAPTION)
-        if not self._blocks and not self._unsure and is_announced:
+        announced = self._expects_more or refers_below(self._last_text)
+        if not self._blocks and not self._unsure and (announced or self.intro.has_role(RoleName.CAPTION)):
             return _Judgement.INCLUDE
         is_next_part = not self._unsure or (len(self._unsure) == 1 and _is_caption(self._unsure[0]))
         if _RECEIPTS.match(lead) and not self._expects_more:
             return _Judgement.STOP
         if is_next_part and refers_below(self.inline_text) and is_narrative(self.inline_text):  # of a list of payments
             return _Judgement.INCLUDE
-        announced = self._expects_more or refers_below(self._last_text)
         return _Judgement.INCLUDE if announced and captioned else _Judgement.UNSURE
 
     def _judge_afterword(self, block: Block) -> _Judgement:
