@@ -162,7 +162,8 @@ _ACCEPTED = regex.compile(
 _DECLINED = regex.compile(r"\bnot\s+accepted\s+(?:by\s+(?!(?:the\s+)?(?:council|committee)\b)|as\b)", regex.IGNORECASE)
 _BECAME_SUBSTANTIVE = regex.compile(r"\b(?:became|becomes)\s+(?:part\s+of\s+)?the\s+substantive", regex.IGNORECASE)
 _CASTING_VOTE = regex.compile(
-    r"\b(?:casting|deciding)\s+vote\b[^.;]{0,40}?\b(?:(?P<lost>against|to\s+reject)|in\s+(?:favou?r|support)|for)\b",
+    r"\b(?:casting|deciding)\s+vote\b(?:(?!resolved|agreed)[^.;)]){0,40}?"  # not into the wording that it carried
+    r"\b(?:(?P<lost>against|to\s+reject)|in\s+(?:favou?r|support)|for)\b",
     regex.IGNORECASE,
 )
 _APPLICATION_DECIDED = regex.compile(
