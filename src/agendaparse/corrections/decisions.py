@@ -146,7 +146,6 @@ def _record_motions(item: Json, new_motions: Sequence[int]) -> None:
     links = {one.get("motion_index") for one in item["resolutions"]}
     for index in new_motions:
         motion = item["motions"][index]
-        may_be_recorded = index in links or (None in links and not motion.get("text"))
-        if _decides(motion) and not may_be_recorded:
-            decision = {"text": motion.get("text") or "", "basis": "motion", "motion_index": index}
+        if _decides(motion) and motion.get("text") and index not in links:
+            decision = {"text": motion["text"], "basis": "motion", "motion_index": index}
             insert_in_order(item["resolutions"], decision | {"where": motion.get("where", [])})
