@@ -7,17 +7,17 @@ from collections.abc import Iterator
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
 
-_SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Rev|Prof|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
+_SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Rev|Prof|Prop|Chq?|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
 _NUMBER_OF = r"(?i:item|minute|motion|application)s?\snos?"
 _ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|{_NUMBER_OF}|\p{{Lu}})"
 _SENTENCE_END = regex.compile(
     rf"""
     (?=[.!?])
-    (?<!{_ABBREVIATION})
+    (?<!{_ABBREVIATION} | [:;]\s\d(?=\.\s\p{{Lu}}[^;]{{3,200}};\s\d\.) | ;\s\d)  # "to buy: 1. A seat; 2. A bin"
     [.!?]["”’)]*
     (?= \s+[\p{{Lu}}“"]           # "... was lost. The Chair"
       | \s*$
-      | (?<=\p{{Ll}}["”’)]?[.!?])\s+\d   # "... was lost. 4 voted for it"
+      | (?<=(?:\p{{Ll}}|£[\d,]{{1,11}}\.\d\d)["”’)]?[.!?])\s+\d   # "... was lost. 4 voted for it"
     )""",
     regex.VERBOSE,
 )
@@ -27,6 +27,12 @@ _LEAD_IN_END = regex.compile(r"(?r)(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+
 _CLAUSE_END = regex.compile(r"(?r)[.:;?!…][\"'”’)\]]*[-–—]?$")
 _ABBREVIATION_END = regex.compile(rf"(?r){_ABBREVIATION}\.$")
 _FULL_STOP_END = regex.compile(r"(?r)[.!?][\"”’)]*$")
+_SUBJECT_HEADING = regex.compile(r"\p{Lu}[^.:–—]{2,60}(?:\s[-–—]|:)\s")
+
+
+def has_subject_heading(text: str) -> bool:
+    """Return whether a text starts with a run-in heading: "Precept – It was agreed"."""
+    return _SUBJECT_HEADING.match(text) is not None
 
 
 def has_open_bracket(text: str) -> bool:

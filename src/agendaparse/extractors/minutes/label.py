@@ -21,7 +21,7 @@ from agendaparse.extractors.minutes.debate.presiding import Presiding
 from agendaparse.extractors.minutes.declarations import label_declarations
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.extractors.minutes.title_block import find_minutes_heading
-from agendaparse.extractors.minutes.uncued_decisions import all_decisions
+from agendaparse.extractors.minutes.uncued import all_decisions
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
@@ -48,7 +48,7 @@ def label_minutes(
     powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:
-            _label_item(heading, presiding, powers, ItemContext(council, committee))
+            _label_item(heading, presiding, powers, ItemContext(council, committee, is_consultee=powers.consultee))
         except Exception as error:  # a defect costs one item, which the extractor reports
             heading.failure = error
     _assign_annex(outline, powers)

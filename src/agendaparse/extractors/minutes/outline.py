@@ -14,6 +14,7 @@ from agendaparse.extractors.minutes.block_roles import assign_own_roles, assign_
 from agendaparse.extractors.minutes.body.action_owners import attach_owners
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
+from agendaparse.extractors.minutes.body.wrapped_lines import join_wrapped_lines, right_edge_of_prose
 from agendaparse.extractors.minutes.debate import Question
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
 from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
@@ -122,8 +123,9 @@ def find_outline(items: Sequence[Item]) -> Outline:
         _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
     note_rows(outline.preamble)
+    right_edge = right_edge_of_prose(blocks)
     for heading in outline.items:
-        heading.body = attach_owners(heading.body)
+        heading.body = join_wrapped_lines(attach_owners(heading.body), right_edge)
         _attach_captions(heading.body)
     return outline
 

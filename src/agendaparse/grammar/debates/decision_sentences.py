@@ -16,7 +16,7 @@ from agendaparse.grammar.debates.predicates import Predicate, find_predicates, h
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.sentences import has_open_bracket, sentences
-from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import has_digits
 
 ACCOUNT_CHARS = 500  # from the mention of another meeting to the end of what is reported of it
@@ -30,11 +30,11 @@ _COMMENT = frozenset("object support recommend".split())
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _PAPER = r"""
-    (?: reports? | minutes | items? | updates? | presentation | papers? | briefing | work\ ?(?:plan|programme)
+    (?: reports? | minutes | item | updates? | presentation | papers? | briefing | work\ ?(?:plan|programme)
       | (?:forward|action)\ (?:plan|list|log) | tracker | accounts | reconciliations? | recommendations? | dates
       | schedule | contents )"""
 _BUSINESS = rf"""
-    (?: {_PAPER} | applications? | permission | licen[cs]e | payments? | cheques? | invoices? | budget | precept
+    (?: {_PAPER} | items | applications? | permission | licen[cs]e | payments? | cheques? | invoices? | budget | precept
       | quot(?:e|ation)s? | tender | estimate | proposals? | motion | request | polic(?:y|ies) | standing\ orders
       | regulations | code | statements? | return | agenda | assessment | register )"""
 _HEAD = (
@@ -55,31 +55,43 @@ _OFFICE = regex.compile(
 _MANNER = r"""
     (?: [\s,]* (?: \w+ly | in\ principle | nem\.?\ con\.? | \([^()]{0,90}\) | without\ \w+
                  | by\ (?:(?!to\ \D|that\b)[\w'’]+\ ?){1,7}(?<!\ ) ) (?!\w) ){0,3} [\s,]*"""
+_STATE = "(?:was|were|is|are|had|has|have|appears|seems|requires)"
 _COMPLEMENT = regex.compile(
     rf"""{_MANNER}
     (?: (?P<none> (?:(?:to|of|with)\ )?(?:(?:this|these|it)(?:\ \w+)?|the\ (?:motion|proposal|suggestion|above))?\W*$
                 | (?:and|but|although|with\ \w+\ abst\w+)\b )
       | (?P<view> with\b )
       | (?P<clause> that\b
-          | (?=(?:(?!(?:to|and|which|who|as|subject|with)\b)[\w'’]+\ ){{1,9}}
-               (?:was|were|is|are|had|ha(?:s|ve)|[cw]ould|should|will)\b) )
+          | (?=(?:(?!(?:to|and|which|who|as|subject|with)\b)[\w'’]+\ ){{1,12}}
+               (?:{_STATE}|[cw]ould|should|will)\b) )
     )?""",
     _FLAGS,
 )
 _PARTICIPLE = r"(?:\w+ly\ )?(?:\w+(?:ed|en|wn|ght)|made|sent|set|sold|paid|held|kept|put|done|left|cut|let)\b"
+_FORECAST = r"""  # after "would", it says what is likely, and not what anyone is to do
+    (?: be | have | need | cause | encourage | help | benefit | result | harm | expect | depend
+      | probably | possibly | necessarily )\b"""
 _CLAUSE_VERB = regex.compile(
     rf"""\b(?:
-        (?P<directive> should | shall | must | (?<!\b(?:[cw]ould|will|can|may|might|to|not)\ )be
+        (?P<directive> should(?!\ there) | shall | must
+          | (?<!\b(?:[cw]ould|will|can|may|might|to|not|should\ there)\ )be
           | (?:is|are|was|were|clerk)\ to | need\w*\ to\ be | (?:is|are)\ \w+ed
           | (?:would|will)(?:\ not|\ also|\ now)?+
-            \ (?:be\ {_PARTICIPLE}|(?!(?:be|have|need|cause|encourage|help|benefit|result|harm)\b)) )
-      | was | were | is | are | had | has | have | did | does | would | will | could | can | may | might | needs?
+            \ (?:be\ {_PARTICIPLE}|(?!{_FORECAST})) )
+      | {_STATE} | did | does | would | will | could | can | may | might | needs?
       | (?<!\b(?:the|an?)\ )(?-i:\p{{Ll}}{{3,}}ed)(?<!eed)
     )\b""",
     _FLAGS,
 )
-_NOT_A_FRAGMENT = regex.compile(  # a noun phrase, a progress report, or the caption of a line to sign on
-    r" decisions?\b| and (?:ordered|paid|sent|completed)\b|[^.:]*\brecord\b[^.:]*:$", regex.IGNORECASE
+_NOT_A_FRAGMENT = regex.compile(  # a noun phrase, or a progress report
+    r" (?:decisions?|authority$|and (?:ordered|paid|sent|completed))\b", regex.IGNORECASE
+)
+_PROPOSAL = regex.compile(
+    r"\b(?:(?:propos|suggest|request|nominat)\w+|ask(?:ed|ing)|recommended|offered|volunteered|should)\b",
+    regex.IGNORECASE,
+)
+_UNPARSED_LABEL = regex.compile(
+    r"(?:[\d. ]{0,30}\(?(?:[a-z]\d?|[ivx]{1,5}|\d)\)|·\d+|\d{1,3}/\d\d(?:\.\d\d?)?) (?=\p{Lu})"
 )
 _PRAISE = regex.compile(
     r"\b(?:(?:works?|worked|went|looks?|looked) (?:very )?(?:well|good)|be (?:\w+ly )?(?:missed|welcomed))\b"
@@ -88,13 +100,15 @@ _WORDED_MOTION = regex.compile(r"(?:A|The) (?:motion|proposal) (?:to|that) (?!am
 _OTHER_MEETING = regex.compile(
     r"\b(?:report|minutes)\ o[fn]\ .{0,80}\bcommittee\ (?:meeting\ )?held\b | \breports?\ from\ outside\ bodies", _FLAGS
 )
+_COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
 _FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
 _INTENTION = regex.compile(  # after "it was agreed that", enough to show that more than a view is recorded
-    r"""\b(?: (?<!(?:public|people|residents)\ )need\w* | required
-            | agenda | (?:content|happy)\ to | will | could | wish\w*
+    r"""\b(?: (?<!(?:public|people|residents)\ )need\w*\ to | be\ required
+            | agenda | (?:content|happy)\ to | will | could(?!\ probably|\ possibly) | wish\w*
             | no\ (?:further|action|object\w+|comment\w*) )\b""",
     regex.VERBOSE,
 )
+_APPRAISED = regex.compile(r"\b(?:is|was|be) \w+(?<!ed) that\b.*")  # "was desirable that it could be"
 _PRONOUN = regex.compile(
     r"""(?:.*\s)? (?: this | these | they | which | all | motion
                     | th(?:is|e|ese)\ (?:\w+\ )?(?:recommendations?|proposals?|suggestion|resolution) )
@@ -105,7 +119,7 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
     r"""\b(?: (?:attended|had|held|been|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
               \ (?:[\w'’]+\ ){0,4}meeting
             | attended\ the\ (?:[\w'’]+\ ){1,5}meeting
-            | met\ (?:with|on) | had\ met | reported\ back
+            | met\ (?:with|on) | had\ met | at\ the\ workshop | reported\ back
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     _FLAGS,
 )
@@ -119,7 +133,7 @@ _PROCEDURE_WORDS = frozenset(
     approve approved being carried contained councillors declared duly favour from hands majority meeting
     members motion moved passed present proposal proposals proposed proposer recommendation recommendations
     report seconded seconder show suggestion taken that then these they this unanimous unanimously vote voted
-    votes voting were which with within""".split()
+    votes voting were which with within after following some discussion discussed second""".split()
 )
 _GENERIC_BODIES = frozenset("committee subcommittee sub board panel forum commission meeting full and".split())
 _SMALL_COUNCILS = frozenset({"parish", "town", "community"})
@@ -151,6 +165,7 @@ class ItemContext(NamedTuple):
         title: The title of the item.
         opening: Its first paragraph, which may name the body: "Cabinet considered a report".
         is_notified: Whether the business is applications that another authority decides.
+        is_consultee: Whether the body has no power to decide applications.
     """
 
     council: str | None = None
@@ -158,6 +173,7 @@ class ItemContext(NamedTuple):
     title: str = ""
     opening: str = ""
     is_notified: bool = False
+    is_consultee: bool = False
 
     def is_title(self, phrase: str) -> bool:
         """Whether a noun phrase names the item: "the Tree Strategy" under that title."""
@@ -171,6 +187,10 @@ class ItemContext(NamedTuple):
     def is_subordinate(self, name: str) -> bool:
         """Whether "the Committee" is in the minutes of a whole council, which then only reports what it did."""
         return name.lower() == "committee" and self._is_whole_council
+
+    def is_vote_of_committee(self, result: str) -> bool:
+        """Whether the result of a vote, in the minutes of a whole council, is that of one of its committees."""
+        return self._is_whole_council and _COMMITTEE_WAS.match(result) is not None
 
     @property
     def reports_other_meeting(self) -> bool:
@@ -204,7 +224,8 @@ def find_decision_sentences(text: str, context: ItemContext) -> Iterator[Decisio
                 evidence = Evidence.DOUBTFUL
             best = max(best, evidence)
         if best:
-            yield DecisionSentence(start, start + len(sentence), best)
+            label = _UNPARSED_LABEL.match(sentence)
+            yield DecisionSentence(start + (label.end() if label else 0), start + len(sentence), best)
 
 
 def _is_elsewhere(one: Predicate, before: str) -> bool:
@@ -234,6 +255,16 @@ def names_business(text: str) -> bool:
     return any(word.lower() not in _PROCEDURE_WORDS for word in _COMMON_WORD.findall(text))
 
 
+def approves_minutes(text: str) -> bool:
+    """Return whether a paragraph says that the minutes are a correct record."""
+    return _MINUTES.match(text) is not None and _TRUE_RECORD.search(text) is not None
+
+
+def proposes(sentence: str) -> bool:
+    """Return whether a sentence puts forward something that the meeting could then agree to."""
+    return _PROPOSAL.search(sentence) is not None
+
+
 def is_opinion(sentence: str) -> bool:
     """Return whether all that a sentence does is agree on a view: "Members agreed that it was a pity"."""
     first = next(iter(find_predicates(sentence, past_only=True)), None)
@@ -245,7 +276,7 @@ def is_opinion(sentence: str) -> bool:
 
 def _is_view(clause: str) -> bool:
     """Whether a clause says how things are, and not what is to be done."""
-    verbs = list(_CLAUSE_VERB.finditer(clause))
+    verbs = list(_CLAUSE_VERB.finditer(clause.partition("; it ")[0]))
     return bool(verbs) and not any(verb["directive"] for verb in verbs)
 
 
@@ -258,6 +289,7 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
         return Evidence.NONE
     if one.status != "stated":
         is_assent = one.verb in ("agree", "approve") and one.status in ("subordinate", "reported")
+        is_assent = is_assent and (one.status == "subordinate" or "which" not in one.subject or proposes(sentence))
         is_assent = is_assent and one.form == "passive" and one.subject.endswith(("which", "this"))
         return (
             Evidence.DECISION
@@ -265,6 +297,8 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
             else Evidence.NONE
         )
     if one.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(sentence):
+        if one.form == "fragment" and not _names_minutes(f"{context.title} {sentence}"):  # above a line to sign on
+            return Evidence.NONE
         if one.verb == "sign":
             return Evidence.SIGNING
         return Evidence.DECISION if _is_ours(one, context) else Evidence.DOUBTFUL
@@ -275,9 +309,15 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
         return Evidence.NONE
     if context.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
         return Evidence.NONE
+    if context.is_consultee and one.verb in ("grant", "refuse") and "planning" in one.subject.lower():
+        return Evidence.NONE
     if one.verb in _TAKE_A_CLAUSE and (one.form != "passive" or one.is_impersonal or one.rest.startswith(" that ")):
         return _evidence_of_complement(one, context)
     return _evidence_of_object(one, context)
+
+
+def _names_minutes(text: str) -> bool:
+    return contains_any(text.lower(), ("minute", "notes", "last meeting", "previous meeting"))
 
 
 def _is_ours(one: Predicate, context: ItemContext) -> bool:
@@ -304,7 +344,7 @@ def _evidence_of_complement(one: Predicate, context: ItemContext) -> Evidence:
     if kind == "view":
         return Evidence.DECISION if "recommendation" in text or "propos" in text else Evidence.NONE
     if kind == "clause" and one.verb != "resolve" and _is_view(text):
-        if one.is_impersonal and _INTENTION.search(text):  # nearly a formula
+        if one.is_impersonal and _INTENTION.search(_APPRAISED.sub("", text)):  # nearly a formula
             return Evidence.DECISION
         return Evidence.DOUBTFUL if one.verb == "decide" else Evidence.NONE
     if one.verb == "agree" and not text.startswith("to ") and _PRAISE.search(text.partition(",")[0]):
@@ -335,7 +375,9 @@ def _evidence_of_object(one: Predicate, context: ItemContext) -> Evidence:
     things = [] if is_active and kind == "clause" else things
     is_item = one.form != "fragment" and any(map(context.is_title, things))
     if one.verb == "note":
-        return Evidence.NOTING if is_item or any(map(_IS_PAPER.match, things)) else Evidence.NONE
+        is_news = is_active and (text.startswith(("a ", "an ")) or " that " in text)
+        is_paper = any(map(_IS_PAPER.match, things)) and not (is_news and text.startswith("reports "))
+        return Evidence.NOTING if is_paper or (is_item and not is_news) else Evidence.NONE
     if one.verb in _APPOINT and kind != "clause" and _OFFICE.search(text.partition(",")[0]):
         return Evidence.DECISION if one.verb != "confirm" or text.startswith("as ") else Evidence.NONE
     is_business = any(map(_IS_BUSINESS.match, things)) or (is_item and one.verb in ("adopt", "accept"))

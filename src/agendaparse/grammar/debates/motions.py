@@ -96,6 +96,9 @@ _DECIDED = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|{NO_SECONDER_NE
 _ANNOUNCES = regex.compile(
     r"(?:\b(?:as\s+follows?|following|that|to|namely)\s*[:;–-]*|:\s*[-–—]*)\s*$", regex.IGNORECASE
 )
+_LEADS_INTO_LIST = regex.compile(  # "to grant it with the following conditions:"
+    r"(?!.*\b(?:motion|amendment|recommendations?|resolution)\b)(?:that|to)(?:\s\S+){5}"
+)
 _WORDING = regex.compile(
     r"""
     (?:\)(?=\s(?:that|to)\s)|[\s,;:]*) \s? (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
@@ -388,6 +391,8 @@ def _wording(mover: Act, between: str, rest: str, tail: str, *, is_alone: bool) 
     after = None
     if not announced or announces_another or len(tail) > MAX_ANNOUNCEMENT_CHARS or "“" in tail:
         after = _wording_after_movers(rest, is_subject=form == "noun")
+    elif tail == rest.strip() and _LEADS_INTO_LIST.match(lead_in := _wording_after_movers(rest) or ""):
+        return lead_in, True
     is_active = form in ("verb", "offer") and mover.cue is not None and mover.start < mover.cue.start
     wording = _wording_after_movers(between) or after
     if wording is None and is_active and not announced and _ACT_NEXT.match(between or rest):

@@ -25,7 +25,9 @@ _CONDUCT_OF_DEBATE = regex.compile(
             | (?:recorded|named)\ vote(?=\ be\b|\W*$)
             | suspen\w+\ (?:of\ )?(?:\w+\ ){0,2}(?:standing\ orders?|procedure\ rules?)
             | (?:standing\ orders?|procedure\ rules?)\ (?:\S+\ ){0,3}suspended | next\ business
-            | (?:up|down|forward\ on)\ the\ agenda
+            | (?:up|down|forward\ on)\ the\ agenda | deferred\ to\ item | dealt\ with\ next
+            | resume\ (?:\w+\ ){0,4}meeting
+            | (?:open|close)\ the\ public\ (?:participation|hearing) | be\ (?:permitted|allowed)\ to\ speak
             | (?:extend|adjourn|continue)\ (?:the\ )?meeting | meeting\ (?:be\ )?(?:extend|adjourn|continu)\w*
             | (?:to|be)\ adjourn(?:ed)?(?=\W*$|\ at\b) | order\ of\ (?:the\ )?(?:business|agenda) )\b""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -113,9 +115,13 @@ def repeats(text: str, other: str) -> bool:
 
 def rephrases(text: str, other: str) -> bool:
     """Return whether two texts both grant, refuse or defer, and share some of their words."""
+    return is_related(text, other) and aim_of(text) is not None and aim_of(text) == aim_of(other)
+
+
+def is_related(text: str, other: str) -> bool:
+    """Return whether two texts share some of their words."""
     words, others = _stems(text), _stems(other)
-    is_related = len(words & others) >= MIN_RELATED_SHARE * min(len(words), len(others))
-    return is_related and aim_of(text) is not None and aim_of(text) == aim_of(other)
+    return len(words & others) >= MIN_RELATED_SHARE * min(len(words), len(others))
 
 
 def deciding_motions(motions: Sequence[PrintedMotion]) -> list[int]:
@@ -145,7 +151,8 @@ def _rank(
         return None
     if gap == 0:
         return (1, -share)
-    if motion.text and share < MIN_RELATED_SHARE and not _BY_REFERENCE.search(motion.text):
+    is_by_reference = _BY_REFERENCE.search(motion.text or "") or resolution.text.lower().startswith("accordingly")
+    if motion.text and share < MIN_RELATED_SHARE and not is_by_reference:
         return None
     if motion.first <= resolution.first <= motion.last:
         return (2,)

@@ -51,7 +51,7 @@ _AUXILIARY = rf"(?:was|were|is|are|has|have|had|did|(?-i:{_MODAL}))"
 _VERB_GROUP = regex.compile(  # "had not been formally"; `(?r)` matches backwards from the end
     rf"""(?r)
     (?: \b(?: {_AUXILIARY} | be | been | being | having | to | not | never | {_ADVERB}
-            | (?<=\b(?:was|were|members|councillors|cllrs)\ )(?:all|both|declared) )
+            | (?<=\b(?:was|were|have|had|members|councillors|cllrs)\ )(?:all|both|declared) )
         ,?\s{{1,99}} ){{0,6}} (?:re-)?""",
     _FLAGS,
 )
@@ -105,6 +105,7 @@ _VERB_FOLLOWS = regex.compile(  # "agreed | by us are"
     rf"(?:(?:\s(?!and\b|but\b|as\b)[\w'’]+){{1,6}}|\sby(?:\s(?!it\b|that\b)[\w'’]+){{1,24}})\s{_AUXILIARY}\b"
 )
 _PERSON = regex.compile(rf"\W*(?:{ANY_TITLE}|[Hh]e|[Ss]he|[Tt]hey|(?:[Tt]he\s)?(?:Chair\w*|Clerk|[Oo]fficers?))\b")
+_APPOSITION = regex.compile(r"(?r)(?i:chair\w*|clerk|councillor|officer), [^,]{3,40}, ")  # "The Chair, Ann Ash,"
 _IMPERSONAL_SUBJECT = regex.compile(r"\s*it\s+")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 
@@ -132,8 +133,9 @@ _OTHER_TIME = rf"""
         \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM|committee)
       | \d\d?\ {_MONTH}\ \d{{4}}(?<=(?-i:ed|ED)\ \d\d?\ \w+\ \d+)       # "Approved 4 May 2031"
       | at\ (?:full\ )?(?:council|cabinet) | online(?=\W*$|,|\ via) | (?:by|via)\ e-?mail | between\ meetings
+      | under\ (?:item|minute)
       | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{_MONTH}|(?:19|20)\d\d) )\b"""
-_TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ ){_OTHER_TIME}", _FLAGS)
+_TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ |[:–—-]\ (?=at\ )){_OTHER_TIME}", _FLAGS)
 _TIME_AFTER = regex.compile(  # not in the object: "agreed to meet in May", "approved the minutes of last month"
     rf"""(?:[\s,]+(?!(?:to|that|for|until|should|is|as|and|subject|held|of|with|from|minutes|will|would|be)\b)
         [\w'’/-]+){{0,7}}?
@@ -264,7 +266,8 @@ def _collective_subject(before: str) -> regex.Match[str] | None:
 
 def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *, is_collective: bool) -> Form:
     if printed in _IDIOMS:
-        return "active" if is_collective else "modifier"
+        is_verb = bool(group) or not rest.startswith(" of ") or "all" in subject.lower().split()[-3:]
+        return "active" if is_collective and is_verb else "modifier"
     if group & {"being", "having"}:
         return "modifier"
     if printed not in _PAST_FORMS or group & _OPERATIVE_AUXILIARIES:
@@ -273,7 +276,7 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "passive"
     if is_collective or group & {"has", "have", "had"}:
         return "active"
-    if subject.endswith(",") and _PERSON.match(subject) and rest.startswith(" to "):  # "The Chair, Ann Ash, agreed to"
+    if _APPOSITION.match(before) and rest.startswith(" to "):
         return "active"
     if _FRAGMENT_START.match(before) or subject.endswith((",", " and", "&")):
         return "fragment"

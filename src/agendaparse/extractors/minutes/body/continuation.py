@@ -25,12 +25,13 @@ from agendaparse.grammar.debates.narrative import (
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.numbers.labels import Label, follows
 from agendaparse.grammar.sentences import is_finished, is_unfinished
-from agendaparse.grammar.tables.payments import has_money
+from agendaparse.grammar.tables.payments import has_finite_verb, has_money, subject_of
 from agendaparse.layout.page_breaks import is_footnote
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
 MAX_CAPTION_WORDS = 16
 MAX_FIELD_WORDS = 4
+MAX_CELL_WORDS = 2
 MIN_SENTENCE_WORDS = 6
 INDENT_TOLERANCE = 6.0  # points
 MAX_LINE_PITCH = 1.5  # line heights between the tops of two lines without paragraph spacing
@@ -38,7 +39,6 @@ _BODY_ONLY = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Comm
 _DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
 _FIELD = regex.compile(r"\p{Lu}[\p{L}-]+(?:\s[\p{L}-]+){0,3}:\s")  # "Eligible for call-in: Yes"
 _BARE_LETTER = regex.compile(r"[A-Z](?=\s\p{Lu})")
-_RECEIPTS = regex.compile(r"(?:receipts|income)\W*$", regex.IGNORECASE)  # ends a list of payments
 _AUXILIARY = regex.compile(r"\b(?:be|is|are|was|were|will|would|should)\b")
 _REFERS_BELOW = regex.compile(r"\b(?:below|the\s+following|as\s+follows)\b", regex.IGNORECASE)
 
@@ -125,6 +125,8 @@ class Continuation:
         is_verb = block.text[:4].lower() == "note" and (self._expects_more or block.label is not None)
         if is_afterword(block.text) and not is_verb:
             return self._judge_afterword(block)
+        if self._ends_payments(block):
+            return _Judgement.STOP
         if block.number is not None:
             return self._judge_numbered(block, block.number)
         if (
@@ -137,6 +139,16 @@ class Continuation:
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
             return _Judgement.STOP
         return self._judge_bullet(block) if block.bullet or block.label else self._judge_paragraph(block)
+
+    def _ends_payments(self, block: Block) -> bool:
+        """Whether a block under a list of payments is the heading of the receipts, a sentence or numbered business."""
+        is_priced = not self._labels and any(one.table or has_money(one.text) for one in self._blocks[-2:])
+        if not is_priced or subject_of(self.inline_text) != "payments" or is_operative(block.text):
+            return False
+        if has_finite_verb(block.text) and is_finished(block.text):
+            return not has_finite_verb(self._last_text)
+        is_heading = subject_of(block.text) == "receipts" and block.word_count <= MAX_FIELD_WORDS
+        return not has_money(block.text) and (is_heading or (block.number is not None and "." in block.number.value))
 
     def _is_next_field(self, block: Block) -> bool:
         """Whether a block is another label of the form in which `intro` is the label "Decision:"."""
@@ -156,9 +168,8 @@ class Continuation:
         if not self._blocks and not self._unsure and (announced or self.intro.has_role(RoleName.CAPTION)):
             return _Judgement.INCLUDE
         is_next_part = not self._unsure or (len(self._unsure) == 1 and _is_caption(self._unsure[0]))
-        if _RECEIPTS.match(lead) and not self._expects_more:
-            return _Judgement.STOP
-        if is_next_part and refers_below(self.inline_text) and is_narrative(self.inline_text):  # of a list of payments
+        is_list = refers_below(self.inline_text) and is_narrative(self.inline_text)  # of payments, in several tables
+        if is_list and is_next_part and not (self._labels and self._unsure):
             return _Judgement.INCLUDE
         return _Judgement.INCLUDE if announced and captioned else _Judgement.UNSURE
 
@@ -269,9 +280,19 @@ class Continuation:
         previous = (self._unsure or self._blocks or [self.intro])[-1]
         if len(self._unsure) < 2 and _is_beside(previous, block):  # the next cell of a list without rules
             return True
+        if not self._unsure and is_narrative(opening) and self._is_list_entry(block):
+            return True
         if any(one.emphasised for one in self._unsure[1:]):
             return False
         return has_money(block.text) or ("condition" in opening.lower() and " shall " in block.text)
+
+    def _is_list_entry(self, block: Block) -> bool:
+        """Whether a block is one more line without a verb, in a list that has no labels, bullets or amounts."""
+        is_sentence = has_finite_verb(block.text) or (is_finished(block.text) and bool(self._blocks))
+        is_cell = any(one.emphasised or one.word_count <= MAX_CELL_WORDS for one in self._blocks[-MAX_GAP:])
+        if is_sentence or (block.emphasised and not is_cell):  # a heading, unless this is a table without rules
+            return False
+        return not any(one.label or one.bullet or one.table or has_money(one.text) for one in self._blocks[-MAX_GAP:])
 
     def _is_value_of_caption(self, block: Block) -> bool:
         """Whether "To ..." under a caption such as "Purpose" is a field of its own, after a text worded otherwise."""

@@ -7,6 +7,7 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.advice import (
     adopts_advice,
     advises_outcome,
@@ -22,6 +23,8 @@ if TYPE_CHECKING:
     from agendaparse.extractors.minutes.body.decisions import Decision
 
 MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
+
+_NO_SUBJECT = regex.compile(r"it was|^agreed", regex.IGNORECASE)
 
 
 def without_false_cues(decisions: Sequence[Decision], body: Sequence[Block]) -> list[Decision]:
@@ -49,7 +52,7 @@ def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list
         if one.cue.in_text:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.inline_text
             return one.start < last_decided or introduces
-        has_subject = one.cue.starts_paragraph and "it was" not in one.printed_cue.lower()
+        has_subject = one.cue.starts_paragraph and not _NO_SUBJECT.search(one.printed_cue)
         if has_subject and not one.cue.formal and not one.continuation and is_opinion(one.first.text):
             return True
         if _is_formal(one) or not formal or mentions_move(one.first.text):

@@ -93,6 +93,7 @@ class EventReader:
             return None
         sources = list(sources_of(motion.head))
         above = None if motion.wording else self._decision_above(index)
+        is_approved = above is not None
         if motion.is_moved:
             label = self._labels.get(id(motion.head[-1]))
             question = Question(motion.kind, motion.proposer, motion.seconder, label=label, sources=list(sources))
@@ -100,6 +101,7 @@ class EventReader:
             if above is not None:
                 self._add_wording_above(question, index)
             self._add_statement(question, "", index)
+            is_approved = is_approved or approved_before(question.statement or "")
             _note_procedure(question)
             self._events.append(Moved(question, self._moved_in_heading, after_decision=above is not None))
             self._last_move = motion.end - 1
@@ -108,7 +110,7 @@ class EventReader:
         if motion.stated or (is_outcome_line(stated) and not find_results(stated)):
             tally = Tally.from_text(parse_vote(stated), sources)
             self._events.append(Ballot(tally=tally, outcome=outcome_of(stated), with_movers=True, sources=sources))
-        elif above is not None and motion.outcome is None:
+        elif is_approved and motion.outcome is None:
             self._events.append(Ballot(outcome="carried", with_movers=True))
         for at in range(index, motion.end) if motion.outcome is None or not motion.is_moved else ():
             self._read_decision(at, with_movers=False)
@@ -204,7 +206,7 @@ class EventReader:
         block = self._body[index]
         question = self._question(move, block)
         wording: Sequence[Block] = ()
-        if is_last and move.text is not None:  # the mover's own block may start a long quotation
+        if is_last and move.text is not None and not move.follows:  # the mover's own block may start a long quotation
             wording = self._body[index + 1 : quotation_end(self._body, index) + 1]
         elif is_last and not voted:
             wording = wording_below(self._until_set_out(index), index, self._starts, announced=move.follows)
@@ -278,7 +280,7 @@ class EventReader:
             return "carried"
         if self._decision_above(index) is not None:
             return "carried"
-        if move.start or text[move.end :].strip(" .)") or index == 0:
+        if text[: move.start].strip("(") or text[move.end :].strip(" .)") or index == 0:
             return None
         above = self._body[index - 1]  # the movers have a line of their own
         about_another = self._last_move is not None and self._last_event == index - 1

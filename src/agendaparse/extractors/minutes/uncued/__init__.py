@@ -1,0 +1,77 @@
+"""Add the decisions of a minute that have no cue: those in its narrative, and carried motions.
+
+Each decision is recorded once. A cue is preferred to a sentence, and a sentence that says what was decided to a motion.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence, Set
+from dataclasses import replace
+
+from agendaparse.extractors.minutes.body.decisions import Decision
+from agendaparse.extractors.minutes.outline import OutlineItem
+from agendaparse.extractors.minutes.uncued.extent import position, with_title
+from agendaparse.extractors.minutes.uncued.motions import carried_motions, printed_motions, set_out_after_votes
+from agendaparse.extractors.minutes.uncued.narrative import narrated_decisions
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decision_sentences import (
+    ItemContext,
+    names_business,
+)
+from agendaparse.grammar.debates.motions import mentions_move
+from agendaparse.grammar.debates.pairing import (
+    PrintedMotion,
+    PrintedResolution,
+    is_related,
+    pair_resolutions,
+    repeats,
+)
+from agendaparse.grammar.debates.results import elected_after, find_results
+from agendaparse.grammar.sentences import first_sentence
+
+_ON_THE_REPORT = regex.compile(  # what this meeting does itself, when it hears of another
+    r"(?i)\b(?:council(?:lors)?|members|minutes|report|recommendations?|record|adopted|noted|it was)\b"
+)
+
+
+def all_decisions(item: OutlineItem, context: ItemContext) -> list[Decision]:
+    """Return the cued decisions of an item and its others, in printed order and linked to their motions."""
+    motions = printed_motions(item)
+    found = _linked(item.decisions, motions, set())
+    found = found or list(set_out_after_votes(item, motions))
+    narrated = list(narrated_decisions(replace(item, decisions=found), context, motions))
+    found += _linked(narrated, motions, {one.motion_index for one in found})
+    found.sort(key=position)
+    found += list(carried_motions(item, context, motions, found))
+    if context.reports_other_meeting:
+        found = [one for one in found if one.basis == "cue" or _ON_THE_REPORT.search(one.text)]
+    return [with_title(one, item) for one in sorted(found, key=position)]
+
+
+def _linked(decisions: Sequence[Decision], motions: Sequence[PrintedMotion], taken: Set[int | None]) -> list[Decision]:
+    """Return the decisions with the indexes of their motions, other than those that are taken."""
+    if not (decisions and motions):
+        return list(decisions)
+    free = [one._replace(outcome=None) if index in taken else one for index, one in enumerate(motions)]
+    indexes = pair_resolutions(free, [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions])
+    return [
+        replace(one, motion_index=index) if index is not None and _is_about(one, motions[index]) else one
+        for one, index in zip(decisions, indexes, strict=True)
+    ]
+
+
+def _is_about(decision: Decision, motion: PrintedMotion) -> bool:
+    """Whether a decision can record the motion beside it. The next sentence of a paragraph may be other business."""
+    if decision.basis == "cue" or not motion.text or not names_business(motion.text):
+        return True
+    is_in_paragraph = motion.first == decision.start == motion.last
+    following = first_sentence(decision.first.text[decision.cue.start + len(decision.inline_text) :])
+    return (
+        not is_in_paragraph
+        or (motion.text in following and is_related(motion.text, decision.text))
+        or repeats(motion.text, decision.text)
+        or bool(find_results(decision.text))
+        or mentions_move(decision.text)
+        or elected_after(f"{motion.text}. {decision.text}", 0, len(motion.text))
+        or repeats(decision.text, motion.text)
+    )

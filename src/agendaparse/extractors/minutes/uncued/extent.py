@@ -1,0 +1,108 @@
+"""Where a decision without a cue starts, when its own sentence does not say all of it."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
+
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.minutes.blocks import cues_in
+from agendaparse.extractors.minutes.body.decisions import Decision
+from agendaparse.extractors.minutes.debate.wording import approved_before
+from agendaparse.extractors.minutes.outline import OutlineItem
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decision_sentences import (
+    names_business,
+    proposes,
+    statements,
+)
+from agendaparse.grammar.debates.decisions import Cue
+from agendaparse.grammar.debates.narrative import is_operative
+from agendaparse.grammar.debates.predicates import has_past_form
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.sentences import (
+    ends_clause,
+    last_sentence,
+)
+from agendaparse.grammar.tables.payments import has_money
+
+MAX_ANTECEDENT_CHARS = 500  # of the text that "This was agreed" refers to
+MAX_ANTECEDENT_SENTENCES = 3
+NEARBY_DECISIONS = 8  # compared with a new one, to see whether it repeats them
+
+_ALL_APPROVED = regex.compile(r"(?i)\ball (?:approved|agreed|authorised)\b")
+
+
+def position(decision: Decision) -> tuple[int, int]:
+    """Return the block and the offset at which a decision starts."""
+    return decision.start, decision.cue.start
+
+
+def near(decisions: Sequence[Decision], index: int) -> Sequence[Decision]:
+    """Return the few decisions around a block, of some that are in printed order."""
+    at = bisect_left(decisions, index, key=lambda one: one.start)
+    return decisions[max(0, at - NEARBY_DECISIONS) : at + NEARBY_DECISIONS]
+
+
+def with_start(decision: Decision, body: Sequence[Block]) -> Decision:
+    """Extend a decision back over a line break in its sentence, or over the payments that are "all approved"."""
+    while decision.start and not decision.cue.start:
+        above, text = body[decision.start - 1], decision.inline_text
+        if above.table is not None or above.emphasised or not above.text or has_past_form(last_sentence(above.text)):
+            break
+        is_wrapped = text[0].islower() and decision.first.label is None and not ends_clause(above.text)
+        is_listed = _ALL_APPROVED.search(text) and has_money(above.text) and not has_past_form(above.text)
+        if not (is_wrapped or is_listed):
+            break
+        start = 0 if is_listed else len(above.text) - len(last_sentence(above.text))
+        decision = replace(
+            decision,
+            cue=replace(decision.cue, start=start, end=start),
+            first=above,
+            inline_text=" ".join(filter(None, [above.text[start:], decision.first.label, text])),
+            start=decision.start - 1,
+            sources=list(sources_of(body[decision.start - 1 : decision.end])),
+        )
+    return decision
+
+
+def with_title(decision: Decision, item: OutlineItem) -> Decision:
+    """Restore a subject that is also the run-in title of its item: "Minutes" before "of 4 May were approved"."""
+    is_first = decision.basis != "cue" and position(decision) == (0, 0)
+    if not (is_first and item.title and decision.inline_text.startswith(("of ", "was ", "were "))):
+        return decision
+    sources = decision.sources or list(sources_of([decision.first, *decision.continuation]))
+    return replace(decision, inline_text=f"{item.title} {decision.inline_text}", sources=[*item.sources, *sources])
+
+
+def with_antecedent(decision: Decision, body: Sequence[Block]) -> Decision:
+    """Extend "This was agreed" back to the sentence that proposes something, or else to the one before it."""
+    if decision.continuation or names_business(decision.inline_text):
+        return decision
+    earlier = list(islice(_extended_back(decision, body), MAX_ANTECEDENT_SENTENCES))
+    for sentence, extended in earlier:
+        if extended.first is earlier[0][1].first and (proposes(sentence) or is_operative(sentence)):
+            return extended
+    return earlier[0][1] if earlier else decision
+
+
+def _extended_back(decision: Decision, body: Sequence[Block]) -> Iterator[tuple[str, Decision]]:
+    """Yield each earlier sentence that names some business, with the decision that would start at it."""
+    text, is_named = decision.inline_text, False
+    for index in range(decision.start, -1, -1):
+        block = body[index]
+        if block.table is not None or cues_in(block):
+            return
+        end = decision.cue.start if index == decision.start else len(block.text)
+        window = max(0, end - MAX_ANTECEDENT_CHARS)
+        for offset, sentence in reversed(list(statements(block.text[window:end]))):
+            text = f"{sentence.strip()} {text}"
+            if len(text) > MAX_ANTECEDENT_CHARS or (is_named and (find_results(sentence) or approved_before(sentence))):
+                return
+            if names_business(sentence):
+                cue, is_named = Cue("resolved", window + offset, window + offset), True
+                sources = list(sources_of(body[index : decision.end])) if index < decision.start else []
+                yield sentence, replace(decision, cue=cue, first=block, inline_text=text, start=index, sources=sources)

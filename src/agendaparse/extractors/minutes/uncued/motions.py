@@ -1,0 +1,159 @@
+"""The decisions that a minute records only as carried motions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.body.clauses import find_clauses
+from agendaparse.extractors.minutes.body.decisions import Decision, continue_below
+from agendaparse.extractors.minutes.body.false_cues import is_prominent
+from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
+from agendaparse.extractors.minutes.outline import OutlineItem
+from agendaparse.extractors.minutes.uncued.extent import near, position, with_antecedent
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decision_sentences import (
+    ItemContext,
+    names_business,
+    statements,
+)
+from agendaparse.grammar.debates.decisions import Cue
+from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.narrative import is_narrative, is_operative
+from agendaparse.grammar.debates.pairing import (
+    MAX_GAP_PARAGRAPHS,
+    PrintedMotion,
+    deciding_motions,
+    is_conduct_of_debate,
+    repeats,
+    rephrases,
+)
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.vocabulary import cached
+from agendaparse.models import ResolutionBasis
+
+MIN_WORDING_WORDS = 6  # of a motion without a verb
+
+_OUTCOME_AT_END = regex.compile(
+    r"(?ir)(?:\s[-–]|,(?: and)?)\s"
+    r"(?:this (?:\w+ )?was |all )?(?:unanimously )?(?:agreed|carried|passed)(?: unanimously)?\.?$"
+)
+
+
+def printed_motions(item: OutlineItem) -> list[PrintedMotion]:
+    """Return the motions of an item with the indexes of their blocks."""
+    if not item.motions:
+        return []
+    # Blocks that were split from one source share it.
+    indexes = {id(source): index for index, block in enumerate(item.body) for source in (block, *block.sources)}
+    printed = []
+    for one in item.motions:
+        places = [indexes[id(source)] for source in one.sources if id(source) in indexes] or [-1]
+        last = max(places) if one.resolved_at is None else one.resolved_at
+        printed.append(PrintedMotion(min(places), last, one.kind, one.outcome, one.text, one.proposer is not None))
+    return printed
+
+
+def set_out_after_votes(item: OutlineItem, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
+    """Yield the wording that is printed without a cue under the vote that carried it: "That it be refused"."""
+    carried = {motions[index].last: index for index in deciding_motions(motions)}
+    in_motions = {index for one in motions for index in range(one.first, one.last + 1)}
+    for index, (above, block) in enumerate(pairwise(item.body), 1):
+        if not block.text.startswith("That ") or index in in_motions:
+            continue
+        if [one.outcome for one in find_results(above.text) if one.outcome][-1:] != ["carried"]:
+            continue
+        if not any(has_move(below.text) and not find_results(below.text) for below in item.body[index : index + 2]):
+            motion_index = carried.get(index - 1)
+            basis: ResolutionBasis = "narrative" if motion_index is None else "motion"
+            end = len(above.text)
+            decision = Decision(
+                Cue("resolved", end, end), above, "", index - 1, index, motion_index=motion_index, basis=basis
+            )
+            continue_below(decision, item.body, paragraph_starts(item.paragraphs))
+            if decision.continuation:
+                yield replace(decision, clauses=find_clauses(decision.text, above, decision.continuation))
+
+
+def carried_motions(
+    item: OutlineItem, context: ItemContext, motions: Sequence[PrintedMotion], found: Sequence[Decision]
+) -> Iterator[Decision]:
+    """Yield a decision for each carried motion that no other decision records."""
+    linked = {one.motion_index for one in found}
+    first_in_block = {motion.first: index for index, motion in reversed(list(enumerate(motions)))}
+    for index in deciding_motions(motions):
+        motion = motions[index]
+        if index in linked or any(_may_record(one, motion) for one in near(found, motion.last)):
+            continue
+        after = index - first_in_block[motion.first]
+        decision = None if _is_worded(motion) else _record_of(motion, item.body, after)
+        decision = decision or (_wording(motion, item) if motion.text else None)
+        if decision is None or is_conduct_of_debate(decision.text) or _is_of_committee(item, motion, context):
+            continue
+        if not any(
+            position(one) == position(decision) and decision.text in one.text for one in near(found, decision.start)
+        ):
+            yield replace(
+                decision, motion_index=index, basis="motion", sources=[*decision.sources, *item.motions[index].sources]
+            )
+
+
+def _is_of_committee(item: OutlineItem, motion: PrintedMotion, context: ItemContext) -> bool:
+    text = "".join(block.text for block in item.body[motion.last : motion.last + 1])
+    results = find_results(text)
+    return bool(results) and all(context.is_vote_of_committee(text[one.start : one.end]) for one in results)
+
+
+def _is_worded(motion: PrintedMotion) -> bool:
+    """Whether a motion has a wording that can stand alone, and not only a nominee or "the approval of the policy"."""
+    text = motion.text or ""
+    if text.startswith(("to be ", "they ", "it ")):  # its subject is before the movers
+        return False
+    is_clause = is_operative(text) or is_narrative(text) or text.lower().startswith(("to ", "that "))
+    return is_clause or text.count(" ") >= MIN_WORDING_WORDS
+
+
+def _wording(motion: PrintedMotion, item: OutlineItem) -> Decision:
+    start, text = max(0, motion.first), _OUTCOME_AT_END.sub("", motion.text or "", count=1)
+    block = (item.body or item.sources)[start]
+    offset = max(0, block.text.find(text))
+    clauses = find_clauses(text, block, ())
+    return Decision(Cue("resolved", offset, offset), block, text, start, motion.last + 1, clauses=clauses)
+
+
+def _record_of(motion: PrintedMotion, body: Sequence[Block], after: int) -> Decision | None:
+    """The sentence that records a motion without wording: where it was moved, or else where it was carried.
+
+    `after` is the number of earlier motions that start in the same block.
+    """
+    indexes = range(max(0, motion.first), motion.last + 1)
+    for records in (has_move, find_results):
+        found = [(index, *one) for index in indexes for one in _sentences_with(records, body[index].text)]
+        if len(found) > after:
+            index, start, text = found[after]
+            return with_antecedent(Decision(Cue("resolved", start, start), body[index], text, index, index + 1), body)
+    return None
+
+
+@cached(maxsize=8)  # for a paragraph with many motions
+def _sentences_with(records: Callable[[str], object], text: str) -> list[tuple[int, str]]:
+    return [(start, sentence) for start, sentence in statements(text) if records(sentence)]
+
+
+def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
+    """Whether a decision may be the record of a motion that it is not linked to."""
+    is_unlinked, is_inside = decision.motion_index is None, motion.first <= decision.start <= motion.last
+    if not (motion.text and names_business(motion.text)):
+        is_formal = is_prominent(decision) and (is_unlinked or decision.start >= motion.last)
+        gap = motion.first - decision.end  # the movers may be under a list, or under "They were approved"
+        is_open = gap <= MAX_GAP_PARAGRAPHS if decision.continuation else not (gap or names_business(decision.text))
+        is_above = is_unlinked and gap >= 0 and is_open
+        return is_formal or is_inside or is_above
+    if decision.end <= motion.first:
+        return False
+    if is_unlinked and decision.basis == "cue":
+        return is_inside or repeats(motion.text, decision.text) or rephrases(motion.text, decision.text)
+    is_free = is_unlinked or bool(decision.clauses)  # each clause may have had its own vote
+    return is_free and repeats(motion.text, decision.text)

@@ -1,0 +1,104 @@
+"""A decision without a cue starts and ends where a reader would say that it does."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.minutes.test_uncued_decisions import OPENING, decisions, parsed
+
+PAYMENTS = "The following payments were agreed | Pier Paints £40.00 | Lamp oil £12.50"
+APPROVAL = "The minutes of 7 May 2031 were approved as a correct record."
+
+
+@pytest.mark.parametrize(
+    ("before", "decision", "after"),
+    [
+        (
+            "",
+            "After a long debate on the state of the pier it was agreed to ask the | ferry company to pay.",
+            " It may not.",
+        ),
+        ("", "Lamps – it was agreed to set a budget of | £500 for the year.", ""),
+        ("", "Pledge – Members agreed to sign it, Prop. AB, 2nd CD.", ""),
+        ("", "Members agreed to buy: 1. A seat; 2. A bin.", " The Clerk has a catalogue."),
+        ("4.5iii) ", "After debate it was agreed to mend the gate.", ""),
+        ("", PAYMENTS, " | The bank balance will stand at £900.00 once they are made."),
+        ("", "Pier Paints - £40.00 | Lamp oil - £12.50. All approved.", ""),
+        ("", PAYMENTS, " | Receipts | Mooring fees £80.00"),
+        (
+            "",
+            "The following appointments were agreed. | Ferry Trust – Ann Ash | Pier Fund – Bob Elm",
+            " | The Chair thanked them.",
+        ),
+        ("", "It was agreed a working party should be formed;", " | Councillor Elm gave an example."),
+        ("The gate is old. ", "Councillor Elm suggested a new one. Oak lasts longest. This was agreed.", ""),
+        ("The gate is old. ", "Councillor Elm suggested a new gate. After some discussion this was agreed.", ""),
+    ],
+)
+def test_extent(before, decision, after):
+    assert [one.partition(": ")[2] for one in decisions(before + decision + after)] == [decision.replace(" | ", " ")]
+
+
+def test_a_motion_keeps_the_words_that_lead_into_its_list():
+    wording = "to let the kiosk with the following conditions: | a) No music. | b) No frying."
+    text = f"Councillor Ash moved, seconded by Councillor Elm, {wording} | The motion was carried."
+    assert decisions(text) == [f"motion: {wording.replace(' | ', ' ')}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The county had dropped the deal between the builder and the Committee in favour of a gift.",
+        "District Councillor, Ann Ash, agreed to match the sum.",
+        "Fees – At its meeting on 5 February, the Committee approved the scale.",
+        "The purchase of gravel was agreed under item 5.",
+        "On reading it, it was agreed the website appears to meet the rules.",
+        "Lamps – it was agreed that it was desirable that repairs could be made.",
+        "Buses – it was agreed that the town would expect a say should there be talks.",
+        "At the workshop it was agreed to lower the fee.",
+        "Members noted reports from residents that the lamps were dim.",
+        "The Chair reported that she had given Cabinet the plan which was approved.",
+        "Approved and adopted as a true and accurate record of the meeting.",
+        "Councillor Ash, seconded by Councillor Elm, moved that the refusal be overturned and permission granted.",
+        "Councillor Ash moved, seconded by Councillor Elm, to open the public hearing. The motion was carried.",
+    ],
+)
+def test_not_a_decision(text):
+    assert decisions(text) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Cllr Ash proposed Mr Yew be appointed and Cllr Elm seconded this. Cllr Yew was co-opted to the council.",
+        f"{APPROVAL} | (Moved by Councillor Ash and seconded by Councillor Elm)",
+        "Audit – it was agreed to have an outside audit. Cllr Ash proposed to spend £200 on outside audit services, "
+        "seconded by Cllr Elm, all in favour.",
+        "They were approved. | Proposed: Ann Ash Seconded: Bob Elm",
+        "Cllr Ash moved, seconded by Cllr Elm, that the pier be let. | It was carried. | RESOLVED: Accordingly.",
+    ],
+)
+def test_a_motion_and_its_result_are_one_decision(text):
+    assert len(decisions(text)) == 1
+
+
+def test_a_resolution_on_a_matter_arising_does_not_replace_the_approval_of_the_minutes():
+    text = f"{APPROVAL} | A member asked about the lamps. | RESOLVED that the lamps be cleaned."
+    assert decisions(text, title="Minutes") == [f"narrative: {APPROVAL}", "cue: that the lamps be cleaned."]
+
+
+@pytest.mark.parametrize(("voters", "count"), [("Parish Council", 1), ("Finance Committee", 0)])
+def test_the_vote_of_a_committee_is_no_decision_of_the_council(voters, count):
+    text = f"It was proposed by Cllr Ash and seconded by Cllr Elm that the pier be let. The {voters} was all in favour."
+    paper = OPENING.format(text=text, title="The Pier", council="Parish").replace("Harbour Committee", "Parish Council")
+    item = agendaparse.parse(paper.encode()).minutes[0].items[1]
+    assert (len(item.motions), len(item.resolutions)) == (1, count)
+
+
+def test_a_casting_vote_for_a_resolution_to_reject_does_not_defeat_it():
+    item = parsed("Resolved (2 votes to 2 – and on the Chair’s casting vote) to reject the offer.").minutes[0].items[1]
+    assert [(one.outcome, one.vote.ayes.count) for one in item.motions] == [("carried", 2)]
+
+
+def test_a_run_in_title_is_the_subject_of_its_sentence():
+    rest = "of the meeting on 7 May 2031 were approved as a correct record."
+    assert decisions(rest, title="The Minutes") == [f"narrative: The Minutes {rest}"]
