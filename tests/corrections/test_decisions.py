@@ -103,6 +103,7 @@ def motion_field(name, value):
         (pack(m.Resolution(text=f"{DRAIN} in May")), add("motions", **CARRIED), [(f"{DRAIN} in May", 0)]),
         (pack(narrative(NOTED)), add("motions", **CARRIED), [(NOTED, None), (DRAIN, 0)]),
         (pack(), add("motions", **CARRIED | {"outcome": "lost"}), []),
+        (pack(), add("motions", kind="original", outcome="carried"), []),
         (pack(motions=(m.Motion(text=DRAIN),)), motion_field("outcome", "carried"), [(DRAIN, 0)]),
         (moved(), motion_field("outcome", "lost"), []),
         (moved(), motion_field("text", "that it be filled"), [("that it be filled", 0)]),

@@ -23,6 +23,18 @@ APPROVAL = "The minutes of 7 May 2031 were approved as a correct record."
         ("4.5iii) ", "After debate it was agreed to mend the gate.", ""),
         ("", PAYMENTS, " | The bank balance will stand at £900.00 once they are made."),
         ("", "Pier Paints - £40.00 | Lamp oil - £12.50. All approved.", ""),
+        (
+            "",
+            "That these payments are approved: | Lamp oil £12.50",
+            " | Proposed. Cllr Ash, Seconded Cllr Elm, all agreed.",
+        ),
+        ("", "Having seen the photographs, the Committee upheld the appeal.", ""),
+        ("", "In line with the law as advised by the Solicitor, the Committee approved the request.", ""),
+        (
+            "Decision: | ",
+            "Cabinet agreed, with the unanimous recommendation of the Board that the pier will be let.",
+            "",
+        ),
         ("", PAYMENTS, " | Receipts | Mooring fees £80.00"),
         (
             "",
@@ -55,6 +67,7 @@ def test_a_motion_keeps_the_words_that_lead_into_its_list():
         "Lamps – it was agreed that it was desirable that repairs could be made.",
         "Buses – it was agreed that the town would expect a say should there be talks.",
         "At the workshop it was agreed to lower the fee.",
+        "These minutes were confirmed at the Finance, Audit & Risk Committee Meeting held on 6 August 2031.",
         "Members noted reports from residents that the lamps were dim.",
         "The Chair reported that she had given Cabinet the plan which was approved.",
         "Approved and adopted as a true and accurate record of the meeting.",

@@ -385,6 +385,8 @@ def _evidence_of_object(one: Predicate, context: ItemContext) -> Evidence:
         if not any(map(_MINUTES.match, things)):
             return Evidence.NONE
         return Evidence.SIGNING if one.verb == "sign" else Evidence.DECISION
+    if one.verb == "uphold":  # without an agent, it is mostly news of an inspector's decision
+        return Evidence.DECISION if one.agent is not None else Evidence.NONE
     if one.verb in _COMMENT:
         is_comment = is_business or text.startswith(("approval", "refusal", "to "))
         return Evidence.DECISION if is_comment and one.agent == "body" else Evidence.NONE

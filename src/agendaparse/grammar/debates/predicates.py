@@ -35,7 +35,7 @@ _REGULAR_VERBS = """
     reject resolve revoke sign support suspend vote""".split()
 _PAST_FORMS = {f"{verb.removesuffix('e')}ed": verb for verb in _REGULAR_VERBS} | {
     "deferred": "defer", "referred": "refer", "permitted": "permit", "ratified": "ratify", "withdrawn": "withdraw",
-    "carried": "carry", "reappointed": "appoint", "agreement": "agree", "favour": "agree",
+    "carried": "carry", "upheld": "uphold", "reappointed": "appoint", "agreement": "agree", "favour": "agree",
 }  # fmt: skip
 _LEMMAS = {verb + ending: verb for verb in _PAST_FORMS.values() for ending in ("", "s")} | _PAST_FORMS
 del _LEMMAS["vote"], _LEMMAS["votes"]  # nouns
@@ -118,9 +118,9 @@ _SUBORDINATOR = regex.compile(
     _FLAGS,
 )
 _REPORTING = regex.compile(
-    r"""\b(?: said | stated | explained | advised | informed | reported | reminded | replied | responded | commented
-            | told | recalled | clarified | pointed\ out | felt | believed | understood | queried
-            | (?<!\b(?:some|much|careful)\ )thought
+    r"""\b(?: said | stated | explained | (?<!\bas\ )advised | informed | reported | reminded | replied
+            | responded | commented | told | recalled | clarified | pointed\ out | felt | believed
+            | understood | queried | (?<!\b(?:some|much|careful)\ )thought
             | (?:\w{2,20}(?:ed|ing)|heard|notes?)(?=,?\ that\b|:)
             | (?:noted|confirmed|added)(?=\ (?:the|it|this|s?he)\b) )\b""",
     _FLAGS,
@@ -130,7 +130,8 @@ _OTHER_TIME = rf"""
     (?: previously | originally | recently | already | initially | historically | earlier | on\ appeal
       | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
       | (?:at|during)\ (?:its|their|that|an?|the(?!\ (?:meeting(?!\ (?:of|on|in|held|with))|start|end|beginning|next)))
-        \ (?:[\w'’]+\ ){{0,4}}(?:meeting|AGM|committee)
+        \ (?:[\w'’&]+\ |(?-i:\p{{Lu}}\w+,\ (?=\p{{Lu}}\w+\ (?:&|and)))){{0,4}}
+        (?:meeting|AGM|committee)
       | \d\d?\ {_MONTH}\ \d{{4}}(?<=(?-i:ed|ED)\ \d\d?\ \w+\ \d+)       # "Approved 4 May 2031"
       | at\ (?:full\ )?(?:council|cabinet) | online(?=\W*$|,|\ via) | (?:by|via)\ e-?mail | between\ meetings
       | under\ (?:item|minute)

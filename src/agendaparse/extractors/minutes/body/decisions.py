@@ -17,6 +17,7 @@ from agendaparse.extractors.minutes.body.motion_blocks import MotionBlock
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph, paragraph_starts
 from agendaparse.extractors.minutes.body.quotations import inside_quotations
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.decision_sentences import ItemContext, find_decision_sentences
 from agendaparse.grammar.debates.decisions import (
     INTRODUCTION,
     VERBS,
@@ -285,7 +286,9 @@ def _completes_cue(block: Block, decision: Decision) -> bool:
         return False
     if (cue := opening_cue_of(block)) is not None:
         return not cue.formal and not is_unfinished(block.text)
-    return "resolved" in decision.first.text.lower()
+    caption = decision.first.text.lower()
+    is_narrated = caption.startswith("decision") and any(find_decision_sentences(block.text, ItemContext()))
+    return "resolved" in caption or (is_narrated and " voted " not in block.text)
 
 
 def _is_vote_note(block: Block) -> bool:

@@ -27,7 +27,7 @@ from agendaparse.extractors.minutes.debate.events import (
 from agendaparse.extractors.minutes.debate.roll_calls import read_roll_call
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
 from agendaparse.extractors.minutes.debate.vote_tables import read_vote_table
-from agendaparse.extractors.minutes.debate.wording import approved_before, statement_before, wording_below
+from agendaparse.extractors.minutes.debate.wording import approved_before, listed_above, statement_before, wording_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
@@ -258,6 +258,9 @@ class EventReader:
         above = self._body[index - 1] if index > 0 else self._heading
         if any(map(str.isalpha, before)):
             question.statement = statement_before(before)
+        elif listed := listed_above(self._body, index):
+            question.statement = text_of_blocks(listed)
+            question.sources[:0] = sources_of(listed)
         elif above is not None and above.table is None and (statement := statement_before(above.text)):
             question.statement = statement
             question.sources[:0] = above.sources

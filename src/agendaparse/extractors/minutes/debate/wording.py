@@ -46,6 +46,13 @@ def statement_before(text: str) -> str | None:
     return sentence if is_decision or is_operative(sentence) or _INSTRUCTION.match(sentence) else None
 
 
+def listed_above(body: Sequence[Block], index: int) -> Sequence[Block]:
+    """Return a wording and its table that are directly above some movers: "That these payments be made:"."""
+    blocks = body[max(0, index - 2) : index]
+    is_wording = len(blocks) == 2 and blocks[0].text.startswith("That ") and blocks[0].text.endswith(":")
+    return blocks if is_wording else ()
+
+
 def approved_before(text: str) -> bool:
     """Return whether the last sentence before some movers says that the meeting approved something."""
     sentence = _sentence_before(text)

@@ -92,12 +92,17 @@ def carried_motions(
         decision = decision or (_wording(motion, item) if motion.text else None)
         if decision is None or is_conduct_of_debate(decision.text) or _is_of_committee(item, motion, context):
             continue
-        if not any(
-            position(one) == position(decision) and decision.text in one.text for one in near(found, decision.start)
-        ):
+        if not any(_adds_nothing(decision, one) for one in near(found, decision.start)):
             yield replace(
                 decision, motion_index=index, basis="motion", sources=[*decision.sources, *item.motions[index].sources]
             )
+
+
+def _adds_nothing(record: Decision, other: Decision) -> bool:
+    """Whether the record of a motion is the same words as another decision, or only the movers' line under it."""
+    if position(record) == position(other):
+        return record.text in other.text
+    return other.motion_index is None and other.end == record.start and not names_business(record.text)
 
 
 def _is_of_committee(item: OutlineItem, motion: PrintedMotion, context: ItemContext) -> bool:
@@ -147,9 +152,9 @@ def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
     is_unlinked, is_inside = decision.motion_index is None, motion.first <= decision.start <= motion.last
     if not (motion.text and names_business(motion.text)):
         is_formal = is_prominent(decision) and (is_unlinked or decision.start >= motion.last)
-        gap = motion.first - decision.end  # the movers may be under a list, or under "They were approved"
-        is_open = gap <= MAX_GAP_PARAGRAPHS if decision.continuation else not (gap or names_business(decision.text))
-        is_above = is_unlinked and gap >= 0 and is_open
+        is_above = (
+            is_unlinked and bool(decision.continuation) and 0 <= motion.first - decision.end <= MAX_GAP_PARAGRAPHS
+        )
         return is_formal or is_inside or is_above
     if decision.end <= motion.first:
         return False
