@@ -340,17 +340,22 @@ def _starts_new_entry(title: Block, block: Block) -> bool:
     return in_sequence or block.position.hanging or (block.label or "").endswith(".")
 
 
+def merge_blocks(blocks: Sequence[Block], text: str) -> Block:
+    """Return one block with a text, in the style of the first of some blocks, that cites them all."""
+    return replace(
+        blocks[0],
+        text=text,
+        lines=[line for one in blocks for line in one.lines],
+        pages=tuple(dict.fromkeys(page for one in blocks for page in one.pages)),
+        struck=tuple(words for one in blocks for words in one.struck),
+        sources=tuple(source for one in blocks for source in one.sources),
+        side_blocks=tuple(side for one in blocks for side in one.side_blocks),
+    )
+
+
 def _joined(title: Block, block: Block) -> Block:
     text = join_lines((title.text, f"{block.label} {block.text}".strip() if block.label else block.text))
-    joined = replace(
-        title,
-        text=text,
-        lines=[*title.lines, *block.lines],
-        pages=tuple(dict.fromkeys((*title.pages, *block.pages))),
-        struck=title.struck + block.struck,
-        sources=title.sources + block.sources,
-        side_blocks=title.side_blocks + block.side_blocks,
-    )
+    joined = merge_blocks((title, block), text)
     if block.lead:  # body text runs on after the title
         lead = text[: len(text) - len(block.text) + len(block.lead)]
         return replace(

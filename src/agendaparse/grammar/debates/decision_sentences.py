@@ -288,14 +288,7 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
     if one.form == "fragment" and _NOT_A_FRAGMENT.match(one.rest):
         return Evidence.NONE
     if one.status != "stated":
-        is_assent = one.verb in ("agree", "approve") and one.status in ("subordinate", "reported")
-        is_assent = is_assent and (one.status == "subordinate" or "which" not in one.subject or proposes(sentence))
-        is_assent = is_assent and one.form == "passive" and one.subject.endswith(("which", "this"))
-        return (
-            Evidence.DECISION
-            if is_assent and _complement(one)[0] == "none" and _is_ours(one, context)
-            else Evidence.NONE
-        )
+        return Evidence.DECISION if _is_embedded_assent(one, sentence) and _is_ours(one, context) else Evidence.NONE
     if one.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(sentence):
         if one.form == "fragment" and not _names_minutes(f"{context.title} {sentence}"):  # above a line to sign on
             return Evidence.NONE
@@ -314,6 +307,15 @@ def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Evidence:
     if one.verb in _TAKE_A_CLAUSE and (one.form != "passive" or one.is_impersonal or one.rest.startswith(" that ")):
         return _evidence_of_complement(one, context)
     return _evidence_of_object(one, context)
+
+
+def _is_embedded_assent(one: Predicate, sentence: str) -> bool:
+    """Whether a verb outside the main clause is like "..., which was agreed"."""
+    if one.verb not in ("agree", "approve") or one.form != "passive" or not one.subject.endswith(("which", "this")):
+        return False
+    if one.status == "reported" and "which" in one.subject and not proposes(sentence):
+        return False
+    return one.status in ("subordinate", "reported") and _complement(one)[0] == "none"
 
 
 def _names_minutes(text: str) -> bool:

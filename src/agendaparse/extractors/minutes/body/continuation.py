@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence, Set
 from dataclasses import dataclass, field
 from enum import Enum, auto
 
-from agendaparse.document import Block, RoleName
+from agendaparse.document import Block, Box, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import labels_in
 from agendaparse.grammar.debates.narrative import (
@@ -345,9 +345,7 @@ class Continuation:
         above, below = last.first_line_box, block.first_line_box
         if above is None or below is None or len(last.lines) > 1 or block.emphasis != last.emphasis:
             return False
-        return (
-            abs(below.x0 - above.x0) <= INDENT_TOLERANCE and 0 < below.top - above.top < MAX_LINE_PITCH * above.height
-        )
+        return abs(below.x0 - above.x0) <= INDENT_TOLERANCE and is_next_line(above, below)
 
     def _has_same_emphasis(self, block: Block) -> bool:
         """Whether a block continues a text that is set in bold or italics."""
@@ -386,6 +384,11 @@ def refers_below(text: str) -> bool:
 def starts_list(block: Block) -> bool:
     """Return whether a block has the first label of a list."""
     return block.number is not None and block.number.value.lower() in ("a", "i", "1")
+
+
+def is_next_line(above: Box, below: Box) -> bool:
+    """Return whether a line is directly under another, without paragraph spacing."""
+    return 0 < below.top - above.top < MAX_LINE_PITCH * above.height
 
 
 def _is_beside(left: Block, block: Block) -> bool:

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from itertools import chain
 from statistics import median
 
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
+from agendaparse.extractors.common.repair import merge_blocks
 from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
+from agendaparse.extractors.minutes.body.continuation import is_next_line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.line_breaks import Break, judge_break
@@ -22,7 +23,6 @@ from agendaparse.grammar.tables.payments import read_entries
 
 MIN_CLAUSE_WORDS = 6
 MIN_PROSE_WORDS = 10  # in a line of running text
-MAX_LINE_PITCH = 1.5  # line heights between the tops of two lines without paragraph spacing
 
 _SENTENCE_OPENER = regex.compile(r"(?:The|This|These|There|They|That|It|An?|He|She|We|All|No|To|In|As|Action)\b|\P{L}")
 _UNPARSED_LABEL = regex.compile(r"\w{1,4}[.)]\s|[b-z]\s")
@@ -41,15 +41,8 @@ def join_wrapped_lines(body: Sequence[Block], right_edge: float) -> list[Block]:
 
 
 def _joined(blocks: Sequence[Block]) -> Block:
-    return replace(
-        blocks[0],
-        text=" ".join(one.text for one in blocks),
-        lines=[line for one in blocks for line in one.lines] if all(one.lines for one in blocks) else [],
-        pages=tuple(dict.fromkeys(page for one in blocks for page in one.pages)),
-        sources=tuple(chain.from_iterable(one.sources for one in blocks)),
-        side_blocks=tuple(chain.from_iterable(one.side_blocks for one in blocks)),
-        struck=tuple(chain.from_iterable(one.struck for one in blocks)),
-    )
+    joined = merge_blocks(blocks, " ".join(one.text for one in blocks))
+    return joined if all(one.lines for one in blocks) else replace(joined, lines=[])
 
 
 def _wraps(above: Block, below: Block, right_edge: float) -> bool:
@@ -87,6 +80,6 @@ def _is_full_line_above(above: Block, below: Block, right_edge: float) -> bool:
     if not (above.lines and below.lines):
         return False
     last, first = above.lines[-1], below.lines[0]
-    is_next = first.page > last.page or 0 < first.box.top - last.box.top < MAX_LINE_PITCH * last.box.height
+    is_next = first.page > last.page or is_next_line(last.box, first.box)
     word_width = first.box.width * (len(below.text.partition(" ")[0]) + 1) / len(first.text)
     return is_next and len(last.segments) == 1 and last.box.x1 + word_width > right_edge

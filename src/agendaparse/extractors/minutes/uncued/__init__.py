@@ -14,18 +14,9 @@ from agendaparse.extractors.minutes.uncued.extent import position, with_title
 from agendaparse.extractors.minutes.uncued.motions import carried_motions, printed_motions, set_out_after_votes
 from agendaparse.extractors.minutes.uncued.narrative import narrated_decisions
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import (
-    ItemContext,
-    names_business,
-)
+from agendaparse.grammar.debates.decision_sentences import ItemContext, names_business
 from agendaparse.grammar.debates.motions import mentions_move
-from agendaparse.grammar.debates.pairing import (
-    PrintedMotion,
-    PrintedResolution,
-    is_related,
-    pair_resolutions,
-    repeats,
-)
+from agendaparse.grammar.debates.pairing import PrintedMotion, PrintedResolution, is_related, pair_resolutions, repeats
 from agendaparse.grammar.debates.results import elected_after, find_results
 from agendaparse.grammar.sentences import first_sentence
 
@@ -64,11 +55,11 @@ def _is_about(decision: Decision, motion: PrintedMotion) -> bool:
     """Whether a decision can record the motion beside it. The next sentence of a paragraph may be other business."""
     if decision.basis == "cue" or not motion.text or not names_business(motion.text):
         return True
-    is_in_paragraph = motion.first == decision.start == motion.last
+    if not motion.first == decision.start == motion.last:
+        return True
     following = first_sentence(decision.first.text[decision.cue.start + len(decision.inline_text) :])
     return (
-        not is_in_paragraph
-        or (motion.text in following and is_related(motion.text, decision.text))
+        (motion.text in following and is_related(motion.text, decision.text))
         or repeats(motion.text, decision.text)
         or bool(find_results(decision.text))
         or mentions_move(decision.text)

@@ -14,11 +14,7 @@ from agendaparse.extractors.minutes.body.paragraphs import paragraph_starts
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.extractors.minutes.uncued.extent import near, position, with_antecedent
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_sentences import (
-    ItemContext,
-    names_business,
-    statements,
-)
+from agendaparse.grammar.debates.decision_sentences import ItemContext, names_business, statements
 from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.narrative import is_narrative, is_operative

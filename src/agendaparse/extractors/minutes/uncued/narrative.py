@@ -26,18 +26,10 @@ from agendaparse.grammar.debates.decision_sentences import (
 from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import find_moves
 from agendaparse.grammar.debates.narrative import is_action, is_afterword
-from agendaparse.grammar.debates.pairing import (
-    PrintedMotion,
-    is_conduct_of_debate,
-    repeats,
-)
+from agendaparse.grammar.debates.pairing import PrintedMotion, is_conduct_of_debate, repeats
 from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.debates.results import find_results
-from agendaparse.grammar.sentences import (
-    has_subject_heading,
-    is_finished,
-    is_unfinished,
-)
+from agendaparse.grammar.sentences import has_subject_heading, is_finished, is_unfinished
 from agendaparse.grammar.text import contains_any
 
 _FIGURES = regex.compile(r"\d+")
@@ -46,6 +38,8 @@ _FIGURES = regex.compile(r"\d+")
 def narrated_decisions(item: OutlineItem, context: ItemContext, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
     """Yield the sentences that record a decision which no cue or motion records."""
     found = list(_sentences(item, context))
+    if not found:
+        return
     decided = [*item.decisions, *(one for one, evidence in found if evidence is Evidence.DECISION)]
     is_approved = any(one.basis != "cue" or _is_on_minutes(one) for one in decided)
     last_decided = max((one.start for one in decided), default=-1)
