@@ -8,17 +8,20 @@ written as money has the ending `£`. A change here needs a new version in `inde
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Iterator
 from functools import lru_cache
+from importlib import metadata
 from typing import Final
 
-import Stemmer
+import snowballstemmer
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 
 MAX_CACHED_SEGMENTS: Final = 300_000
-STEMMER_VERSION: Final[str] = Stemmer.version()
+# snowballstemmer imports and uses the faster PyStemmer if that is installed.
+STEMMER_VERSION: Final = metadata.version("pystemmer" if sys.modules.get("Stemmer") else "snowballstemmer")
 
 _COUNT = re.compile(r",\d{3} (?!pounds|plus|towards|from)[a-z]{4}")  # "5,000 homes" is not a sum
 SEGMENT: Final = re.compile(rf"(?:[£|] (?=\d))?(?:[\d,]{{1,12}}{_COUNT.pattern}\S*|\S+(?: [mb]illion\b)?)")
@@ -57,6 +60,7 @@ _VERBS: Final = {
     wear:wore:worn win:won withdraw:withdrew:withdrawn withhold:withheld write:wrote:written""".split()
     for form in forms.split(":")
 }
+_SUFFIX_ENDS: Final = "cdegilmnrsty"  # the last letters of all suffixes that the stemmer changes
 _MEN: Final = ("women", *(f"{letter}men" for letter in "dekrsty"))  # chairmen; not bitumen
 
 
@@ -96,12 +100,18 @@ def token_of(word: str) -> str:
     singular = (
         _PLURALS.get(word) or _PLURALS.get(bare) or (f"{bare[:-2]}an" if bare == "men" or bare.endswith(_MEN) else word)
     )
-    stem = Stemmer.Stemmer("english", 0).stemWord(_VERBS.get(word, singular))  # threads cannot share a stemmer
+    stem = _stem(_VERBS.get(word, singular))
     if not singular.endswith(("ss", "us")):
         singular = singular.removesuffix("s")
     # The ending is the same for "box" and "boxes", and for "levy" and "levies".
     ending = singular.removesuffix("e").removeprefix(stem.rstrip("ei")).replace("y", "i")
     return f"{stem}_{ending}_{1 if singular == word else 2}"
+
+
+def _stem(word: str) -> str:
+    if word[-1:] not in _SUFFIX_ENDS:  # saves the stemmer's time on numbers and many names
+        return word
+    return str(snowballstemmer.stemmer("english").stemWord(word))  # threads cannot share a stemmer
 
 
 def any_form(word: str) -> str:
