@@ -16,12 +16,14 @@ import typer
 
 from agendaparse import __version__
 from agendaparse.cli import archive, batch, check, explain, inspect, parse, review, search, timeline
+from agendaparse.cli.shell import LiteralGroup, PathCommand
 from agendaparse.version import PARSER_VERSION
 
 ALLOCATIONS_PER_COLLECTION = 200_000  # more than the imports for one paper leave
 
 app = typer.Typer(
     name="agendaparse",
+    cls=LiteralGroup,
     help="Turn UK council agenda packs into typed, cited data.",
     epilog="Start with: agendaparse parse pack.pdf --format summary",
     no_args_is_help=True,
@@ -65,14 +67,14 @@ def main(
 ) -> None:
     """Turn UK council agenda packs into typed, cited data."""
     _freeze_imported_objects()
-    # JSON is UTF-8 whatever the terminal's own encoding is.
+    # JSON is UTF-8 whatever the terminal's own encoding is, and CSV has its own line endings.
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
-            stream.reconfigure(encoding="utf-8", errors="backslashreplace")
+            stream.reconfigure(encoding="utf-8", errors="backslashreplace", newline="")
 
 
 for command in (
     parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, check.check,
     archive.query, search.search, timeline.timeline, archive.export, explain.schema, explain.explain,
 ):  # fmt: skip
-    app.command()(command)
+    app.command(cls=PathCommand)(command)

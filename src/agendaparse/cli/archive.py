@@ -22,11 +22,13 @@ from agendaparse.cli.options import (
     page_range,
 )
 from agendaparse.cli.output import (
+    BomOption,
     Output,
     OutputOption,
     TableFormat,
     TableFormatOption,
-    choose_format,
+    check_bom,
+    choose_output,
     exit_codes,
     write_rows,
 )
@@ -61,6 +63,7 @@ def query(
     question: Annotated[str, typer.Argument(metavar="SQL", help="A read-only statement, or - for standard input.")],
     format: TableFormatOption = None,
     output: OutputOption = None,
+    bom: BomOption = False,
     since_run: SinceRunOption = False,
     _: Annotated[
         bool, typer.Option("--tables", callback=_describe_tables, is_eager=True, help="Describe all tables and exit.")
@@ -80,7 +83,7 @@ def query(
 
         text = sys.stdin.read() if question == "-" else question
         with open_archive(archive) as opened:
-            _write_result(opened.sql(text, since_run=since_run), choose_format(format, output, "table"), Output(output))
+            _write_result(opened.sql(text, since_run=since_run), *choose_output(output, format, "table", bom=bom))
 
 
 def export(
@@ -98,6 +101,7 @@ def export(
             help="The file or folder to write. [default: named after the source]",
         ),
     ] = None,
+    bom: BomOption = False,
     max_chars: MaxCharsOption = None,
     pages: PagesOption = None,
     password: PasswordOption = None,
@@ -122,10 +126,11 @@ def export(
         with archive_needed():
             from agendaparse.exporters.export import FORMS
             from agendaparse.exporters.export import export as write
-            from agendaparse.exporters.jsonl import chunk_lines, pack_lines, write_chunks
+            from agendaparse.exporters.jsonl import chunk_lines, pack_lines
             from agendaparse.models.chunk import MAX_CHARS
         if max_chars is not None and to != "chunks":
             raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
+        check_bom(bom, to)
         rows = _rowset(
             source, ParseOptions(page_range(pages), password, engine, ocr, input_format, profile=load_profile(profile))
         )
@@ -141,7 +146,8 @@ def export(
         file_name = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{extension}"
         target = Output(output or file_name, source)
         destination = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
-        for path in write_chunks(rows, destination, max_chars) if max_chars else write(rows, to, destination):
+        options = {name: value for name, value in (("max_chars", max_chars), ("bom", bom)) if value}
+        for path in write(rows, to, destination, **options):
             typer.echo(escape_controls(str(path)))
 
 
@@ -167,7 +173,7 @@ def _rowset(sources: list[str], options: ParseOptions) -> Rowset:
     return ArchiveRows(open_archive(sources[0]))
 
 
-def _write_result(result: duckdb.DuckDBPyRelation, output_format: TableFormat, target: Output) -> None:
+def _write_result(result: duckdb.DuckDBPyRelation, target: Output, output_format: TableFormat) -> None:
     import duckdb
     import pyarrow as pa
 

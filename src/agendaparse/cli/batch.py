@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import sys
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Annotated, Literal, Unpack
@@ -12,6 +11,7 @@ import typer
 from agendaparse.cli.model import usage_lines, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
+from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import NOTHING_READ
 from agendaparse.pipeline.model_options import ModelOptions
@@ -69,8 +69,8 @@ def batch(
     \b
     Examples:
       agendaparse batch packs/ --out archive
-      agendaparse batch 'packs/**/*.pdf' old.zip --out archive --workers 8
-      find /srv -name '*.pdf' | agendaparse batch - --out archive
+      agendaparse batch "packs/**/*.pdf" old.zip --out archive --workers 8
+      git ls-files "*.pdf" | agendaparse batch - --out archive
       agendaparse batch packs/ --out archive --model NAME --model-url http://localhost:11434/v1
       agendaparse batch s3://bucket/packs/ --out s3://bucket/archive
       agendaparse batch packs/ --out archive --engine dask --cluster tcp://10.0.0.1:8786
@@ -118,12 +118,12 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         names = ", ".join(summary.conflicts[:_NAMES_SHOWN]) + ", …" * (len(summary.conflicts) > _NAMES_SHOWN)
         yield (
             f"Warning: editions of a paper differ in {_counted(len(summary.conflicts), 'file')} ({names}), and nothing "
-            f"says which is current. Both are kept. Run: agendaparse check {shlex.quote(archive)}"
+            f"says which is current. Both are kept. Run: agendaparse check {quote(archive)}"
         )
     if summary.needs_review:
         yield (
             f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
-            f"need{'s' * (summary.needs_review == 1)} review. Run: agendaparse check {shlex.quote(archive)}"
+            f"need{'s' * (summary.needs_review == 1)} review. Run: agendaparse check {quote(archive)}"
         )
     elif summary.parsed and not summary.conflicts:
         yield "None of the papers parsed needs review."

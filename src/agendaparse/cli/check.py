@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Unpack
 
@@ -10,8 +9,17 @@ import typer
 
 from agendaparse.cli.model import reporting_reader, with_model_options
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
-from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
+from agendaparse.cli.output import (
+    BomOption,
+    Output,
+    OutputOption,
+    TextFormatOption,
+    choose_output,
+    exit_codes,
+    write_rows,
+)
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched
+from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError
 from agendaparse.pipeline.model_options import ModelOptions
@@ -29,6 +37,7 @@ def check(
     ],
     format: TextFormatOption = None,
     output: OutputOption = None,
+    bom: BomOption = False,
     review: Annotated[
         Path | None,
         typer.Option("--review", metavar="DIR", help="Write a review page for the worst paper of each group."),
@@ -55,7 +64,7 @@ def check(
     with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
         from agendaparse.triage import check as check_sources
 
-        target, output_format = Output(output, sources), choose_format(format, output, "text")
+        target, output_format = choose_output(output, format, "text", bom=bom, sources=sources)
         options = ParseOptions(
             password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile), reader=reader,
             unmatched=unmatched,
@@ -80,7 +89,7 @@ def _next_steps(report: CheckReport, sources: list[str]) -> str:
         return ""
     return (
         f"\nWhat a reason means:       agendaparse explain {group.reason}\n"
-        f"Compare with the pages:    agendaparse check {shlex.join(sources)} --review to-check/\n"
+        f"Compare with the pages:    agendaparse check {quote(*sources)} --review to-check/\n"
         "Use a language model too:  add --model NAME --model-url URL to parse, batch or check\n"
     )
 

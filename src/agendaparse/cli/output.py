@@ -37,6 +37,9 @@ OutputOption = Annotated[
         help="A file, a folder (DIR/) for one file per input, or - for standard output.",
     ),
 ]
+BomOption = Annotated[
+    bool, typer.Option("--bom", help="Start CSV with a byte order mark, so that Excel reads it as UTF-8.")
+]
 
 
 class ExitStatus:
@@ -80,12 +83,13 @@ class Output:
         on_terminal: Whether it is a terminal, for which control characters must be escaped.
     """
 
-    def __init__(self, path: str | None, sources: Sequence[str] = ()) -> None:
+    def __init__(self, path: str | None, sources: Sequence[str] = (), *, bom: bool = False) -> None:
         """Interpret `--output`.
 
         Args:
             path: A file, a folder (created if it ends in "/"), "-" or None.
             sources: The input files, which are never overwritten.
+            bom: Whether each file, or redirected output, starts with a byte order mark.
 
         Raises:
             UsageError: The path is one of the inputs.
@@ -104,6 +108,7 @@ class Output:
             raise UsageError(f"{path!r} is an input file.", remedy="Give another path with -o.")
         self.to_file = self._file is not None
         self.on_terminal = not self.to_file and self.folder is None and sys.stdout.isatty()
+        self._start = "\ufeff" if bom and not self.on_terminal else ""
 
     def write(self, text: str) -> None:
         """Write the whole output at once."""
@@ -119,11 +124,14 @@ class Output:
         """
         target = path or self._file
         if target is None:
+            sys.stdout.write(self._start)
+            self._start = ""  # later output continues this
             yield sys.stdout
             return
         from agendaparse.atomic import atomic_write
 
         with atomic_write(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
+            file.write(self._start)
             yield file
 
     @contextmanager
@@ -194,10 +202,20 @@ def write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable[
     stream.write("[]\n" if start == "[" else "\n]\n")
 
 
-def choose_format(format: F | None, output: str | None, default: F) -> F:
-    """The requested format, else the one that the extension of `--output` gives, else the default."""
+def choose_output(
+    output: str | None, format: F | None, default: F, *, bom: bool, sources: Sequence[str] = ()
+) -> tuple[Output, F]:
+    """The destination of rows, and their format: the requested one, else that of the extension, else the default."""
     extension = Path(output or "").suffix.removeprefix(".").lower()
-    return format or (cast("F", extension) if extension in ("csv", "json", "jsonl") else default)
+    chosen = format or (cast("F", extension) if extension in ("csv", "json", "jsonl") else default)
+    check_bom(bom, chosen)
+    return Output(output, sources, bom=bom), chosen
+
+
+def check_bom(bom: bool, output_format: str) -> None:
+    """Refuse `--bom` with any format but CSV."""
+    if bom and output_format != "csv":
+        raise UsageError("--bom applies only to CSV.", remedy="Use --format csv, or leave out --bom.")
 
 
 def stem(file: str) -> str:

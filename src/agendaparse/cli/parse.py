@@ -21,7 +21,7 @@ from agendaparse.cli.options import (
     load_profile,
     page_range,
 )
-from agendaparse.cli.output import Output, OutputOption, TableFormatOption, choose_format, exit_codes
+from agendaparse.cli.output import BomOption, Output, OutputOption, TableFormatOption, choose_output, exit_codes
 from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_each
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
@@ -128,6 +128,7 @@ def sections(
     format: TableFormatOption = None,
     json: Annotated[bool, typer.Option("--json", help="The same as --format json.")] = False,
     output: OutputOption = None,
+    bom: BomOption = False,
     pages: PagesOption = None,
     password: PasswordOption = None,
     engine: EngineOption = "auto",
@@ -146,9 +147,8 @@ def sections(
     with exit_codes() as status:
         from agendaparse.display.sections import HEADER, sections_text
 
-        output_format = "json" if json else choose_format(format, output, "table")
         options = ParseOptions(page_range(pages), password, engine, ocr, input_format, profile=load_profile(profile))
-        target = Output(output, file)
+        target, output_format = choose_output(output, "json" if json else format, "table", bom=bom, sources=file)
         write_each(
             file, options, lambda pack: sections_text(pack, output_format, terminal=target.on_terminal),
             ".txt" if output_format == "table" else f".{output_format}", target, status,

@@ -11,7 +11,16 @@ from typing import TYPE_CHECKING, Annotated, Any, Final
 import typer
 
 from agendaparse.cli.archive import ArchiveArgument, SinceRunOption
-from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
+from agendaparse.cli.output import (
+    BomOption,
+    Output,
+    OutputOption,
+    TextFormatOption,
+    choose_output,
+    exit_codes,
+    write_rows,
+)
+from agendaparse.cli.shell import search_text
 from agendaparse.display.console import escape_controls, print_message
 
 if TYPE_CHECKING:
@@ -27,7 +36,7 @@ def search(
     archive: ArchiveArgument,
     words: Annotated[
         list[str],
-        typer.Argument(metavar="WORDS", help='Words, "a phrase", prefix*, this OR that. To exclude: -- -word.'),
+        typer.Argument(metavar="WORDS", help="""Words, "'a phrase'", "prefix*", this OR that. To exclude: -- -word."""),
     ],
     council: Annotated[str | None, typer.Option("--council", help="Only councils whose name has these words.")] = None,
     committee: Annotated[
@@ -44,6 +53,7 @@ def search(
     limit: Annotated[int, typer.Option("--limit", "-n", min=1, help="Maximum number of hits.")] = 10,
     format: TextFormatOption = None,
     output: OutputOption = None,
+    bom: BomOption = False,
     review: Annotated[
         Path | None,
         typer.Option("--review", metavar="PATH", help="Write a review page that opens at the first hit."),
@@ -55,7 +65,7 @@ def search(
     \b
     Examples:
       agendaparse search archive leisure centre contract
-      agendaparse search archive '"leisure centre"' --council brackenshire --since 2019-01-01
+      agendaparse search archive "'leisure centre'" --council brackenshire --since 2019-01-01
       agendaparse search archive budget --kind resolution --format json
       agendaparse search archive budget --review proof.html
       agendaparse search archive budget --since-run --format csv
@@ -65,12 +75,12 @@ def search(
 
         with open_archive(archive) as opened:
             hits = opened.search(
-                " ".join(words), council=council, committee=committee, since=since, until=until, kind=kind,
+                search_text(words), council=council, committee=committee, since=since, until=until, kind=kind,
                 limit=limit, since_run=since_run, progress=_print_index_progress,
             )  # fmt: skip
             if review is not None and hits:
                 Output(str(review)).write(opened.review(hits[0].citation))
-        target, output_format = Output(output), choose_format(format, output, "text")
+        target, output_format = choose_output(output, format, "text", bom=bom)
         near_hits = hits.near if near or (output_format == "text" and not since_run) else []
         if not hits:
             report_no_matches(hits)

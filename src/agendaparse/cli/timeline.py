@@ -9,8 +9,16 @@ from typing import TYPE_CHECKING, Annotated, Final
 import typer
 
 from agendaparse.cli.archive import ArchiveArgument
-from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
+from agendaparse.cli.output import (
+    BomOption,
+    OutputOption,
+    TextFormatOption,
+    choose_output,
+    exit_codes,
+    write_rows,
+)
 from agendaparse.cli.search import report_no_matches
+from agendaparse.cli.shell import search_text
 from agendaparse.display.console import escape_controls, print_message
 
 if TYPE_CHECKING:
@@ -32,6 +40,7 @@ def timeline(
     ] = None,
     format: TextFormatOption = None,
     output: OutputOption = None,
+    bom: BomOption = False,
 ) -> None:
     """Follow a story from meeting to meeting: its reports, recommendations, interests, votes and decisions.
 
@@ -47,10 +56,10 @@ def timeline(
         from agendaparse.archive.open import open_archive
 
         with open_archive(archive) as opened:
-            found = _find(opened, " ".join(words), council, hit)
+            found = _find(opened, search_text(words), council, hit)
             if found is None:
-                _explain_nothing(opened, " ".join(words), council)
-        target, output_format = Output(output), choose_format(format, output, "text")
+                _explain_nothing(opened, search_text(words), council)
+        target, output_format = choose_output(output, format, "text", bom=bom)
         if output_format != "text":
             rows = (
                 [event.matter_id, *(getattr(event, name) for name in _COLUMNS), str(event.citation), event.council,

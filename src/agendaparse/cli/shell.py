@@ -1,0 +1,72 @@
+"""What differs between cmd.exe, PowerShell and a POSIX shell: quoting, and the expansion of paths."""
+
+from __future__ import annotations
+
+import glob
+import os
+import re
+import shlex
+from typing import Any, Final
+
+from typer import BadParameter
+from typer.core import TyperCommand, TyperGroup
+
+ON_WINDOWS: Final = os.name == "nt"
+PATH_METAVARS: Final = ("ARCHIVE", "CORRECTIONS", "DIR", "FILE", "FOLDER", "PATH", "SOURCE")
+"""A parameter is a path if its placeholder in the help starts with one of these."""
+
+_SINGLE_QUOTED: Final = re.compile(r"(?<![^\s-])'((?:[^']|(?<=\w)')+?)'(?!\S)")  # 'St Mary's hall'
+
+
+def quote(*paths: str) -> str:
+    """Join paths for a command that the user may paste. Only double quotes work in all three shells."""
+    return " ".join(map(_quoted, paths))
+
+
+def _quoted(path: str) -> str:
+    if re.fullmatch(r"[\w./:-]+", path):
+        return path
+    if ON_WINDOWS:
+        return '"' + re.sub(r"\\$", "/", path) + '"'  # a final backslash would escape the quote
+    return shlex.quote(path) if re.search(r'["$`\\!]', path) else f'"{path}"'
+
+
+def search_text(words: list[str]) -> str:
+    """Join the words of a search. A phrase may have single quotes, because shells escape double ones differently."""
+    text = " ".join(words)
+    return text if '"' in text else _SINGLE_QUOTED.sub(r'"\1"', text)
+
+
+class LiteralGroup(TyperGroup):
+    """Passes arguments on as typed. On Windows, Typer would expand even a search for `plan*` to file names."""
+
+    def main(self, *arguments: Any, **options: Any) -> Any:
+        """Run the program."""
+        return super().main(*arguments, **options | {"windows_expand_args": False})
+
+
+class PathCommand(TyperCommand):
+    """Expands `~`, variables and wildcards in its paths on Windows, whose shells leave that to the program."""
+
+    def invoke(self, ctx: Any) -> Any:
+        """Run the command."""
+        for parameter in self.params if ON_WINDOWS else ():
+            if (value := ctx.params.get(parameter.name)) and (parameter.metavar or "").startswith(PATH_METAVARS):
+                ctx.params[parameter.name] = _expanded(value)
+        return super().invoke(ctx)
+
+
+def _expanded(value: str | list[str] | tuple[str, ...]) -> str | list[str]:
+    if isinstance(value, list | tuple):
+        return [path for pattern in value for path in _matches(pattern)]
+    path, *others = _matches(value)
+    if others:
+        raise BadParameter(f"{value!r} matches {len(others) + 1} files. Give one.")
+    return path
+
+
+def _matches(pattern: str) -> list[str]:
+    if os.path.lexists(pattern) or "://" in pattern:  # such as "minutes [draft].pdf"
+        return [pattern]
+    path = os.path.expandvars(os.path.expanduser(pattern))
+    return sorted(glob.glob(path, recursive=True)) or [path]
