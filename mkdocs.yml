@@ -9,6 +9,7 @@ exclude_docs: |
 nav:
   - Home: index.md
   - Getting started: getting-started.md
+  - platforms.md
   - Parsing:
       - parse.md
       - decisions.md

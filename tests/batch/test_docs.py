@@ -42,10 +42,8 @@ def read_page(name):
 
 
 def split_command(example):
-    """Separate a command from its output. A command ends with the line that closes its quotation marks."""
-    lines = example.splitlines(keepends=True)
-    end = next(end for end in range(1, len(lines) + 1) if "".join(lines[:end]).count('"') % 2 == 0)
-    return "".join(lines[:end]), "".join(lines[end:])
+    """Separate a command from its output. A command is one line, because cmd.exe cannot continue a quotation."""
+    return example.split("\n", 1)
 
 
 def run_console(code, failures):
@@ -56,7 +54,7 @@ def run_console(code, failures):
         result = run(*arguments)
         assert result.exit_code == 0, (command, result.output)
         if shown.strip() and not doctest.OutputChecker().check_output(shown.strip(), result.stdout.strip(), FLAGS):
-            failures.append(f"{command}printed:\n{result.stdout}")
+            failures.append(f"{command}\nprinted:\n{result.stdout}")
 
 
 def run_page(name, failures):

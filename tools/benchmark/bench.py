@@ -293,7 +293,7 @@ def report(text: str, start: str, end: str, *, write: bool) -> None:
 def compare_with_peers(tree: Tree, workloads: Sequence[Workload]) -> str:
     installed = [peer for peer in measure.PEERS if importlib.util.find_spec(peer)]
     if not installed:
-        sys.exit("No peer is installed. Run: pip install 'markitdown[pdf]' pymupdf4llm pdf_oxide")
+        sys.exit('No peer is installed. Run: pip install "markitdown[pdf]" pymupdf4llm pdf_oxide')
     if not workloads:
         sys.exit("No workload has one of these words in its name.")
     return peer_table({peer: measure_peer(tree, workloads, peer) for peer in installed}, workloads)
