@@ -28,6 +28,7 @@ class Wording(NamedTuple):
         is_list_header: Whether it heads a column beside a list, which is not a table.
         is_field_name: Whether it is the label of a field in a form, such as "Date".
         is_section_heading: Whether it is a usual heading inside a document, such as "Recommendations".
+        is_opening_line: Whether it belongs at the top of a document, such as "Subject: ..." or "1. Purpose".
         is_unit: Whether it gives the unit of a column, such as "£000".
         is_status: Whether it is a status and nothing else.
         is_value: Whether it is a status that is never a header.
@@ -43,6 +44,7 @@ class Wording(NamedTuple):
     is_list_header: Callable[[str], bool] = _never
     is_field_name: Callable[[str], bool] = _never
     is_section_heading: Callable[[str], bool] = _never
+    is_opening_line: Callable[[str], bool] = _never
     is_unit: Callable[[str], bool] = _never
     is_status: Callable[[str], bool] = _never
     is_value: Callable[[str], bool] = _never

@@ -17,6 +17,7 @@ from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import fold
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
 from agendaparse.layout.furniture.single_heads import is_issuer_and_date
+from agendaparse.layout.furniture.title_blocks import has_title_block_at
 from agendaparse.layout.wording import Wording
 
 MAX_WORDS = 16
@@ -67,8 +68,10 @@ def _heads_among(copies: Mapping[int, Block], found: FoundFurniture, wording: Wo
     stamped = {index for index in copies if found.is_a(index - 1, "page_stamp") or found.is_a(index + 1, "page_stamp")}
     if len(copies) >= MIN_COPIES and len(stamped) >= len(copies) - 1:
         proven |= stamped
+    titles = {index for index in copies if proven and has_title_block_at(found.items, index + 1, wording)}
+    proven -= titles
     if len(proven) >= MIN_COPIES or (proven and (any(map(str.isdecimal, text)) or wording.mentions_issuer(text))):
-        return [index for index in copies if index in proven or index != first]
+        return [index for index in copies if index in proven or (index != first and index not in titles)]
     return []
 
 

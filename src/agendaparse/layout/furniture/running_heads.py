@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
+from agendaparse.layout.furniture.title_blocks import has_title_block_at, is_title_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables import GridCache
 from agendaparse.layout.tolerances import (
@@ -26,6 +27,7 @@ from agendaparse.layout.tolerances import (
     MAX_HEAD_DRIFT_PT,
     MAX_PARAGRAPH_STEP_EM,
     SAME_HEIGHT_PT,
+    SAME_SIZE_PT,
     TOP_MARGIN_SHARE,
 )
 from agendaparse.layout.wording import NO_WORDING, Wording
@@ -76,7 +78,8 @@ def running_heads(
     title_rows = _title_rows(upright)
     repeated: set[int] = set()
     for copies in _grouped(upright):
-        repeats_on = _pages_with_repeats(copies, papers, sizes)
+        titles = _title_copies(copies, by_number, wording)
+        repeats_on = _pages_with_repeats([one for one in copies if one.page not in titles], papers, sizes)
         if repeats_on and (
             _is_coincidence(copies, prose)
             or _are_template_text(copies, by_number, wording)
@@ -84,7 +87,9 @@ def running_heads(
         ):
             repeats_on = set()
         for strip in copies:
-            repeats = bool(repeats_on) and (strip.page in repeats_on or not papers[strip.page])
+            repeats = bool(repeats_on) and (
+                strip.page in repeats_on or not (papers[strip.page] or strip.page in titles)
+            )
             is_candidate = (repeats or strip.on_tagged_page) and id(strip) not in title_rows
             if not is_candidate or _is_part_of_text(strip, by_number[strip.page], grids):
                 continue
@@ -97,6 +102,25 @@ def running_heads(
         while 0 < count < len(rows) and _are_fields(rows[count - 1][0], rows[count][0]):
             count -= 1
         yield from (strip for row in rows[:count] for strip in row)
+
+
+def _title_copies(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
+    """The pages on which a repeated line is part of a title block, and no page beside them has it as a head."""
+    if len(copies) < 2 or not copies[0].at_top or copies[0].on_tagged_page:
+        return set()
+    titles = {strip.page for strip in copies if _is_in_title_block(strip, pages, wording)}
+    heads = {strip.page for strip in copies} - titles
+    return {page for page in titles if page + 1 not in heads and not heads >= {page - 2, page - 1}}
+
+
+def _is_in_title_block(strip: MarginStrip, pages: Mapping[int, Page], wording: Wording) -> bool:
+    """Whether a line is at least as large as the text, and a title block follows that the page before lacks."""
+    page, before = pages[strip.page], pages.get(strip.page - 1)
+    if strip.run.style.size < max(page.runs, key=lambda run: len(run.text)).style.size - SAME_SIZE_PT:
+        return False
+    head = {run.text for run in before.runs if run.box.bottom <= HEADER_SHARE * before.height} if before else ()
+    below = lines_of((run for run in page.runs if strip.box.bottom < run.baseline < page.height / 2), page.number)
+    return is_title_block((line.text for line in below if any(run.text not in head for run in line.runs)), wording)
 
 
 def _title_rows(strips: Sequence[MarginStrip]) -> set[int]:
@@ -148,7 +172,7 @@ def _pages_with_repeats(copies: Sequence[MarginStrip], papers: Mapping[int, int]
     Two papers may share a foot but not a head: there the lines are title blocks that look alike.
     """
     texts = {strip.page: strip.text for strip in copies}
-    is_foot = not copies[0].at_top
+    is_foot = not all(strip.at_top for strip in copies)
     shared = is_foot and len(texts) >= MIN_SHARED_FEET
     pages = {
         page
@@ -263,7 +287,7 @@ def take_repeated_openings(pages: Sequence[PageLayout], wording: Wording = NO_WO
         head = list(takewhile(lambda block: not wording.is_section_heading(block.text), copies))
         if sum(block.word_count for block in head) < MIN_HEAD_WORDS:
             continue
-        if _continues_paper(page, before, head):
+        if _continues_paper(page, before, head) and not has_title_block_at(page.items, len(head), wording):
             boxes = ((block, block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)) for block in head)
             page.furniture.extend(Furniture("running_head", block.text, page.number, box) for block, box in boxes)
             del page.items[: len(head)]
