@@ -63,7 +63,8 @@ class CustomBuildHook(BuildHookInterface):
         self._scratch = tempfile.TemporaryDirectory()
         compile_patterns(Path(self.root) / "src", self._output(PATTERNS))
         self._include(PATTERNS, build_data)
-        if sys.maxsize > 1 << 32:
+        # The C reader needs GCC or Clang, so on Windows it is built only if `CC` names one.
+        if sys.maxsize > 1 << 32 and (os.name != "nt" or os.environ.get("CC")):
             self._add_library(build_data)
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:

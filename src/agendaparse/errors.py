@@ -9,6 +9,7 @@ from __future__ import annotations
 import errno
 import os
 from dataclasses import dataclass
+from sys import platform
 from typing import ClassVar, Final
 
 
@@ -134,11 +135,13 @@ class SourceError(AgendaParseError):
         name = os.fspath(path)
         if isinstance(reason, FileNotFoundError):
             return cls(f"{name!r} does not exist.", remedy="Check the spelling and the current folder.")
-        if isinstance(reason, IsADirectoryError):
+        if isinstance(reason, IsADirectoryError) or (_is_denied_on_windows(reason) and _can_list(name)):
             return cls(
                 f"{name!r} is a folder, not a file.",
                 remedy="Give the files in it, or parse them all with `agendaparse batch`.",
             )
+        if _is_denied_on_windows(reason) and os.path.isfile(name):
+            return cls(f"{name!r} is open in another program, or protected.", remedy="Close it, or ask for access.")
         if isinstance(reason, PermissionError):
             return cls(f"No permission to read {name!r}.", remedy="Ask for permission to read it, or copy it.")
         return cls(f"{name!r} could not be read: {reason.strerror or reason}.")
@@ -159,6 +162,11 @@ class SourceError(AgendaParseError):
                 f"There is no space on the disk for {name!r}.",
                 remedy="Free some space or choose a path on another disk, then run the same command again.",
             )
+        if _is_denied_on_windows(reason) and os.path.isfile(name):
+            return cls(
+                f"{name!r} is open in another program, or read-only.",
+                remedy="Close it and run the same command again, or choose another path.",
+            )
         if isinstance(reason, PermissionError) or number == errno.EROFS:
             return cls(
                 f"No permission to write to {name!r}.",
@@ -170,6 +178,19 @@ class SourceError(AgendaParseError):
             f"{name!r} could not be written: {getattr(reason, 'strerror', None) or reason}.",
             remedy="Check the disk, or choose another path.",
         )
+
+
+def _is_denied_on_windows(reason: Exception) -> bool:
+    """Windows also denies permission to open a folder as a file, and to use a file that another program has open."""
+    return platform == "win32" and isinstance(reason, PermissionError)
+
+
+def _can_list(path: str) -> bool:
+    try:
+        os.scandir(path).close()
+    except OSError:
+        return False
+    return True
 
 
 class DownloadTimeoutError(SourceError):

@@ -230,15 +230,26 @@ def _forward_replies(stream: Any, replies: queue.SimpleQueue[Any]) -> None:
 
 
 def _kill_group(process: subprocess.Popen[bytes]) -> None:
-    with contextlib.suppress(OSError):
-        if process.stdin is not None:
-            process.stdin.close()
-    with contextlib.suppress(OSError):
+    with contextlib.suppress(OSError, psutil.Error):
         if os.name == "posix":
             os.killpg(process.pid, signal.SIGKILL)
         else:
-            process.kill()
+            _kill_tree(process)
+    with contextlib.suppress(OSError):
+        if process.stdin is not None:
+            process.stdin.close()
     process.wait()
+
+
+def _kill_tree(process: subprocess.Popen[bytes]) -> None:
+    """Kill a process and its descendants, such as Tesseract. Windows cannot kill a process group."""
+    try:
+        descendants = psutil.Process(process.pid).children(recursive=True)
+    finally:
+        process.kill()
+    for descendant in descendants:
+        with contextlib.suppress(psutil.Error):
+            descendant.kill()
 
 
 def _exit_cause(code: int | None) -> str:

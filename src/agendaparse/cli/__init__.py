@@ -16,7 +16,7 @@ import typer
 
 from agendaparse import __version__
 from agendaparse.cli import archive, batch, check, explain, inspect, parse, review, search, timeline
-from agendaparse.cli.shell import LiteralGroup, PathCommand
+from agendaparse.cli.shell import ON_WINDOWS, LiteralGroup, PathCommand
 from agendaparse.version import PARSER_VERSION
 
 ALLOCATIONS_PER_COLLECTION = 200_000  # more than the imports for one paper leave
@@ -43,7 +43,8 @@ def _version(requested: bool) -> None:
     if requested:
         from agendaparse.grammar import precompiled
 
-        reader = "C" if _has_c_reader() else "Python; install with a C compiler for the faster one"
+        advice = "" if ON_WINDOWS else "; install with a C compiler for the faster one"  # MSVC cannot build it
+        reader = "C" if _has_c_reader() else f"Python{advice}"
         typer.echo(f"agendaparse {__version__} (parser {PARSER_VERSION}, PDF page reader: {reader})")
         if not precompiled.is_in_use():
             typer.echo(

@@ -32,8 +32,7 @@ ENTRIES = (
         "no-text-layer",
         "error",
         "A page is an image with no text layer, so nothing on it is in the result.",
-        f"Run `{install_command('ocr')}`, install Tesseract (Debian: `apt-get install tesseract-ocr`) and "
-        "parse again without --no-ocr.",
+        f"Run `{install_command('ocr')}`, install Tesseract (--ocr says how) and parse again without --no-ocr.",
     ),
     CatalogueEntry(
         "ocr-failed",
@@ -45,7 +44,7 @@ ENTRIES = (
         "ocr-language-missing",
         "warning",
         "A requested OCR language is not installed. Pages were read in the remaining languages, if any.",
-        "Install it (Welsh on Debian: `apt-get install tesseract-ocr-cym`), or change AGENDAPARSE_OCR_LANGUAGES.",
+        "Add it to Tesseract (Welsh is `cym`; on Debian, `tesseract-ocr-cym`), or change AGENDAPARSE_OCR_LANGUAGES.",
     ),
     CatalogueEntry(
         "ocr-used",

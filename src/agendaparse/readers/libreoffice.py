@@ -6,7 +6,6 @@ disables macros and linked content.
 
 from __future__ import annotations
 
-import shutil
 import subprocess
 import tempfile
 import threading
@@ -17,19 +16,13 @@ from pathlib import Path
 from agendaparse import limits
 from agendaparse.document import Document
 from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError
+from agendaparse.programs import LIBREOFFICE
 from agendaparse.readers.source import Source, open_source
 from agendaparse.readers.word import read_word
 
-INSTALL = (
-    "Install LibreOffice (on Debian: apt-get install --no-install-recommends libreoffice-writer), or open the file in "
-    "a word processor and save it as .docx."
-)
+INSTALL = f"Install LibreOffice ({LIBREOFFICE.advice()}), or open the file in a word processor and save it as .docx."
 
 _RESTART = 81  # the exit code with which LibreOffice asks to be restarted, as it does with every new profile
-_USUAL_PATHS = (
-    "/Applications/LibreOffice.app/Contents/MacOS/soffice",
-    r"C:\Program Files\LibreOffice\program\soffice.exe",
-)
 # The file extension and description of each format that it converts.
 _FORMATS = {
     "application/msword": ("doc", "an old Word document (.doc)"),
@@ -48,12 +41,9 @@ _one_at_a_time = threading.Lock()
 
 def find_libreoffice() -> str | None:
     """Return the path of the command, or None if it is not installed."""
-    found = shutil.which("soffice") or shutil.which("libreoffice")
-    path = (
-        Path(found).resolve() if found else next((usual for usual in map(Path, _USUAL_PATHS) if usual.exists()), None)
-    )
-    if path is None:
+    if (found := LIBREOFFICE.find()) is None:
         return None
+    path = Path(found).resolve()
     binary = path.with_name("soffice.bin")  # run the binary, not its wrapper, so that a timeout ends it
     return str(binary if binary.exists() else path)
 

@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, lru_cache
-from pathlib import PurePosixPath
 from typing import Any, Final
 from urllib.parse import unquote
 
@@ -212,9 +211,14 @@ def _domain_pattern(place: str) -> regex.Pattern[str]:
     return regex.compile(rf"{place}(?:-\w+|(?:city|council|[cbdt]c|[ml]bc)*)\.")
 
 
+def _path_parts(source: str) -> list[str]:
+    """The folders and name in a path or URL. An archive may have been made on Windows, wherever it is read."""
+    return unquote(source).replace("\\", "/").rstrip("/").split("/")
+
+
 def _council_from_folder(source: str) -> str | None:
     """The name of the nearest folder that is named after a council."""
-    for folder in reversed(PurePosixPath(unquote(source)).parts[:-1]):
+    for folder in reversed(_path_parts(source)[:-1]):
         name = folder.strip() if " " in folder.strip() else _SEPARATORS.sub(" ", folder).strip()
         name = name.title() if name in (name.lower(), name.upper()) else name
         if is_council_name(name):
@@ -225,7 +229,7 @@ def _council_from_folder(source: str) -> str | None:
 @lru_cache(maxsize=1024)
 def date_from_path(source: str) -> dt.date | None:
     """Return the year-month-day date in the file's name, or else in the nearest folder name that has one."""
-    for part in reversed(PurePosixPath(unquote(source)).parts):
+    for part in reversed(_path_parts(source)):
         for found in _DATE.finditer(part):
             try:
                 return dt.date(*(int(found[name]) for name in ("year", "month", "day")))

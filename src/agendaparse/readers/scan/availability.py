@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-import shutil
 from importlib.util import find_spec
 
 from agendaparse.extras import install_command
+from agendaparse.programs import TESSERACT
 
-INSTALL = f"Run {install_command('ocr')} and install Tesseract (Debian: apt-get install tesseract-ocr)."
+INSTALL = f"Run {install_command('ocr')} and install Tesseract ({TESSERACT.advice()})."
 
 
 def ocr_missing() -> str | None:
     """Describe what OCR needs that is not installed; None if nothing is missing."""
-    missing_languages = [] if shutil.which("tesseract") else ["the command `tesseract`"]
-    missing_languages += [f"the module `{name}`" for name in ("numpy", "cv2") if find_spec(name) is None]
-    return " and ".join(missing_languages) or None
+    missing = [] if TESSERACT.find() else ["the command `tesseract`"]
+    missing += [f"the module `{name}`" for name in ("numpy", "cv2") if find_spec(name) is None]
+    return " and ".join(missing) or None

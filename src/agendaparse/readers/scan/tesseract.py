@@ -6,13 +6,13 @@ Every system packages the command. Bindings would tie us to one version of the l
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.programs import TESSERACT
 from agendaparse.readers.hocr import pages_of, words_of
 from agendaparse.readers.html.reader import tree_of
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
@@ -25,7 +25,7 @@ _MISSING_LANGUAGE = regex.compile(r"Failed loading language '([^'\n]+)'")
 
 def find_tesseract() -> Tesseract | None:
     """The engine, or None where the command is not installed."""
-    command = shutil.which("tesseract")
+    command = TESSERACT.find()
     return Tesseract(command, os.environ.get("AGENDAPARSE_OCR_LANGUAGES") or "eng") if command else None
 
 
