@@ -35,7 +35,6 @@ def reference_pages() -> dict[str, list[str]]:
         "Functions": [*(path_of(one) for one in public if inspect.isfunction(one))],
         "Models": [path_of(one) for one in (models.AgendaPack, *classes) if not issubclass(one, Exception)],
         "Archives": [
-            "agendaparse.batch.run_batch",
             "agendaparse.batch.run.Summary",
             "agendaparse.archive.reader.Archive",
             *(f"agendaparse.archive.query.{name}" for name in QUERY_CLASSES),

@@ -59,8 +59,7 @@ def test_the_error_names_the_argument(name, value):
 
 
 def test_one_path_is_not_taken_for_a_list_of_letters(tmp_path):
-    with pytest.raises(agendaparse.UsageError, match="'sources'"):
-        run_batch("papers", tmp_path / "archive")
+    assert run_batch("papers", tmp_path / "archive").empty == ("papers",)
 
 
 def test_equivalent_types_are_accepted():

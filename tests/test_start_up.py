@@ -40,3 +40,21 @@ def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     assert not modules & existing_modules("extractors.minutes", "extractors.reports", "extractors.rag_tables.tables")
     assert not modules & existing_modules("archive", "batch", "merge", "matching", "model_reader", "pipeline.model")
     assert not modules & {"openai", "pdfplumber", "numpy", "duckdb"}
+
+
+WITHOUT_ARCHIVE_EXTRA = """
+import inspect, sys
+sys.modules["pyarrow"] = None
+import agendaparse
+assert "pydantic" not in sys.modules
+from agendaparse import *
+inspect.getmembers(agendaparse)
+try:
+    from agendaparse import Archive
+except UsageError as error:
+    print(error.remedy)
+"""
+
+
+def test_only_the_archive_class_needs_its_extra_to_be_imported() -> None:
+    assert "pip install" in subprocess.check_output([sys.executable, "-c", WITHOUT_ARCHIVE_EXTRA], text=True)

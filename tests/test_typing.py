@@ -7,7 +7,8 @@ import inspect
 import pytest
 
 import agendaparse
-from agendaparse import models
+from agendaparse import errors, models
+from agendaparse.archive.reader import Archive
 
 
 def test_every_model_class_can_be_imported_from_the_package():
@@ -20,3 +21,9 @@ def test_every_model_class_can_be_imported_from_the_package():
 def test_a_misspelt_name_is_an_attribute_error():
     with pytest.raises(AttributeError, match="prase"):
         _ = agendaparse.prase
+
+
+def test_the_archive_and_every_exception_are_exported():
+    exceptions = {name for name, one in inspect.getmembers(errors, inspect.isclass) if issubclass(one, Exception)}
+    assert exceptions <= set(agendaparse.__all__)
+    assert agendaparse.Archive is Archive

@@ -11,18 +11,22 @@ from typing import TYPE_CHECKING
 from agendaparse.errors import (
     AgendaParseError,
     DamagedError,
+    DownloadTimeoutError,
     EncryptedError,
     ModelError,
     NotAPdfError,
     SourceError,
+    TooLargeError,
     UsageError,
 )
 from agendaparse.logs import configure_logging as _configure_logging
 from agendaparse.version import VERSION
 
 if TYPE_CHECKING:
-    from agendaparse.api import parse
+    from agendaparse.api import parse, parse_text
     from agendaparse.archive.open import open_archive
+    from agendaparse.archive.reader import Archive
+    from agendaparse.batch import run_batch
     from agendaparse.display.evidence import show_evidence
     from agendaparse.display.review import review
     from agendaparse.models import (
@@ -94,6 +98,7 @@ __all__ = [
     "DamagedError",
     "Declaration",
     "Diagnostic",
+    "DownloadTimeoutError",
     "EncryptedError",
     "EqualityAnswer",
     "Implication",
@@ -129,6 +134,7 @@ __all__ = [
     "SourceError",
     "Table",
     "TextChunk",
+    "TooLargeError",
     "UsageError",
     "Vote",
     "VoteSide",
@@ -139,16 +145,22 @@ __all__ = [
     "check",
     "open_archive",
     "parse",
+    "parse_text",
     "review",
+    "run_batch",
     "show_evidence",
 ]
+if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import *` must work without
+    __all__ += ["Archive"]
 
 _FUNCTION_MODULES = {
     "Profile": "agendaparse.profiles",
     "check": "agendaparse.triage",
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
+    "parse_text": "agendaparse.api",
     "review": "agendaparse.display.review",
+    "run_batch": "agendaparse.batch",
     "show_evidence": "agendaparse.display.evidence",
 }
 
@@ -158,6 +170,9 @@ if not TYPE_CHECKING:  # a type checker that saw `__getattr__` would accept any 
 
     def __getattr__(name: str) -> object:
         """Import a public function or model class on first use."""
+        if name == "Archive":
+            with import_module("agendaparse.archive.open").archive_needed():
+                return import_module("agendaparse.archive.reader").Archive
         if name not in __all__:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         value = getattr(import_module(_FUNCTION_MODULES.get(name, "agendaparse.models")), name)

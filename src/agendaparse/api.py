@@ -70,7 +70,7 @@ def parse(
 
     Args:
         source: A path, bytes or a binary file. A list of them is a pack published as several files, which are parsed
-            separately and merged. So are the attachments of a saved e-mail.
+            separately and merged. So are the attachments of a saved e-mail. For a string of text, use `parse_text`.
         password: The password of an encrypted PDF.
         engine: The PDF text engine: "auto", "pdfium" (which "auto" selects) or the much slower "pdfplumber".
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
@@ -145,6 +145,34 @@ def parse(
         from agendaparse.merge import merge_packs
 
         return only_parts(merge_packs([parse_file(file) for file in source]), wanted)
+
+
+@checks_types("model")
+def parse_text(
+    text: str,
+    *,
+    form: Form | None = None,
+    pages: range | None = None,
+    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
+    parts: PartName | Iterable[PartName] | None = None,
+    profile: ProfileLike | None = None,
+    model: str | ModelFunction | ModelReader | None = None,
+    model_url: str | None = None,
+    answers: str | os.PathLike[str] | None = None,
+    model_for: Literal["all", "flagged"] = "all",
+    send_exempt: bool = False,
+    max_requests: int | None = None,
+    concurrent_requests: int | None = None,
+) -> AgendaPack:
+    """Parse a string of plain text, Markdown, HTML or OCR output.
+
+    The options, the result and the errors are those of `parse` for a UTF-8 file with this text.
+    """
+    return parse(
+        text.encode(errors="replace"), form=form, pages=pages, corrections=corrections, parts=parts, profile=profile,
+        model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
+        max_requests=max_requests, concurrent_requests=concurrent_requests,
+    )  # fmt: skip
 
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:

@@ -13,6 +13,7 @@ from typing import Any, Final
 _FUNCTIONS: Final = {
     "notebook": ("agendaparse.display.notebook", "to_html"),
     "frame": ("agendaparse.exporters.frames", "rag_frame"),
+    "table_frame": ("agendaparse.exporters.frames", "table_frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "chunks": ("agendaparse.text.chunks", "chunks_of"),

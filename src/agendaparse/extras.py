@@ -7,7 +7,8 @@ someone else's package.
 from __future__ import annotations
 
 from functools import cache
-from importlib import metadata
+from importlib import import_module, metadata
+from types import ModuleType
 
 
 @cache
@@ -19,3 +20,11 @@ def install_command(extra: str) -> str:
         declared = []
     requirements = [line.partition(";")[0] for line in declared if line.endswith(f"extra == '{extra}'")]
     return "pip install " + " ".join(f'"{requirement}"' for requirement in requirements or [f".[{extra}]"])
+
+
+def import_pandas() -> ModuleType:
+    """Import pandas for `to_frame`, or raise an `ImportError` that says how to install it."""
+    try:
+        return import_module("pandas")
+    except ImportError as error:
+        raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error

@@ -33,7 +33,7 @@ PARSER = "agendaparse.api:parse"
 
 @checks_types()
 def run_batch(
-    sources: Sequence[str | os.PathLike[str]],
+    sources: str | os.PathLike[str] | Sequence[str | os.PathLike[str]],
     out: str | os.PathLike[str],
     *,
     lines: Iterable[str] = (),
@@ -59,7 +59,7 @@ def run_batch(
     """Parse many files into an archive.
 
     Args:
-        sources: Folders, files, globs, zip files and URLs; "-" means `lines`.
+        sources: A folder, file, glob, zip file or URL, or a list of them; "-" means `lines`.
         out: Folder or URL of the archive, which is created if necessary.
         lines: More sources, one per line.
         workers: Number of files to parse at once on this machine. The default is the number of processors.
@@ -101,7 +101,7 @@ def run_batch(
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.readers.scan.availability import INSTALL, ocr_missing
     _check_helpers(engine, progress)
-    names = [os.fspath(source) for source in sources]
+    names = [os.fspath(source) for source in ([sources] if isinstance(sources, str | os.PathLike) else sources)]
     loaded, settings = _load_profile(profile), settings_of(model_options)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)

@@ -4,13 +4,55 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from agendaparse.archive.open import archive_needed
+from agendaparse.display.cells import flat
+from agendaparse.errors import UsageError
+from agendaparse.extras import import_pandas
+from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, RagTable, Source
+
 if TYPE_CHECKING:
     import pandas as pd
 
-    from agendaparse.models import AgendaPack
-
 CONTEXT_COLUMNS = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
 """Columns for the meeting, agenda item and table of a row."""
+
+_TABLE_OF_FIELD = {
+    "membership": "members",
+    "agenda": "agenda_items",
+    "rag_tables": "rag_rows",
+    "work_plans": "work_plan_entries",
+}
+_FIELDS_WITHOUT_TABLE: dict[str, type[Model]] = {
+    "source": Source,
+    "meeting": Meeting,
+    "quality": Quality,
+    "corrections": Correction,
+}
+
+
+def table_frame(pack: AgendaPack, name: str) -> pd.DataFrame:
+    """See `AgendaPack.to_frame`."""
+    pandas = import_pandas()
+    if model := _FIELDS_WITHOUT_TABLE.get(name):
+        value = pack.model_dump(include={name})[name] or ()
+        rows = [map(flat, record.values()) for record in ([value] if isinstance(value, dict) else value)]
+        return pandas.DataFrame(rows, columns=list(model.model_fields))
+    with archive_needed():
+        import pyarrow as pa
+
+        from agendaparse.archive.definitions.schema import TABLES
+        from agendaparse.exporters.rowsets import linked_tables
+    names = {*_TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE, *TABLES}
+    if name not in names:
+        raise UsageError(
+            f"There is no table {name!r}. The names are: {', '.join(sorted(names))}.", remedy="Use one of these."
+        )
+    (table,) = linked_tables([pack], [_TABLE_OF_FIELD.get(name, name)]).values()
+    columns = [
+        pa.array(map(flat, column.to_pylist()), pa.string()) if pa.types.is_nested(column.type) else column
+        for column in table.columns
+    ]
+    return pa.table(columns, names=table.column_names).to_pandas(types_mapper=pandas.ArrowDtype)
 
 
 def rag_frame(pack: AgendaPack) -> pd.DataFrame:
@@ -22,8 +64,6 @@ def rag_frame(pack: AgendaPack) -> pd.DataFrame:
     Raises:
         ImportError: pandas is not installed.
     """
-    from agendaparse.models import RagTable
-
     frames = []
     meeting = pack.meeting
     for table in pack.rag_tables:

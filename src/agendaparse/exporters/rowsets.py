@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.schema import RECORD_TABLES
+from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.people import Aliases
@@ -70,19 +70,7 @@ class PackRows:
             aliases: What a profile says about people.
         """
         self._packs = {pack.source.sha256: pack for pack in packs}
-        paths = {
-            pack.source.sha256: path.encode(errors="replace").decode()
-            for pack, path in zip(packs, sources, strict=False)
-        }
-        with TemporaryDirectory() as folder:
-            store = open_store(folder, create=True)
-            write_chunk(store, new_chunk(), [_stored(store, one, paths.get(sha)) for sha, one in self._packs.items()])
-            update_links(store, aliases=aliases)
-            tables = Tables(load_catalogue(store))
-            with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
-            self._tables = {name: tables[with_copies.get(name, name)].to_arrow() for name in tables}
-        files = self._tables["files"]
-        self._tables["files"] = with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
+        self._tables = linked_tables(packs, TABLES, sources, aliases)
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
@@ -95,6 +83,26 @@ class PackRows:
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""
         return (chunk for pack in self._packs.values() for chunk in pack.chunks(max_chars))
+
+
+def linked_tables(
+    packs: Sequence[AgendaPack], names: Iterable[str], sources: Sequence[str] = (), aliases: Aliases | None = None
+) -> dict[str, pa.Table]:
+    """Read the named tables from a temporary archive of the packs. The other arguments are those of `PackRows`."""
+    distinct = {pack.source.sha256: pack for pack in packs}
+    paths = {
+        pack.source.sha256: path.encode(errors="replace").decode() for pack, path in zip(packs, sources, strict=False)
+    }
+    with TemporaryDirectory() as folder:
+        store = open_store(folder, create=True)
+        write_chunk(store, new_chunk(), [_stored(store, one, paths.get(sha)) for sha, one in distinct.items()])
+        update_links(store, aliases=aliases)
+        tables = Tables(load_catalogue(store))
+        with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
+        found = {name: tables[with_copies.get(name, name)].to_arrow() for name in names}
+    if (files := found.get("files")) is not None:
+        found["files"] = with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
+    return found
 
 
 def _stored(store: Store, pack: AgendaPack, path: str | None) -> Row:

@@ -168,6 +168,20 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         chunks: list[TextChunk] = deferred("chunks")(self, max_chars)
         return chunks
 
+    @checks_types()
+    def to_frame(self, name: str) -> pd.DataFrame:
+        """Return one of the tables that `export` writes, as a flat pandas data frame. Lists are JSON text.
+
+        Args:
+            name: A field of the pack, such as "membership" or "agenda", or a table, such as "attendance".
+
+        Raises:
+            UsageError: The name is unknown, or the extra `archive` is not installed.
+            ImportError: pandas is not installed.
+        """
+        frame: pd.DataFrame = deferred("table_frame")(self, name)
+        return frame
+
     def rag_frame(self) -> pd.DataFrame:
         """Return the rows of all RAG tables as one pandas data frame.
 

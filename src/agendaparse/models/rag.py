@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Literal
 
 from pydantic import Field
 
-from agendaparse.extras import install_command
+from agendaparse.extras import import_pandas
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap
 
 if TYPE_CHECKING:
@@ -107,13 +107,9 @@ class RagTable(MarkdownMixin, Record):
         Raises:
             ImportError: pandas is not installed.
         """
-        try:
-            import pandas as pd
-        except ImportError as error:
-            raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
         fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "where")]
         records = [
             {name: getattr(row, name) for name in fields} | {"page": row.where[0].page if row.where else None}
             for row in self.rows
         ]
-        return pd.DataFrame.from_records(records, columns=[*fields, "page"])
+        return import_pandas().DataFrame.from_records(records, columns=[*fields, "page"])

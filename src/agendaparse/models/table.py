@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from pydantic import Field
 
-from agendaparse.extras import install_command
+from agendaparse.extras import import_pandas
 from agendaparse.models.common import Evidence, MarkdownMixin, Record
 
 if TYPE_CHECKING:
@@ -55,20 +55,17 @@ class Table(MarkdownMixin, Record):
         Raises:
             ImportError: pandas is not installed.
         """
-        try:
-            import pandas as pd
-        except ImportError as error:
-            raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
         from agendaparse.grammar.numbers.amounts import column_of_amounts
         from agendaparse.grammar.tables.money_columns import column_units
 
-        frame = pd.DataFrame.from_records(self.to_records(), columns=self._column_names())
+        pandas = import_pandas()
+        frame = pandas.DataFrame.from_records(self.to_records(), columns=self._column_names())
         units: dict[str, str] = {}
         column_unit = column_units(self.columns, self.rows, (self.title, self.notes))
         for name, default_unit in zip(frame.columns, column_unit, strict=True):
             figures = column_of_amounts(list(frame[name].fillna("")), default_unit)
             if figures is not None:
-                frame[name] = pd.Series([one.number if one else None for one in figures], dtype="float64")
+                frame[name] = pandas.Series([one.number if one else None for one in figures], dtype="float64")
                 found = {one.unit for one in figures if one}
                 if len(found) == 1 and (unit := found.pop()) is not None:
                     units[name] = unit

@@ -54,6 +54,7 @@ MIN_CODE_BRACES = 0.003  # braces per character, above which a text is code
 CODE = "text/x-code"
 MARKUP_OPENING_CHARS = 2000  # that hold the declaration and root element of HTML or XML
 MIN_CSV_LINES = 3
+MAX_USUAL_PATH_CHARS = 260  # a longer string that names no file is probably the text of a paper
 _ALTO = regex.compile(r"<(?:\w+:)?alto[\s>]")
 _HOCR = regex.compile(r"class\s*=\s*[\"']ocr(?:_page|x_word|_line)\b")
 _TAG = regex.compile(r"<(?:!--|/?[a-z][a-z0-9]*(?:\s[^<>]*)?/?>)", regex.IGNORECASE)
@@ -273,6 +274,11 @@ def from_bytes(name: str, data: bytes) -> Source:
 
 
 def _from_path(text: str) -> Source:
+    if ("\n" in text.strip() or len(text) > MAX_USUAL_PATH_CHARS) and not os.path.lexists(text):
+        raise SourceError(
+            f"There is no file {text[:40]!r}… ({len(text):,} characters). For text, use parse_text().",
+            remedy="Call agendaparse.parse_text(text), or check the path.",
+        )
     try:
         path = Path(text)
         with path.open("rb") as file:
