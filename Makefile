@@ -8,10 +8,13 @@ AGENDAPARSE_PAPERS ?= ../shared
 export AGENDAPARSE_PAPERS
 PYTEST = $(BIN)/pytest -n auto --dist worksteal
 NEEDS_MORE = real_papers or cluster or s3 or browser
+WINDOWS ?= build/windows
+WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/cli tests/exporters tests/models tests/archive/inputs \
+	tests/batch/test_supervisor.py tests/readers/test_read.py
 # The build is pinned too, because the patterns that it compiles suit only one version of `regex`.
 INSTALL_PINNED = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet
 
-.PHONY: demo docs test test-more test-model quick lint types tests constraints wheel lowest
+.PHONY: demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
 .PHONY: accuracy archives floors train schema bench tables
 
 demo: $(VENV)/installed
@@ -23,6 +26,15 @@ test: lint types tests
 # The tests that `make test` leaves out.
 test-more: $(VENV)/installed-dev
 	$(PYTEST) -m "$(NEEDS_MORE)" $(ARGS)
+
+# The tests that measure time, which other work on the machine can distort.
+test-timing: $(VENV)/installed-test
+	$(BIN)/pytest -m timing tests/robustness
+
+# A new user's steps and the core tests, with Windows' Python under Wine. The script lists what it needs.
+test-windows:
+	sh tools/windows/setup.sh $(WINDOWS)
+	$(WINDOWS)/python -m pytest -m "not ($(NEEDS_MORE))" $(WINDOWS_TESTS) $(ARGS)
 
 # The fast part of `make test`.
 quick: lint types
@@ -36,7 +48,7 @@ types: $(VENV)/installed-test
 	$(BIN)/mypy
 
 tests: $(VENV)/installed-test
-	$(PYTEST) -m "not ($(NEEDS_MORE))" $(ARGS)
+	$(PYTEST) -m "not (timing or $(NEEDS_MORE))" $(ARGS)
 
 # Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
 constraints:
@@ -95,8 +107,8 @@ train: $(VENV)/installed-test
 schema: $(VENV)/installed-test
 	$(BIN)/python -m agendaparse.schema
 
-# Speed and memory. `make bench ARGS=--help` lists the options.
-bench: $(VENV)/installed-test
+# Speed and memory. `make bench ARGS=--help` lists the options. Without any, `test-timing` runs too.
+bench: $(VENV)/installed-test $(if $(ARGS),,test-timing)
 	$(BIN)/python -m tools.benchmark.bench $(ARGS)
 
 # Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.

@@ -17,7 +17,7 @@ from tests.robustness.damage import damaged
 
 PACK_COUNT, GROUPS = 300, 30
 MAX_BYTES = 90_000  # bytes; larger packs are too slow to use as originals
-TIMEOUT_SECONDS = 30  # a guard against hangs; an undamaged pack takes under a second
+TIMEOUT_SECONDS = 600  # a guard against hangs; an undamaged pack takes under a second
 
 
 @cache

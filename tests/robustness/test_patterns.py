@@ -120,6 +120,7 @@ def is_slow(method: Callable[..., object], unit: str) -> bool:
         return True
 
 
+@pytest.mark.timing
 @pytest.mark.parametrize("module", modules())
 def test_hostile_text_does_not_cause_backtracking(module: str) -> None:
     for name, pattern in patterns(module):
@@ -131,6 +132,7 @@ def test_hostile_text_does_not_cause_backtracking(module: str) -> None:
             assert not slow, f"{module}.{name}.{method} is slow on repetitions of {slow}"
 
 
+@pytest.mark.timing
 def test_a_quadratic_pattern_is_detected(monkeypatch) -> None:
     monkeypatch.setitem(globals(), "LENGTH", 200)
     assert is_slow(regex.compile(r"(?:\w(?=\w))+\d").search, "a")
