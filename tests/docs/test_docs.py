@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import importlib.util
+import sys
 
 import pytest
 import regex
 
+from agendaparse.cli import app
 from tests.conftest import ROOT
 
 
@@ -31,6 +33,18 @@ def test_files_named_in_a_page_exist(page: str) -> None:
     files += regex.findall(r"\]\(([^)#:]+)(?:#[^)]*)?\)", text)
     modules = [name.replace(".", "/") for name in regex.findall(r"python -m ([\w.]+)", text)]
     folders = (ROOT, ROOT / "docs", ROOT / "src", ROOT / "src/agendaparse")
-    for name in [*files, *modules]:
+    for name in [*files, *(name for name in modules if name.split("/")[0] not in sys.stdlib_module_names)]:
         found = [folder / (name + end) for folder in folders for end in ("", ".py") if (folder / (name + end)).exists()]
         assert found, f"{page} names {name}"
+
+
+def test_commands_can_be_pasted_into_any_shell() -> None:
+    """cmd.exe has no single quotes, no # comments, and no quotation over several lines."""
+    pages = [ROOT / "README.md", *(ROOT / "docs").glob("*.md")]
+    text = "\n".join(page.read_text("utf8") for page in pages)
+    commands = regex.findall(r"(?m)^\$ (.*)", text) + regex.findall(r"`((?:agendaparse|pip|python) [^`]*)`", text)
+    commands += "".join(regex.findall(r"(?s)```sh\n(.*?)```", text)).splitlines()
+    for command in app.registered_commands:
+        commands += regex.findall(r"(?m)^ +(\S.*?)(?:  |$)", command.callback.__doc__.partition("Examples:")[2])
+    assert len(commands) > 100
+    assert not [one for one in commands if regex.search(r"""['"#]|^export |\\$""", regex.sub(r'"[^"$]*"', "", one))]
