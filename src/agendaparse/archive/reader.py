@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import fetch
-from agendaparse.archive.query.citations import Citation, citation, cited_files, load_pack
+from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistory, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
@@ -200,12 +200,10 @@ class Archive(NotebookDisplay):
         """
         added = last_run(self.store) if since_run else None
         filters = Filters(council, committee, to_date(since), to_date(until), kind, added)
-        return self._searcher(progress).search(words, filters, limit)
+        return self._searcher().search(words, filters, limit, progress)
 
-    def _searcher(self, progress: Callable[[int, int], None] | None = None) -> Searcher:
-        index = self._connections.for_thread("words", lambda: Searcher(self.tables))
-        index.update(progress)
-        return index
+    def _searcher(self) -> Searcher:
+        return self._connections.for_thread("words", lambda: Searcher(self.tables))
 
     @checks_types()
     def timeline(self, subject: Hit | str, *, council: str | None = None) -> Timeline | None:
@@ -275,7 +273,7 @@ class Archive(NotebookDisplay):
         Raises:
             KeyError: The archive holds no such pack.
         """
-        return load_pack(self._catalogue, sha256)
+        return read_pack(self.store, self.tables.json_names[sha256])
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import islice
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, runtime_checkable
@@ -54,8 +54,8 @@ def show_evidence(source: SourceLike | Originals, record: Any, *, password: str 
     Args:
         source: The PDF that was parsed, as a path, bytes or a binary file. For a result from an archive, pass the
             archive, which finds the files.
-        record: Any record that has `where`, or one `Where`; a hit, person, meeting or history from an archive; or a
-            list of these.
+        record: Any record that has `where`, or one `Where`; a hit, row, person, meeting or history from an archive;
+            or a list of these.
         password: The password of an encrypted document.
 
     Returns:
@@ -99,6 +99,9 @@ def _cited_boxes(record: Any) -> Iterator[tuple[CitedPage, Box]]:
     if isinstance(record, list | tuple):
         for one in record:
             yield from _cited_boxes(one)
+    elif isinstance(record, Mapping):  # a row of an archive's table
+        if record.get("page") and record.get("bbox"):
+            yield CitedPage(record["page"], record.get("pack"), record.get("file") or ""), record["bbox"]
     elif getattr(record, "page", None) is not None and getattr(record, "bbox", None) is not None:
         pack = getattr(record, "pack", None)
         yield CitedPage(record.page, pack, str(record) if pack else ""), record.bbox

@@ -9,6 +9,7 @@ import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.writing.writer import write_chunk
+from tests.archive import papers
 from tests.archive.query.test_full_text import archive_of
 from tests.readers.pdf.build import pdf_of, text
 from tests.text.papers import AGENDA, APPENDIX
@@ -127,3 +128,13 @@ def test_the_index_of_an_earlier_version_is_replaced(archive):
     old.touch()
     assert archive.refresh().search("tides")
     assert not old.exists()
+
+
+def test_the_typed_form_of_a_verb_ranks_above_another_stem(tmp_path):
+    items = (
+        ("Post", "RESOLVED that the budget be sent, and the path lit."),
+        ("Schools", "SEND and lighting budgets rose."),
+    )
+    with papers.archive_of(tmp_path, {"a.md": papers.minutes(*items)}) as archive:
+        found = [[hit.title for hit in archive.search(f"{verb} budget")] for verb in ("SEND", "light", "sent")]
+    assert found == [["Schools", "Post"], ["Schools", "Post"], ["Post", "Schools"]]

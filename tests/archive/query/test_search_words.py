@@ -27,6 +27,7 @@ TEXTS = {
     "k": "IT is <b>slow</b> & \x1b[2J the defibrillator is flat.",
     "l": "Paint | 750 | land",
     "m": "Mr O’Dowd planted 2,000 trees in 2033/2034 | 2,000 shrubs | 3,100 in fees",
+    "n": "The weir costs £7 Million, the lock £8 MILLION and a seat £320-460.",
 }
 
 
@@ -51,8 +52,8 @@ def keys(hits):
 
 MATCHES = {
     "abc": ["flytipping", "fly tipping", "fly-tipped", '"fly tipping"', "“flytipping”", "cameras OR footbridge"],
-    "ac": ["footbridges", "foot bridge", "flytipping -camera", "flytipping NOT cameras"],
-    "bc": ["layby", "lay by"],
+    "ac": ["footbridges", "foot bridge", "flytipping -camera", "flytipping NOT cameras", "flytipping (-camera)"],
+    "bc": ["layby", "lay by", "flytipping (deter OR blocked)", '(deter OR "a layby") OR zebra', "layby (fly tipping)"],
     "de": ["park", "St Anne's Walk", "st annes walk", '"St. Anne’s Walk"'],
     "d": ['"parking"', 'walk "parking" OR zebra', "parki*"],
     "e": ['"park"', "park -parking", "uptodate"],
@@ -62,7 +63,9 @@ MATCHES = {
     "fghm": ["2000", "2,000"],
     "m": ["odowd", "O'Dowd", "o dowd", "2033/34", '"2000 trees"', "£3100", "why weren't trees planted"],
     "h": ["what is the precept for 2031/32", "WHAT IS THE PRECEPT", "2031-32", "2031/2032", '"levy"', "£12000.50"],
-    "i": ["31/0077/OUT", "31/0077", "a 917", "million"],
+    "i": ["31/0077/OUT", "31/0077", "a 917"],
+    "in": ["million"],
+    "n": ["£7m", "£7 Million", "£8 million", "£320", "£460", "£320-460", "320-460"],
     "ij": ["£2m", "£2 million"],
     "k": ["flat IT", "it"],
     "l": ["£750", "what is land"],
@@ -124,3 +127,14 @@ def test_the_words_are_marked_and_the_text_stays_text(archive, monkeypatch, caps
     monkeypatch.setattr("sys.stdout.isatty", lambda: True)
     search(archive.store.url, ["slow"])
     assert "<b>\x1b[7mslow\x1b[0m</b> & \\u001b[2J" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("words", ["park -(free OR date)", "park NOT (free)", "bus OR (fly tipping)", "(a b) OR bus"])
+def test_brackets_that_would_be_misread_are_refused(archive, words):
+    with pytest.raises(agendaparse.UsageError, match="Brackets"):
+        archive.search(words)
+
+
+def test_a_prefix_with_many_completions_finds_them_all(archive, monkeypatch):
+    monkeypatch.setattr("agendaparse.archive.query.search.terms.MAX_COMPLETIONS", 0)
+    assert [keys(archive.search(words)) for words in ("parki*", "par*", "sol*")] == ["d", "de", "f"]

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import datetime as dt
-from bisect import bisect
+from bisect import bisect, bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from itertools import pairwise
 from operator import itemgetter
 from typing import TYPE_CHECKING, Final
@@ -56,7 +57,7 @@ class _Meeting:
     def date(self) -> dt.date:
         return self.row["meeting_date"] or dt.date.min
 
-    @property
+    @cached_property
     def numbers(self) -> list[tuple[str, int]]:
         """The pattern and the serial number of each minute."""
         return list(filter(None, stems_and_counts([minute["number"] for minute in self.minutes])))
@@ -225,12 +226,14 @@ def _may_be(printed: dt.date, real: dt.date) -> bool:
 
 def _number_gaps(council: Sequence[_Meeting]) -> Iterator[_Finding]:
     """The numbers between one meeting's last minute and the next one's first. Committees may share a series."""
+    dates = [one.date for one in council]
     for body in _grouped((one for one in council if one.numbers), "committee"):
         for before, meeting in pairwise(body):
             (stem, last), (next_stem, first) = before.numbers[-1], meeting.numbers[0]
             if stem != next_stem or not 1 < first - last <= MAX_MISSING_NUMBERS:
                 continue
-            used = {number for one in council if before.date <= one.date <= meeting.date for number in one.numbers}
+            between = council[bisect_left(dates, before.date) : bisect(dates, meeting.date)]
+            used = {number for one in between for number in one.numbers}
             if missing := [number for number in range(last + 1, first) if (stem, number) not in used]:
                 numbers = f"{missing[0]} is" if len(missing) == 1 else f"{missing[0]} to {missing[-1]} are"
                 message = f"Minute{'s' * (len(missing) > 1)} {numbers} missing after the meeting of {before.date}."

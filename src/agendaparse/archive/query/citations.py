@@ -10,8 +10,6 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.archive.storage.migrations import read_pack
-from agendaparse.models import AgendaPack
 
 T = TypeVar("T")
 
@@ -64,11 +62,3 @@ def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str,
 def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
     """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
     return files_by_pack(TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS))
-
-
-def load_pack(catalogue: Catalogue, sha256: str) -> AgendaPack:
-    """Load a pack from its stored JSON; see `Archive.pack`."""
-    names = [row["json"] for row in TableReader("files", catalogue).where(pack=sha256).rows("json") if row["json"]]
-    if not names:
-        raise KeyError(sha256)
-    return read_pack(catalogue.store, names[-1])

@@ -18,9 +18,10 @@ from agendaparse.archive.names import (
     meeting_key,
     normalise_name,
 )
-from agendaparse.archive.query.citations import Citation, citation, cited_files, load_pack
+from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 
@@ -70,7 +71,7 @@ class ArchivedMeeting(NotebookDisplay):
     def packs(self) -> Iterator[AgendaPack]:
         """Load the full result for each of `documents`, in order."""
         for pack in dict.fromkeys(document.citation.pack for document in self.documents):
-            yield load_pack(self.tables.catalogue, pack)
+            yield read_pack(self.tables.catalogue.store, self.tables.json_names[pack])
 
 
 def find_meeting(

@@ -1,10 +1,16 @@
-"""Notebook display for the results of archive queries."""
+"""Notebook display and pickling for the results of archive queries."""
 
 from __future__ import annotations
 
 from typing import TypeVar
 
 T = TypeVar("T")
+
+
+def unpickled_with_defaults(kind: type[T]) -> type[T]:
+    """Let a dataclass with slots load the pickles of an earlier release, which lack its last fields."""
+    kind.__setstate__ = lambda self, state: self.__init__(*state)  # type: ignore[attr-defined]
+    return kind
 
 
 class NotebookDisplay:

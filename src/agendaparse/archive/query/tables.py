@@ -204,6 +204,12 @@ class Tables(Mapping[str, TableReader]):
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
         return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
 
+    @cached_property
+    def json_names(self) -> dict[str, str]:
+        """The name of the stored JSON of each pack of the archive."""
+        files = TableReader("files", self.catalogue).rows("pack", "json")
+        return {row["pack"]: row["json"] for row in files if row["json"]}
+
     def _narrowed(self, reader: TableReader) -> TableReader:
         if self._only is None:
             return reader

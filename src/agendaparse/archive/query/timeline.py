@@ -16,7 +16,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
-from agendaparse.archive.query.results import NotebookDisplay
+from agendaparse.archive.query.results import NotebookDisplay, unpickled_with_defaults
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.terms import Query
@@ -35,6 +35,7 @@ MIN_REPEATED_SHARE = 0.8  # of the words of a text that only repeats another
 _SIDES = {"ayes": "for", "noes": "against", "abstentions": "abstained"}
 
 
+@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class TimelineEvent:
     """One step of a matter.

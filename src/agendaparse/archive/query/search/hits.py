@@ -5,16 +5,20 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
+from textwrap import shorten
 from typing import NamedTuple
 
 from agendaparse.archive.query.citations import Citation
-from agendaparse.archive.query.results import NotebookDisplay, ResultList
+from agendaparse.archive.query.results import NotebookDisplay, ResultList, unpickled_with_defaults
 from agendaparse.archive.query.rows import grouped
 from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
+from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 
 
+@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class Hit(NotebookDisplay):
     """A search result.
@@ -63,6 +67,11 @@ class Hit(NotebookDisplay):
     spellings: tuple[tuple[str, str], ...] = ()
     other_items: tuple[str, ...] = ()
 
+    def __post_init__(self) -> None:
+        """Without a snippet, use the start of the text."""
+        if not self.snippet:
+            object.__setattr__(self, "snippet", shorten(self.text, SNIPPET_CHARS, placeholder=" …"))
+
     @property
     def difference(self) -> str | None:
         """Why it is only a near match, such as 'has "weir" for "wier"; lacks "cost"'. None for a match."""
@@ -104,7 +113,6 @@ class SearchResults(ResultList[Hit]):
     Attributes:
         by_item: The same hits grouped by item, in the order of each item's best hit.
         more: The number of matches beyond the limit.
-        near: If the matches are fewer than the limit, the best texts that lack a word or have a close spelling.
         suggestion: The search with the archive's spelling of the words that it does not have, or None.
         searched: If there is no match, what was searched; else None.
         query: The analysed search.
@@ -117,8 +125,12 @@ class SearchResults(ResultList[Hit]):
     def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
         """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
         super().__init__(hits)
-        self.near = ResultList[Hit]()
         groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title))
         more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
         self.by_item = tuple(ItemHits(tuple(group), more.get(item, 0)) for item, group in groups.items())
         self.more = sum(more.values())
+
+    @cached_property
+    def near(self) -> ResultList[Hit]:
+        """If the matches are fewer than the limit, the best texts that lack a word or have a close spelling."""
+        return ResultList()

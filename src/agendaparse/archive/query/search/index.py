@@ -19,7 +19,7 @@ from typing import Final
 from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID
 from agendaparse.archive.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.archive.query.rows import Row, grouped
-from agendaparse.archive.query.search.index_file import index_path, make_tables, open_index, transaction
+from agendaparse.archive.query.search.index_file import index_path, make_tables, open_index, remove_index, transaction
 from agendaparse.archive.query.search.tokens import Tokenizer
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
@@ -42,6 +42,8 @@ _INDEXED_COLUMNS: Final = (
 _PAGE: Final = itemgetter("owner", "page")
 _RECORD, _MINUTE = re.compile(RECORD_ID), re.compile(PART_ID)
 
+OnProgress = Callable[[int, int], None]
+
 
 class SearchIndex:
     """The full-text index of one archive."""
@@ -56,7 +58,13 @@ class SearchIndex:
         """Close the index."""
         self.db.close()
 
-    def update(self, progress: Callable[[int, int], None] | None = None) -> None:
+    def clear(self) -> None:
+        """Replace a damaged index with an empty one."""
+        self.close()
+        remove_index(self.path)
+        self.db = open_index(self.path)
+
+    def update(self, progress: OnProgress | None = None) -> None:
         """Index the chunks that are new, and drop those that were replaced.
 
         Each chunk is one transaction, so an interrupted update resumes with the next search.

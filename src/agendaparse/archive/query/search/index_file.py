@@ -14,7 +14,7 @@ from agendaparse.archive.query.search.tokens import STEMMER_VERSION
 from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError
 
-_VERSION: Final = 5
+_VERSION: Final = 6
 _NAME: Final = f"search-{_VERSION}-{STEMMER_VERSION}.sqlite"
 # `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
 # pack. `weight` multiplies a row's score. The checksums, and the rows that it `overlaps`, identify repeats.
@@ -38,30 +38,44 @@ pragma user_version = {_VERSION};
 def index_path(store: Store) -> Path:
     """The index's path: in the archive if that is local and writable, else in the user's cache folder."""
     local = store.local
-    if local is not None and os.access(local, os.W_OK):
+    if local is not None and os.access(local, os.W_OK) and _is_writable(local / "cache" / _NAME):
         return local / "cache" / _NAME
     home = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     name = hashlib.sha256(store.url.encode()).hexdigest()[:16]
     return home / "agendaparse" / f"{name}-{_NAME}"
 
 
+def _is_writable(path: Path) -> bool:
+    """Whether a file can be made or changed, with a journal beside it."""
+    folder = next(filter(os.path.exists, path.absolute().parents))
+    return folder.is_dir() and os.access(folder, os.W_OK | os.X_OK) and (not path.exists() or os.access(path, os.W_OK))
+
+
+def is_damage(error: sqlite3.DatabaseError) -> bool:
+    """Whether an error comes from the content of the file, and not from a lock or a full disk."""
+    names = ("SQLITE_CORRUPT", "SQLITE_NOTADB", "SQLITE_ERROR")  # the last is for a missing table or FTS5 header
+    return getattr(error, "sqlite_errorname", "").startswith(names)
+
+
 def open_index(path: Path) -> sqlite3.Connection:
     """Open the index, or make an empty one if it is missing or damaged. Those of earlier versions are deleted."""
+    if not _is_writable(path):
+        return _connect("")  # a temporary database, which lasts until it is closed
     path.parent.mkdir(parents=True, exist_ok=True)
-    for version in range(_VERSION):
+    for earlier in path.parent.glob(path.name.replace(_NAME, f"search-[0-{_VERSION - 1}][-.]*")):
         with suppress(OSError):  # it may be in use
-            _remove(path.with_name(path.name.replace(_NAME, f"search-{version}.sqlite")))
+            earlier.unlink()
     try:
         return _connect(path)
     except sqlite3.DatabaseError:
-        _remove(path)
+        remove_index(path)
     try:
         return _connect(path)
     except sqlite3.OperationalError as error:
         raise SourceError.for_writing(path, error) from error
 
 
-def _connect(path: Path) -> sqlite3.Connection:
+def _connect(path: Path | str) -> sqlite3.Connection:
     db = sqlite3.connect(path, timeout=300, isolation_level=None, check_same_thread=False)  # closed by any thread
     try:
         db.execute("pragma synchronous = normal")
@@ -80,7 +94,8 @@ def make_tables(db: sqlite3.Connection) -> None:
         db.execute(statement)
 
 
-def _remove(path: Path) -> None:
+def remove_index(path: Path) -> None:
+    """Delete an index with its journal."""
     for ending in ("", "-journal", "-wal", "-shm"):
         with suppress(FileNotFoundError):
             path.with_name(path.name + ending).unlink()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import sqlite3
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -13,11 +14,12 @@ from typing import Final, NamedTuple
 from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.search.hits import Hit, SearchResults
-from agendaparse.archive.query.search.index import SearchIndex
+from agendaparse.archive.query.search.index import OnProgress, SearchIndex
+from agendaparse.archive.query.search.index_file import is_damage
 from agendaparse.archive.query.search.scope import Filters, Scope
 from agendaparse.archive.query.search.snippets import find_snippet, on_one_page
 from agendaparse.archive.query.search.terms import Query, Term, parse_query
-from agendaparse.archive.query.search.tokens import any_form, find_words
+from agendaparse.archive.query.search.tokens import any_form, find_words, is_irregular_verb
 from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, close_together
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.errors import UsageError
@@ -26,6 +28,7 @@ MAX_NEAR: Final = 100  # however high the limit
 MAX_NEAR_CANDIDATES: Final = 1000
 MAX_NEAR_TERMS: Final = 32  # of a query that is given near matches
 _REPEAT_PENALTY: Final = 0.25  # added to the divisor of a score for each better hit of its group
+_OTHER_STEM_WEIGHT: Final = 0.1  # of a text that has "sent" for "send"; low enough to outweigh its kind
 _BM25: Final = "-bm25(words, 1.0, 1.0, 0.5)"  # the weights of the text, its heading and its context
 
 
@@ -47,14 +50,27 @@ class Searcher(SearchIndex):
 
     _last: tuple[object, Scope] | None = None
 
-    def search(self, words: str, filters: Filters, limit: float, *, near: bool = True) -> SearchResults:
-        """Return the best matches and, with `near`, near matches up to the limit; see `Archive.search`."""
+    def search(
+        self, words: str, filters: Filters, limit: float, progress: OnProgress | None = None, *, near: bool = True
+    ) -> SearchResults:
+        """Update the index, and return the best matches and, with `near`, near matches; see `Archive.search`."""
         if (kind := filters.kind) is not None and kind not in TEXT_KINDS:
             raise UsageError(f"Unknown kind of text: {kind[:40]!r}.", remedy=f"Use one of: {', '.join(TEXT_KINDS)}.")
+        try:
+            return self._prepare(words, filters, progress).results(limit, near=near)
+        except sqlite3.DatabaseError as error:
+            if not is_damage(error):
+                raise
+        self.clear()
+        self._last = None
+        return self._prepare(words, filters, progress).results(limit, near=near)
+
+    def _prepare(self, words: str, filters: Filters, progress: OnProgress | None) -> _Search:
+        self.update(progress)
         key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
         if self._last is None or self._last[0] != key:
             self._last = key, Scope(self, filters)
-        return _Search(self, self._last[1], words, kind).results(limit, near=near)
+        return _Search(self, self._last[1], words, filters.kind)
 
 
 class _Search:
@@ -65,7 +81,7 @@ class _Search:
 
     def results(self, limit: float, *, near: bool) -> SearchResults:
         query = self._query
-        found = self._select(self._expression(query.terms, query.terms), "weight")
+        found = self._select(self._expression(query.terms, query.terms), *self._weight())
         matches = _spread(self._without_repeats(found), self._item)
         best = matches[: int(max(0, min(limit, len(matches))))]
         results = SearchResults(self._hits(best, query), Counter(map(self._item, matches)))
@@ -78,6 +94,14 @@ class _Search:
             results.near += self._hits(list(islice(others, int(min(MAX_NEAR, limit - len(matches))))), loose)
             results.suggestion = self._suggestion(spellings)
         return results
+
+    def _weight(self) -> tuple[str, list[str]]:
+        """The SQL for the weight of a match, and its values. What looks like a verb may be a name: "Met Office"."""
+        verbs = [term.words[0] for term in self._query.terms if is_irregular_verb(" ".join(term.words))]
+        if not verbs:
+            return "weight", []
+        regular = " AND ".join(any_of(zip(self._vocabulary.regular_forms(verb))) for verb in verbs)
+        return f"weight * max({_OTHER_STEM_WEIGHT}, id in (select rowid from words where words match ?))", [regular]
 
     def _expression(self, required: Sequence[Term], wanted: Sequence[Term]) -> str:
         """The FTS5 query for the texts that have all of some terms, and any of others outside their context.

@@ -16,7 +16,8 @@ MAX_QUERY_CHARS: Final = 1000
 MAX_COMPOUND_PARTS: Final = 4
 MAX_COMPOUND_CHARS: Final = 30
 MAX_COMPOUND_PHRASE: Final = 12  # words; a longer phrase was copied from a paper, and is matched as it is
-MAX_COMPLETIONS: Final = 300  # of a prefix; one that has more is so short that stems start with it too
+MAX_PREFIXES: Final = 8  # in one query
+MAX_COMPLETIONS: Final = 30  # of a prefix; with more, one prefix of tokens stands for those whose stem starts with it
 MIN_INFLECTED_CHARS: Final = 3  # of the stem of a compound's last part
 
 Phrase = tuple[str, ...]
@@ -32,12 +33,18 @@ _STOP_WORDS: Final = _PARTICLES | frozenset(
 _AFTER_HOW: Final = frozenset("big far long many much often soon".split())
 _TYPED = regex.compile(
     r"""(?x)
-    (?P<not> (?<!\S) (?: - | NOT\ + ) )?                            # -leisure
+    (?P<not> (?<![^\s(]) (?: - | NOT\ + ) )?                        # -leisure
     (?: ["“”] (?P<quoted>[^"“”]*) ["“”]?                            # "leisure centre"
       | (?P<plain> (?:£\ ?)? \w+ (?: (?: [-‐‑–/.'’‘`&@] | (?<=\d)[,:](?=\d) ) \w+ )*    # fly-tipping, 30/0412/FUL
-                   (?: (?<=\d)\ [mb]illion )? )                     # £5 million
+                   (?: (?<=\d)\ (?i:[mb]illion) )? )                # £5 million
         (?P<prefix>\*)?                                             # leis*
     )"""
+)
+_QUOTED = regex.compile(r'["“”][^"“”]*["“”]?')
+_UNSUPPORTED_GROUP = regex.compile(
+    r"""(?x) (?<![^\s(]) (?: - | NOT\ * ) \( [^()]{1,200}+ [()]     # -(levy OR permits)
+    | \bOR [\ (]{0,9} (?&several) | (?&several) [\ )]{0,9} OR\b     # bench OR (bus shelter)
+    (?(DEFINE) (?<several> \( [^()]{0,200}? (?<! \bOR | [(\ ] ) \ ++ (?! OR\b | \) ) [^)]{0,200}+ \) ) )"""
 )
 _YEARS = regex.compile(r"(?:20)?(\d\d)[-–/](?:20)?(\d\d)")  # 2030/31 is also printed as 2030/2031
 _SUM_OR_REFERENCE = regex.compile(r"£|\d[^\w'’]|[^\w'’]\d|\p{L}\d|^(?!(?:19|20)\d\d$)\d{3}")  # but not a year
@@ -105,12 +112,9 @@ def parse_query(text: str, vocabulary: Vocabulary) -> Query:
     """Analyse words, "phrases", prefixes*, -exclusions and alternatives with OR.
 
     Raises:
-        UsageError: The search has no words, or is too long.
+        UsageError: The search has no words, is too long, or has brackets that would change its meaning.
     """
-    if len(text) > MAX_QUERY_CHARS:
-        raise UsageError(
-            f"The search has {len(text):,} characters; the limit is {MAX_QUERY_CHARS:,}.", remedy="Use fewer words."
-        )
+    _check(text)
     typed = list(_split(text))
     wanted = [one for one in typed if not one.is_excluded]
     if not wanted:
@@ -125,6 +129,20 @@ def parse_query(text: str, vocabulary: Vocabulary) -> Query:
         terms.append(_either(terms.pop(), term) if is_alternative else term)
     excluded = (_term(one, vocabulary) for one in dict.fromkeys(typed) if one.is_excluded)
     return Query(tuple(dict.fromkeys(terms)), tuple(excluded))
+
+
+def _check(text: str) -> None:
+    if len(text) > MAX_QUERY_CHARS:
+        raise UsageError(
+            f"The search has {len(text):,} characters; the limit is {MAX_QUERY_CHARS:,}.", remedy="Use fewer words."
+        )
+    if sum(bool(found["prefix"]) for found in _TYPED.finditer(text)) > MAX_PREFIXES:
+        raise UsageError(f"A search can have at most {MAX_PREFIXES} prefixes.", remedy="Use whole words.")
+    if _UNSUPPORTED_GROUP.search(_QUOTED.sub("phrase", text)):
+        raise UsageError(
+            "Brackets can only enclose alternatives, as in: parking (levy OR permits)",
+            remedy='Exclude each word (-levy -permits), and quote a longer alternative (bench OR "bus shelter").',
+        )
 
 
 def _split(text: str) -> Iterator[_Typed]:
@@ -153,7 +171,7 @@ def _is_stop_word(typed: Sequence[_Typed], at: int, *, has_case: bool) -> bool:
 
 def _either(first: Term, second: Term) -> Term:
     typed, is_required = f"{first.typed} OR {second.typed}", first.is_required or second.is_required
-    return Term(typed, first.words + second.words, first.phrases + second.phrases, is_required)
+    return Term(typed, first.words + second.words, tuple(dict.fromkeys(first.phrases + second.phrases)), is_required)
 
 
 def _term(typed: _Typed, vocabulary: Vocabulary) -> Term:
@@ -161,7 +179,9 @@ def _term(typed: _Typed, vocabulary: Vocabulary) -> Term:
         *before, last = typed.words
         words = vocabulary.starting(last := last.lstrip("£"))
         tokens = [token_of(word) if word[0].isalpha() else any_form(word) for word in words or [last]]
-        phrases = [(*map(same_form, before), one) for one in (tokens if len(tokens) <= MAX_COMPLETIONS else [last])]
+        if len(tokens) > MAX_COMPLETIONS:
+            tokens = [last, *(token for token in tokens if not token.startswith(last))]
+        phrases = [(*map(same_form, before), token) for token in tokens]
     else:
         form = any_form if typed.kind == "plain" and not typed.is_excluded else same_form
         phrases = [tuple(map(form, typed.words)), *_compounds(typed.words, form, vocabulary)]

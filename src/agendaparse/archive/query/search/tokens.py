@@ -24,13 +24,13 @@ MAX_CACHED_SEGMENTS: Final = 300_000
 STEMMER_VERSION: Final = metadata.version("pystemmer" if sys.modules.get("Stemmer") else "snowballstemmer")
 
 _COUNT = re.compile(r",\d{3} (?!pounds|plus|towards|from)[a-z]{4}")  # "5,000 homes" is not a sum
-SEGMENT: Final = re.compile(rf"(?:[£|] (?=\d))?(?:[\d,]{{1,12}}{_COUNT.pattern}\S*|\S+(?: [mb]illion\b)?)")
+SEGMENT: Final = re.compile(rf"(?:[£|] (?=\d))?(?:[\d,]{{1,12}}{_COUNT.pattern}\S*|\S+(?: (?i:[mb]illion)\b)?)")
 """Text that can be analysed alone. A number keeps its "£" or the start of its cell, and what it counts."""
 
 _NUMBER_CELL = re.compile(r"\| (?=\d)")
 _WORD = regex.compile(
     r"""(?xi)
-      (?P<sign> £\ ? | (?<=\|\ ) )?
+      (?P<sign> £\ ? | (?<=\|\ ) | (?<=£\ ?[\d,.]{1,12}[km]?) [-–] )?       # £50, a cell, the end of £30-50
       (?P<number> (?: \d{1,3} (?:,\d{3})+ (?!\d) | \d+ ) (?:\.\d+)* )       # 5,000.50, 3.1.2
       (?: (?=\ ?(?P<scale>[mb])illion) | (?P<suffix>[\p{L}\d]*) )           # 5 million, 5k, 21st
     | \p{L} [\p{L}\p{M}\d]* (?: ['’‘`] \p{L}+ )*                            # A419, Mary's, O'Neill
@@ -124,6 +124,16 @@ def same_form(word: str) -> str:
     return token_of(word).removesuffix("1") if word[0].isalpha() else any_form(word)
 
 
+def is_irregular_verb(word: str) -> bool:
+    """Whether a word is a form of a verb such as "send", whose past has another stem."""
+    return word in _VERBS
+
+
+def is_irregular_past(word: str) -> bool:
+    """Whether a word is such a past form: "sent"."""
+    return _VERBS.get(word, word) != word
+
+
 class Tokenizer(dict[str, str]):
     """Tokenises many texts, analysing each distinct segment once."""
 
@@ -138,7 +148,7 @@ class Tokenizer(dict[str, str]):
 
     def __call__(self, text: str) -> str:
         """Return the tokens of a text, each followed by a space."""
-        if "£ " in text or "illion" in text or _COUNT.search(text):
+        if "£ " in text or "illion" in text or "ILLION" in text or _COUNT.search(text):
             segments = SEGMENT.findall(text)
         else:  # the same tokens, several times faster
             segments = (_NUMBER_CELL.sub("£", text) if "|" in text else text).split()

@@ -6,7 +6,7 @@ import sqlite3
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from agendaparse.archive.query.search.tokens import any_form
+from agendaparse.archive.query.search.tokens import any_form, is_irregular_past, token_of
 
 CHARS_PER_EDIT: Final = 4
 LONG_WORD_CHARS: Final = 9  # from this length, a close spelling is seldom another word
@@ -45,6 +45,12 @@ class Vocabulary:
         """Return the words that start with a prefix."""
         found = self._db.execute("select word from vocabulary where word between ? and ?", [prefix, f"{prefix}\uffff"])
         return [word for (word,) in found]
+
+    def regular_forms(self, verb: str) -> list[str]:
+        """Return the tokens of a verb and of those of its forms that only add an ending."""
+        others = [] if is_irregular_past(verb) else self.starting(verb[:-1])
+        forms = (one for one in others if any_form(one) == any_form(verb) and not is_irregular_past(one))
+        return sorted(map(token_of, {verb, *forms}))
 
     def has_phrase(self, phrase: Sequence[str]) -> bool:
         """Whether a phrase occurs. Its last token is tried alone first, because that is quick if it is no word."""

@@ -1,0 +1,47 @@
+"""Search works with a damaged or read-only index, and its results outlive a release."""
+
+import os
+from dataclasses import fields
+
+import pytest
+
+from agendaparse.archive.query.search import SearchResults
+from tests.archive.papers import archive_of, minutes
+
+
+@pytest.fixture
+def archive(tmp_path):
+    with archive_of(tmp_path / "archive", {"a.md": minutes(("Quay", "RESOLVED that the quay be let."))}) as opened:
+        yield opened
+
+
+def test_an_index_with_damaged_pages_is_rebuilt(archive):
+    (expected,) = archive.search("quay")
+    archive.close()
+    (index,) = archive.store.local.glob("cache/*.sqlite")
+    index.write_bytes(index.read_bytes()[:8192].ljust(index.stat().st_size, b"\0"))
+    assert archive.search("quay") == [expected]
+
+
+@pytest.mark.parametrize(("read_only", "indexes"), [(("cache",), ["agendaparse"]), (("cache", "home"), [])])
+def test_a_read_only_cache_is_no_error(archive, tmp_path, monkeypatch, read_only, indexes):
+    (tmp_path / "archive/cache").mkdir(exist_ok=True)
+    (tmp_path / "home").mkdir()
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "home"))
+    monkeypatch.setattr(os, "access", lambda path, _: not str(path).endswith(read_only))  # root can write anywhere
+    assert len(archive.search("quay")) == 1
+    assert [path.parent.name for path in tmp_path.rglob("*.sqlite")] == indexes
+
+
+def unpickled(value, first_new_field):
+    names = [field.name for field in fields(value)]
+    loaded = object.__new__(type(value))
+    loaded.__setstate__([getattr(value, name) for name in names[: names.index(first_new_field)]])
+    return loaded
+
+
+def test_results_that_were_pickled_without_the_newer_fields_print(archive):
+    results = SearchResults([unpickled(archive.search("quay")[0], "snippet")])
+    results.__dict__ = {"by_item": results.by_item, "more": 0}
+    assert "the quay be let" in results._repr_html_()
+    assert "is_about=True" in repr(unpickled(archive.timeline("quay").events[0], "is_about"))
