@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from agendaparse.document.geometry import Box
 
 
-@dataclass(slots=True)
+@dataclass
 class Notice:
     """A problem found while reading, laying out or splitting. It becomes a `Diagnostic`."""
 
@@ -15,3 +15,4 @@ class Notice:
     message: str
     page: int | None = None
     box: Box | None = None
+    counts: dict[str, int] | None = None

@@ -8,6 +8,7 @@ from __future__ import annotations
 import weakref
 from collections.abc import Iterable
 from itertools import takewhile
+from string import ascii_lowercase
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -30,7 +31,7 @@ _REORDERED = regex.compile(r"(?i)\border\sof\s(?:the\s)?(?:business|agenda)|\bit
 _AGENDA_NUMBER = regex.compile(r"(?P<whole>[1-3]?\d)(?:\.\d\d?|[a-z]{1,4})?")  # 5, 5.2, 5a; not 2388 or 24/118
 _DIGITS = regex.compile(r"\d+")
 _END_OF_TITLE = regex.compile(  # the reason for the interest follows
-    r"""(?x) \b (?: as | because | since | being | that | by | due | s?he | they | his | her | which | item
+    r"""(?x) \b (?: as | because | since | being | that | by | due | s?he | they | his | her | which | [Ii]tem
                   | Councillors? | Cllrs? | declared | and\s(?:left|withdrew|took|would|did|\p{Ll}+ed) ) \b
     | [;¶)”] | \.(?:\s|$) | (?<=\p{L}{3})\s[-–—]\s"""
 )
@@ -131,7 +132,11 @@ class _Business:
 
     def _by_number(self, mention: ItemMention) -> set[int]:
         key = number_key(mention.minute or mention.number)
-        exact = _only(at for at in self._items if self._numbers[at] == key)
+        exact, whole = (
+            _only(at for at in self._items if self._numbers[at] == one)
+            for one in (key, key.rstrip(ascii_lowercase) or key)
+        )
+        exact = exact or whole  # "30/42 (a)" may be a sub-item, or only a part of its item
         if mention.minute:  # "Minute 16" may be printed as "PL/16"
             return exact or _only(at for at in self._items if key in _DIGITS.findall(self._numbers[at]))
         if stated := _only(at for at, item in self._items.items() if same_number(item.agenda_item, key)):

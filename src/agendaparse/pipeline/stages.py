@@ -124,4 +124,4 @@ def _with_decisions(papers: Sequence[Paper], kinds: Mapping[int, SectionKind], e
 
 def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:
     where = () if note.page is None else (ctx.cite_box(note.page, note.box),)
-    return Diagnostic(code=note.code, message=note.message, where=where)
+    return Diagnostic(code=note.code, message=note.message, counts=note.counts or {}, where=where)

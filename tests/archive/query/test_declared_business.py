@@ -2,6 +2,8 @@
 
 import pytest
 
+import agendaparse
+from agendaparse.matching.interests import link_declarations
 from tests.archive.papers import archive_of, minutes
 
 
@@ -15,7 +17,11 @@ HEADED = f"Motion 1 – Dark Streets\n\n{moved(LAMPS)}Motion 2 – Youth\n\n{mov
 SITES = (
     "30/0101/FUL 2 Mill Lane, a porch.\n\nRESOLVED to object.\n\n30/0202/FUL Weir Farm, a barn.\n\nRESOLVED to support."
 )
+LETTERED = f"(a) Lighting – {moved(LAMPS)}(b) Youth – {moved(HUT)}(c) Band – Nobody spoke."
 CASES = [
+    ("item 3 (b)", "Village Life", LETTERED, [f"that {HUT}."]),
+    ("item 3 (c)", "Village Life", LETTERED, []),
+    ("item 3 (d)", "Village Life", LETTERED, []),
     ("item 3", "Motions", HEADED, []),
     ("item 3, Motion 2", "Motions", HEADED, [f"that {HUT}."]),
     ("item 3, Motion 3", "Motions", HEADED, []),
@@ -63,3 +69,17 @@ def test_only_the_declared_business_is_shown(interests, day, case):
     _, title, _, expected = case
     rows = interests.where(file=f"{day}.md").rows()
     assert [(row["title"], row["decision"]) for row in rows] == [(title, text) for text in expected or [None]]
+
+
+def test_a_member_has_the_same_name_as_in_the_other_views(interests):
+    assert {(row["name"], row["printed_name"]) for row in interests.rows()} == {("Ann Ash", "Ash")}
+
+
+@pytest.mark.parametrize(
+    ("cited", "expected"), [("item 30/3 (b)", [2]), ("Item six, Weir Farm, and Item nine, Mill Lane", [2, 3])]
+)
+def test_a_part_or_a_site_links_to_its_minute(cited, expected):
+    items = ("Weir Farm Barn", LETTERED), ("Mill Lane Porch", "Noted.")
+    text = minutes(("Declarations of Interest", f"Councillor Ash declared an interest in {cited}."), *items)
+    pack = agendaparse.parse(text.replace("## ", "## 30/").encode())
+    assert [link.business for link in link_declarations(pack.minutes[0])] == expected

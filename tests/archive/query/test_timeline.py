@@ -7,6 +7,7 @@ import pytest
 
 import agendaparse
 from tests.archive.linking.test_ids import linked
+from tests.archive.papers import archive_of, minutes
 from tests.cli.commands import run
 from tests.conftest import ROOT
 
@@ -29,7 +30,12 @@ MEETINGS = [
     ("March", "The stile is mended.", "Bandstand Roof", "It leaks."),
     ("April", "The path is dry.", "Bandstand Roof", "RESOLVED that quotes be sought."),
     ("May", "The path to the bandstand is wet.", CLERK, "RESOLVED that a printer be bought."),
-    ("June", "Nettles were cut.", CLERK, "Slates for the bandstand have come.\n\nRESOLVED that ink be bought."),
+    (
+        "June",
+        "Nettles were cut.",
+        CLERK,
+        "Slates for the bandstand have come.\n\nThe printer is dry.\n\nRESOLVED that ink be bought.",
+    ),
     ("July", "Nothing was reported.", "Bandstand Roof", "The work is done."),
 ]
 
@@ -75,3 +81,52 @@ def test_an_archive_that_is_not_linked_says_so(tmp_path):
     with agendaparse.open_archive(folder) as old, pytest.raises(agendaparse.UsageError, match="not linked"):
         old.timeline("minutes")
     assert "agendaparse batch" in run("timeline", str(folder), "minutes").stderr
+
+
+AGREED, OTHER = "It was agreed to accept the quote.", "It was agreed to buy ink."
+FILLER = "The Clerk had written twice to the firm in the spring, and had then waited many weeks for a reply. " * 4
+PARTS = {
+    "sundial": (f"(a) Sundial – {FILLER}{AGREED}\n\n(b) Office – {OTHER}", [AGREED]),
+    "flagpole": (f"Flagpole – {FILLER}{AGREED} Office – {OTHER}", [AGREED]),
+    "trough": (f"Letters came. i) The trough leaks. {FILLER}{AGREED} ii) The printer is dry. {OTHER}", [AGREED]),
+    "kiosk": (f"Kiosk\n\n{FILLER}\n\n{AGREED}\n\nOffice\n\n{OTHER}", [AGREED]),
+    "maypole": (f"The maypole leans. {AGREED}\n\n{OTHER}", [AGREED]),
+    "culvert": ("The culvert is blocked.\n\nRESOLVED: that it be cleared.", ["that it be cleared."]),
+    "orchard": (f"(a) Orchard\n\n(i) The trees need pruning. {AGREED}\n\n(b) The printer is dry. {OTHER}", [AGREED]),
+    "beacon": (f"(h) Beacon – It was lit.\n\n(i) The printer is dry. {OTHER}", []),
+    "dovecote": (f"(a) Office – {AGREED}\n\n(b) Dovecote – {AGREED}", [AGREED]),
+    "stocks": (f"The stocks are painted. {FILLER}{OTHER}", []),
+    "lychgate": (f"The lychgate is oiled.\n\nThe printer is dry. {OTHER}", []),
+    "tithe barn": (f"The tithe map is lost. The barn is let. {OTHER}", []),
+    "30/0202/FUL": (
+        f"30/0101/FUL 2 Mill Lane, a porch.\n\nRESOLVED to object.\n\n30/0202/FUL Weir Farm, a shed.\n\n{FILLER}\n\n"
+        "RESOLVED to support.",
+        ["to support."],
+    ),
+}
+
+
+@pytest.fixture(scope="module")
+def parts(tmp_path_factory):
+    papers = {
+        f"{day}.md": minutes(("Planning" if "FUL" in text else "Matters Arising", text), date=f"{day} June 2030")
+        for day, (text, _) in enumerate(PARTS.values(), 1)
+    }
+    votes = "".join(
+        f"{heading}\n\nCouncillor Elm moved, seconded by Councillor Oak, that {text}. The motion was lost.\n\n"
+        for heading, text in (("Ferry Times", "it sail daily"), ("Office", "ink be bought"))
+    )
+    papers["later.md"] = minutes(("Maypole", "It is upright."), ("Motions", votes), date="2 July 2030")
+    with archive_of(tmp_path_factory.mktemp("parts"), papers) as opened:
+        yield opened
+
+
+@pytest.mark.parametrize("words", PARTS)
+def test_a_decision_belongs_to_its_part_of_the_item(parts, words):
+    events = parts.timeline(words).events
+    assert [one.text[-15:] for one in events if one.kind == "decision"] == [text[-15:] for text in PARTS[words][1]]
+    assert events[0].is_about == bool(PARTS[words][1])
+
+
+def test_a_vote_belongs_to_its_part_of_the_item(parts):
+    assert [one.text for one in parts.timeline("ferry").events if one.kind == "vote"] == ["that it sail daily."]

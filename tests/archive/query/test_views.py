@@ -50,6 +50,7 @@ JUNE = {
     "Market Stalls": "RESOLVED that the item be deferred until a survey is approved.",
     "Care Fees": "RESOLVED that the deferred payments scheme continue.",
     "Ward Boundaries": "RESOLVED that the Cabinet endorses the map and asks ministers to postpone the poll.",
+    "Waste Rounds": "RESOLVED that the refuse contract and the plan to adopt it be deferred.",
     "Wharf Rents": "RESOLVED not to defer the rise.",
     "Quay Sale": "Councillor Ash moved, seconded by Councillor Oak, that the quay be sold. The motion was lost.",
     "Boating Lake": "Members asked about its depth.",
@@ -81,7 +82,10 @@ def archive(tmp_path_factory):
         "records/proposed.md": RECORD.format("Proposed ", "Aviary"),
         "july/page.html": saved_page(
             ("Minutes", minuted("RESOLVED that the minutes be signed.")),
-            ("Skate Park", minuted("The ramps are ... <a href='x'>view the full minutes text for item 2.</a>")),
+            (
+                "Skate Park",
+                minuted("RESOLVED that the ramps ... <a href='x'>view the full minutes text for item 2.</a>"),
+            ),
             ("Bus Shelters", minuted("Members asked about seats.")),
             date="Tuesday, 2nd July, 2030",
         ),
@@ -137,6 +141,7 @@ def test_the_state_of_each_recommendation(archive):
         ("Quay Sale", "lost"),
         ("Skate Park", "minutes_incomplete"),
         ("Ward Boundaries", "decided"),
+        ("Waste Rounds", "deferred"),
         ("Wharf Rents", "decided"),
     ]
     assert archive.tables.recommendation_outcomes.where(title="Skate Park").rows()[0]["needs_review"]

@@ -43,7 +43,7 @@ ITEMS: Final = define_record_table(
         MATTER_ID,
         ("matter_evidence", TEXT, "The kinds of evidence that join it to another item; null if it is joined to none."),
     ],
-    added=[NOT_HELD],
+    added=[NOT_HELD, ("cut_short", BOOLEAN, "True if a saved page ends its minute before a whole decision.")],
     key=("id", TEXT, "Primary key: the `item_id`, which is the meeting's id and the item's number or title."),
 )
 
@@ -79,7 +79,7 @@ INTERESTS: Final = define_record_table(
     "other motion on which the member's vote is named; without any, it has one row. This is a view.",
     [
         ("declaration", TEXT, "The declaration, whose page the row cites.", "declarations.id"),
-        ("name", TEXT, "Who declared it, as printed."),
+        ("name", TEXT, "Who declared it, in their fullest spelling."),
         PERSON_ID,
         INTEREST_KIND,
         ("interest", TEXT, "The interest, verbatim."),
@@ -98,6 +98,7 @@ INTERESTS: Final = define_record_table(
         URL,
     ],
     label="interest",
+    added=[("printed_name", TEXT, "Their name as printed.")],
 )
 
 PERSONS: Final = define_table(

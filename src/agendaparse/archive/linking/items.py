@@ -23,11 +23,18 @@ from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
-from agendaparse.models import AgendaPack, MinuteItem, Report
+from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
+
+MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
-_DEFERRED = regex.compile(  # but not an adjective: "the deferred payments scheme"
-    r"(?i)\b(?<!\b(?:an?|the|of|on|for|not|not be|not to) )(?:defer(?:red)?|postponed?|adjourned|gohirio)\b"
+_DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments scheme" or "the refuse contract"
+    r"""(?ix) \b (?<! \b(?: an? | the | of | on | for | not | not\ be | not\ to )\  )
+      (?P<defers> defer(?:red)? | postponed? | adjourned | gohirio ) \b
+    | (?: \b(?: be | is | are | was | were | cabinet | committee | council | board | members | (?:agreed|resolved)\ to )
+          \  (?: hereby\  )? | (?: ^ | [).]\  ) (?: to\  )? )
+      (?: (?: approv | endors | authoris ) e[sd]? | refuse (?: [sd] | \ (?: the | planning | permission ) )
+        | adopt (?: s | ed )? | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""
 )
 
 
@@ -67,7 +74,11 @@ class LinkedItems:
         loaded = [(member, packs[_identity(member)]) for member in members if _identity(member) in packs]
         ids = _record_ids(list(packs.values()))
         held = {"meeting": None, "not_held": not_held.not_held} if not_held else {"not_held": None}
-        self.items += [_item_row(meeting, item, position, ids) | held for position, item in enumerate(items)]
+        shortened = [one for pack in packs.values() for one in pack.diagnostics if one.code == "page-text-shortened"]
+        for position, item in enumerate(items):
+            self.items.append(
+                _item_row(meeting, item, position, ids) | held | {"cut_short": _is_cut_short(item, shortened)}
+            )
         appendices = {id(report) for one, pack in loaded if one.file.is_appendix for report in pack.reports}
         for member, pack in loaded:
             found = matches[_identity(member)]
@@ -204,12 +215,29 @@ def _reference(item: Item, reports: Sequence[Report]) -> str | None:
 
 
 def _is_deferred(item: Item) -> bool:
-    return any(
+    """Whether an item was put off. It was not if its decisions first settle it, and then put off something else."""
+    decisions = (one.text for minute in item.minutes for one in minute.resolutions)
+    if verb := next(filter(None, map(_DEFERS_OR_SETTLES.search, decisions)), None):
+        return bool(verb["defers"])
+    endings = (one.text for minute in item.minutes if not _has_cue(minute) for one in minute.paragraphs[-1:])
+    return any(verb["defers"] for text in endings for verb in _DEFERS_OR_SETTLES.finditer(text)) or any(
         "deferred" in (*(one.outcome for one in minute.motions), *(one.outcome for one in minute.applications))
-        or any(_DEFERRED.search(one.text) for one in minute.resolutions)
-        or any(_DEFERRED.search(one.text) for one in minute.paragraphs[-1:] if not _has_cue(minute))
         for minute in item.minutes
     )
+
+
+def _is_cut_short(item: Item, shortened: Sequence[Diagnostic]) -> bool | None:
+    """Whether a saved page ends a minute before a whole decision; None if an older result does not say which."""
+    if not all(one.counts for one in shortened):
+        return None
+    is_listed = any(f"item {item.number or '(unnumbered)'}" in one.counts for one in shortened)
+    is_whole = any(
+        (one.text.endswith(".") and not one.text.endswith("..")) or len(one.text.split()) >= MIN_DECISION_WORDS
+        for minute in item.minutes
+        for one in minute.resolutions
+        if one.basis != "narrative" or one.kind != "noted"
+    )
+    return is_listed and not is_whole
 
 
 def _has_cue(minute: MinuteItem) -> bool:

@@ -6,10 +6,12 @@ nothing is selected unless the minute has one subject, or the declaration shows 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
+from agendaparse.archive.query.parts import MinuteParts, Part
 from agendaparse.archive.query.rows import Row
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.titles import (
@@ -22,23 +24,15 @@ from agendaparse.matching.titles import (
     terms_of,
     words_only,
 )
-from agendaparse.models.common import same_number
+from agendaparse.models.common import number_key, same_number
 
-LOCATING_CHARS = 30  # at the start of a motion or decision, by which it is found in the minute
-MAX_LEAD_CHARS = 200  # before it in its paragraph, that may name its subject
+MAX_LEAD_CHARS = 200  # before a question in its paragraph, that may name its subject
 
 _COLLECTIVE_TITLE = regex.compile(
     r"""(?ix) \b(?: motions | applications | consultations | grants | donations | requests | payments | appointments
                   | matters | items | issues | reports | updates | recommendations | petitions | committees? )\b"""
 )
-_HEADING = regex.compile(  # a short line without a full stop, which may have been joined to the paragraph above
-    r"""(?mx) (?: ^ | (?<= \p{Ll}{3}\.\  ) )
-    (?! (?: For | Against | Abst\w+ | Mrs? | Ms | Miss | Cllrs? | Councillors? | Amendment )\b )
-    \p{Lu} [^.\n]{3,100}+ (?<! [:;,”] | (?i: carried | lost | resolved | unanimously ) ) $"""
-)
-_LIST_LABEL = regex.compile(r"(?<!\S)\(?(?:[ivx]{1,5}|[a-z]|\d\d?)\) ")
 _NUMBERED_PART = regex.compile(r"(?i)\b(?:motion|debate) (?:no\.? ?)?\(?(\d\d?|(?-i:[A-H]))\b")
-_SUB_ITEM = regex.compile(r"(\d++)\W{0,2}\w")  # 3b, 3 (ii), 3.2
 _SUBJECT = regex.compile(r"(?i)that the ((?:\S++ ){1,6}?)be ")
 _LATER_BUSINESS = regex.compile(r"(?i)\b(?:next|following)\b")
 _FUNCTION_WORDS = terms_of(
@@ -55,18 +49,21 @@ class Question:
     Attributes:
         motions: Its rows of `motions`.
         decisions: Its rows of `decisions`.
-        heading: The subheading that it is the first question under.
-        application: The application that it is the first question after.
-        section: The text from that subheading or application to the question.
-        lead: The words before it in its paragraph.
+        part: The part of the minute that it is in.
+        section: The text from the subheading or application that it is the first question under.
+        lead: The words before it in its paragraph, after any other question.
     """
 
     motions: list[Row] = field(default_factory=list)
     decisions: list[Row] = field(default_factory=list)
-    heading: str = ""
-    application: Row | None = None
+    part: Part = field(default_factory=lambda: Part(0))
     section: str = ""
     lead: str = ""
+
+    @property
+    def heading(self) -> str:
+        """The subheading that it is the first question under."""
+        return self.part.heading if self.section and not self.part.application else ""
 
     @property
     def text(self) -> str:
@@ -75,22 +72,27 @@ class Question:
 
 
 def declared_questions(
-    declaration: Row, minute: Row, motions: Sequence[Row], decisions: Sequence[Row], applications: Sequence[Row]
+    declaration: Row, minute: Row, motions: Sequence[Row], decisions: Sequence[Row], parts: MinuteParts
 ) -> list[Question]:
     """Return the questions of a minute that a declaration certainly concerns."""
     interest = declaration["interest"] or ""
     on_amendment = "amendment" in terms_of(interest) - terms_of(minute["title"])
     questions = _questions(motions, decisions, split_amendments=on_amendment)
-    _add_context(questions, minute["text"] or "", applications)
+    _place(questions, parts)
+    applications = parts.applications
     if len(applications) > 1 and (named := [one for one in applications if _names_application(interest, one)]):
-        return [one for one in questions if one.application in named]
+        return [one for one in questions if one.section and one.part.application in named]
+    if (cited := _cited_parts(declaration, minute, parts)) and not on_amendment:
+        within = [one for one in questions if not set(cited).isdisjoint(one.part.path)]
+        if len({one.part for one in within}) <= len(cited):  # else the part has several subjects of its own
+            return within
     if (part := _NUMBERED_PART.search(interest)) and any(_NUMBERED_PART.search(one.heading) for one in questions):
         return [one for one in questions if not on_amendment and part[1] in _NUMBERED_PART.findall(one.heading)]
     matching = [one for one in questions if _is_named(one, declaration, minute) or _is_declared_in(one, declaration)]
     if len(matching) == 1:
         return matching
     names_part = on_amendment or (part and part[1] not in _NUMBERED_PART.findall(minute["title"] or ""))
-    if names_part or _has_several_subjects(minute, questions, len(applications)):
+    if names_part or _has_several_subjects(minute, questions, parts):
         return []
     return [] if _may_mean_other_business(declaration, minute, questions) else questions
 
@@ -109,27 +111,32 @@ def _questions(motions: Sequence[Row], decisions: Sequence[Row], *, split_amendm
     return questions + [Question(decisions=[row]) for row in decisions if row["motion"] is None]
 
 
-def _add_context(questions: Sequence[Question], text: str, applications: Sequence[Row]) -> None:
-    """Find each question in the text of its minute, and record what is printed between it and the one before."""
-    starts: dict[int, Question] = {}
-    for question in (one for one in questions if one.text):
-        start = text.find(question.text[:LOCATING_CHARS])
-        while start in starts:
-            start = text.find(question.text[:LOCATING_CHARS], start + 1)
-        if start >= 0:
-            starts[start] = question
-    for previous, start in pairwise([0, *sorted(starts)]):
-        question, above = starts[start], text[previous:start]
-        paragraphs, line_break, lead = above.rpartition("\n")
-        if not line_break and previous in starts:
-            lead = lead[len(starts[previous].text) :]
-        question.lead = _LIST_LABEL.split(lead)[-1][-MAX_LEAD_CHARS:]
-        above += question.text
-        mentions = {above.rfind(name): one for one in applications if (name := one["reference"] or one["site"])}
-        if (last := max(mentions, default=-1)) >= 0:
-            question.application, question.section = mentions[last], above[last:]
-        elif headings := list(_HEADING.finditer(paragraphs)):
-            question.heading, question.section = headings[-1][0], above[headings[-1].start() :]
+def _place(questions: Sequence[Question], parts: MinuteParts) -> None:
+    """Give each question its part, and the text before it that can only be about it."""
+    positions = {one: parts.position(*one.motions, *one.decisions) for one in questions}
+    ends: dict[Part, int] = {}
+    for question, (part, before, _) in sorted(positions.items(), key=lambda pair: len(pair[1].before)):
+        question.part, question.lead = part, before[ends.get(part, 0) :].rpartition("\n")[2][-MAX_LEAD_CHARS:]
+        if part not in ends and (part.heading or part.application):
+            question.section = before + question.text
+        ends[part] = len(before) + len(question.text)
+
+
+def _sub_items(declaration: Row, minute: Row) -> set[str]:
+    """The numbers in a declaration that are of parts of a minute: "3b" or "3.2" for minute 3."""
+    own = number_key(minute["number"] or "")
+    keys = map(number_key, declaration["items"] or ())
+    return {key for key in keys if key != own and own and key.startswith(own) and not key[len(own)].isdecimal()}
+
+
+def _cited_parts(declaration: Row, minute: Row, parts: MinuteParts) -> list[Part]:
+    """The parts that a declaration cites by a letter or number that no other part has."""
+    own = number_key(minute["number"] or "")
+    numbered: dict[str, list[Part]] = defaultdict(list)
+    for part in (one for one in parts.parts if one.label):
+        labels = "".join(number_key(one.label) for one in part.path)
+        numbered[own + labels if labels.isalpha() else labels].append(part)
+    return [numbered[key][0] for key in _sub_items(declaration, minute) if len(numbered[key]) == 1]
 
 
 def _names_application(interest: str, application: Row) -> bool:
@@ -179,17 +186,17 @@ def _may_mean_other_business(declaration: Row, minute: Row, questions: Sequence[
     wording = " ".join(f"{one.section} {one.lead} {one.text}" for one in questions).replace(interest, "")
     if references := references_in([interest]):
         return not any(has_reference(f"{title} {wording}", one) for one in references)
-    if any(one and one[1] == minute["number"] for one in map(_SUB_ITEM.match, declaration["items"] or ())):
+    if _sub_items(declaration, minute):
         return True
     details = words_only(terms_of(interest)) - _FUNCTION_WORDS - ROUTINE_WORDS - terms_of(title)
     return _is_collective(title) and bool(details) and details.isdisjoint(terms_of(wording))
 
 
-def _has_several_subjects(minute: Row, questions: Sequence[Question], applications: int) -> bool:
-    title = minute["title"] or ""
+def _has_several_subjects(minute: Row, questions: Sequence[Question], parts: MinuteParts) -> bool:
+    title, applications = minute["title"] or "", len(parts.applications)
     if applications > 1 or is_procedural(title):  # such as "Matters Arising"
         return True
-    has_subheadings = len(_HEADING.findall(minute["text"] or "")) > 1
+    has_subheadings = sum(bool(part.heading) for part in parts.parts) > 1
     if _is_collective(title):
         return len(questions) > 1 or has_subheadings
     taken = [one for one in questions if one.motions or (minute["text"] and one.decisions[0]["kind"] != "noted")]

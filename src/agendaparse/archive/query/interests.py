@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Final
 
 import pyarrow as pa
@@ -11,7 +12,8 @@ from agendaparse.archive.definitions.link_tables import INTERESTS
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business
 from agendaparse.archive.query.declared_business import declared_questions
-from agendaparse.archive.query.rows import Readers, Row, grouped
+from agendaparse.archive.query.parts import read_parts
+from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.stored_files import PackFile
 
 _WITHDRAWAL: Final = {True: "withdrew", False: "stayed", None: None}
@@ -19,12 +21,15 @@ _WITHDRAWAL: Final = {True: "withdrew", False: "stayed", None: None}
 
 def combine_interests(declarations: Sequence[Row], tables: Readers, files: Mapping[str, PackFile]) -> pa.Table:
     """Build the rows of the view for some rows of `declarations`."""
+    persons = by_id(replace(tables["persons"], condition=None, compute=None), "name")  # whichever file first names them
     business = _Business(tables, {key for row in declarations for key in row["concerns"] or ()}, files)
     rows = []
     for declaration in declarations:
         file = files.get(declaration["pack"], PackFile())
         own = declaration | {"declaration": declaration["id"], "file": file.name, "url": file.url}
-        own |= {"name": declaration["name"] or declaration["who"], "minute": None, "item_id": None}
+        printed = declaration["name"] or declaration["who"]
+        name = persons.get(declaration["person_id"], {}).get("name", printed)
+        own |= {"name": name, "printed_name": printed, "minute": None, "item_id": None}
         found = [row for key in declaration["concerns"] or () for row in business.rows(key, declaration)]
         rows += [own | row | {"id": f"{declaration['id']}/{index}"} for index, row in enumerate(found or [{}])]
     return pa.Table.from_pylist(rows, INTERESTS.schema)
@@ -50,7 +55,7 @@ class _Business:
         self._minutes = {row["id"]: row for row in minutes}
         self._decisions = grouped(filter(is_business, decisions), "minute")
         self._motions = grouped(rows["motions"], "minute")
-        self._applications = grouped(tables["applications"].filter(in_packs).rows(), "record")
+        self._parts = read_parts(tables, minutes, rows["motions"], decisions)
         self._votes = {(row["record"], row["person_id"]): row["part"] for row in voters if row["person_id"]}
 
     def rows(self, key: str, declaration: Row) -> list[Row]:
@@ -66,7 +71,7 @@ class _Business:
             self._minutes[minute],
             self._motions[minute],
             self._decisions[minute],
-            self._applications[minute],
+            self._parts[minute],
         )
         if declaration["minute"] == minute:  # it is made when its subject is reached
             later = [one for one in questions if not (one.decisions and _is_above(one.decisions[-1], declaration))]

@@ -16,12 +16,14 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
+from agendaparse.archive.query.parts import Position, read_parts
 from agendaparse.archive.query.results import NotebookDisplay, unpickled_with_defaults
-from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
+from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import share_in, terms_of
 
 if TYPE_CHECKING:
@@ -29,6 +31,8 @@ if TYPE_CHECKING:
 
 
 MAX_MENTIONS = 3  # of one item
+MAX_LEAD_SENTENCES = 3  # before a decision, that may name its subject
+MAX_PART_CHARS = 2000  # from its opening to a decision; a longer part has headings that were not found
 MIN_MENTION_CHARS = 80
 MIN_REPEATED_SHARE = 0.8  # of the words of a text that only repeats another
 
@@ -52,7 +56,8 @@ class TimelineEvent:
         citation: The page.
         matter_id: The matter of its item; None for a standing item.
         council: Council of the meeting.
-        is_about: False if its item only mentions the words that were searched for: no title in its matter has them.
+        is_about: False if its item only mentions the words that were searched for: no title in its matter has them,
+            and it decided nothing about them.
     """
 
     date: dt.date | None
@@ -104,6 +109,7 @@ class _Step(NamedTuple):
     row: Row
     text: str | None
     outcome: str | None = None
+    context: Sequence[str] = ()
 
 
 def find_timeline(tables: Tables, key: str | None) -> Timeline | None:
@@ -140,7 +146,8 @@ def timeline_of_hits(tables: Tables, words: str, hits: SearchResults) -> Timelin
     if not items:
         return None
     found = _timeline(tables, list(items.values()), by_item, hits.query)
-    title = found.title if found.events[0].is_about and (found.matter_id or len(items) == 1) else words
+    is_one_subject = found.matter_id or len(items) == 1
+    title = found.title if is_one_subject and any(_is_named(item, hits.query) for item in items.values()) else words
     return replace(
         found, title=title, left_out=sum(hit.item_id not in items and hit.record not in items for hit in hits)
     )
@@ -179,18 +186,22 @@ def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequen
     items.sort(key=lambda one: _item_order(one, times.get(one["meeting_key"], "")))
     records = _records_of(tables, [one for item in items for one in (item["id"], item["taken_with"]) if one])
     subjects = {_subject(item) for item in items if _is_named(item, query)}
-    steps = []
+    titled = {_subject(item) for item in items if _is_titled(item, query)}
+    steps, deciding = [], set()
     for item in items:
         heading, *rest = _steps(item, records)
-        if _subject(item) not in subjects and (subjects or not item["matter_id"]):  # a mere mention
-            rest = [step for step in rest if query.is_in(f"{item['title'] or ''}\n{step.text or ''}")]
+        if _subject(item) not in titled:
+            rest = _steps_about(query, item, rest, all_papers=_subject(item) in subjects or not subjects)
+        if any(step.kind == "decision" for step in rest):
+            deciding.add(item["id"])
         mentions = _mentions(item, (heading, *rest), hits.get(item["id"], ()), query)
         steps += [(item, step) for step in (heading, *mentions, *rest)]
     files = cited_files(tables.catalogue, {step.row["pack"] for _, step in steps})
     events = tuple(
         TimelineEvent(
             item["meeting_date"], item["committee"], item["id"], step.kind, step.text, step.outcome,
-            citation(step.row, files), item["matter_id"], item["council"], _subject(item) in subjects,
+            citation(step.row, files), item["matter_id"], item["council"],
+            _subject(item) in subjects or item["id"] in deciding,
         )
         for item, step in steps
     )  # fmt: skip
@@ -208,7 +219,37 @@ def _subject(item: Row) -> str:
 
 
 def _is_named(item: Row, query: Query) -> bool:
-    return any(map(query.is_in, (item["title"], item["reference"], *(item["other_titles"] or ()))))
+    return _is_titled(item, query) or query.is_in(item["reference"])
+
+
+def _is_titled(item: Row, query: Query) -> bool:
+    return any(map(query.is_in, (item["title"], *(item["other_titles"] or ()))))
+
+
+def _steps_about(query: Query, item: Row, steps: Sequence[_Step], *, all_papers: bool) -> list[_Step]:
+    """The steps that concern some words, in an item whose title does not have them."""
+    if query.is_in(item["reference"]) and sum(step.kind == "decision" for step in steps) < 2:
+        return list(steps)
+    is_recommended = any(step.kind == "recommendation" and query.is_in(step.text) for step in steps)
+
+    def is_about(step: _Step) -> bool:
+        if step.kind in ("report", "recommendation"):
+            if all_papers and item["matter_id"]:
+                return True
+        elif is_recommended and "recommendation" in terms_of(step.text):  # "that the recommendations be agreed"
+            return True
+        return any(map(query.is_in, (f"{item['title'] or ''}\n{step.text or ''}", *step.context)))
+
+    return list(filter(is_about, steps))
+
+
+def _context(minute: Row, position: Position) -> tuple[str, ...]:
+    """The texts that say what a motion or decision is about: its headings, and the sentences that lead up to it."""
+    *outer, part = position.part.path
+    headings = (one.opening if one.application else one.heading for one in outer)
+    lead = [sentence for _, sentence in sentences(position.lead)][-MAX_LEAD_SENTENCES:]
+    is_near = part.application or len(position.before) <= MAX_PART_CHARS
+    return minute["title"] or "", *headings, part.opening if is_near else "", *lead
 
 
 def _mentions(item: Row, steps: Sequence[_Step], hits: Sequence[Hit], query: Query) -> list[_Step]:
@@ -240,11 +281,33 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
     rows["interests"] = combine_interests(declarations, tables, files).to_pylist() if declarations else []
     votes = {row["motion"]: row for row in rows["votes"]}
     rows["motions"] = [row | {"vote": votes.get(row["id"])} for row in rows["motions"]]
+    _add_contexts(tables, rows)
     records: dict[tuple[str, str], list[Row]] = defaultdict(list)
     for name, found in rows.items():
         for row in found:
             records[name, row["item_id"]].append(row)
     return records
+
+
+def _add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]]) -> None:
+    """Give each motion and decision its `context`. A vote and an interest also have that of their decision."""
+    by_minute = grouped((*rows["motions"], *rows["decisions"]), "minute")
+    minutes = [row for row in rows["minutes"] if row["id"] in by_minute]
+    parts = read_parts(tables, minutes, rows["motions"], rows["decisions"])
+    for minute in minutes:
+        for row in by_minute[minute["id"]]:
+            row["context"] = _context(minute, parts[minute["id"]].position(row))
+    motions = {row["id"]: row for row in rows["motions"]}
+    for decision in rows["decisions"]:
+        if motion := motions.get(decision["motion"]):
+            if "motion" in terms_of(decision["text"]):  # "that the motion be adopted"
+                decision["context"] += (motion["text"] or "", *motion["context"])
+            motion["context"] += (decision["text"] or "", *(() if motion["text"] else decision["context"]))
+    contexts = {
+        (row["minute"], row["text"]): (row["text"], *row["context"]) for row in rows["decisions"] if row["text"]
+    }
+    for row in rows["interests"]:
+        row["context"] = (row["title"] or "", *contexts.get((row["minute"], row["decision"]), ()))
 
 
 def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[_Step]:
@@ -265,12 +328,12 @@ def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[
     minuted = item["taken_with"] or item["id"]
     for row in {row["declaration"]: row for row in records["interests", minuted]}.values():
         text = ": ".join(filter(None, (row["name"], row["interest"])))
-        yield _Step("interest", row, text, describe_interest(row["kind"], row["withdrew"]))
+        yield _Step("interest", row, text, describe_interest(row["kind"], row["withdrew"]), row["context"])
     for motion in records["motions", minuted]:
         if motion["outcome"] or motion["vote"]:
-            yield _Step("vote", motion["vote"] or motion, motion["text"], _result(motion))
+            yield _Step("vote", motion["vote"] or motion, motion["text"], _result(motion), motion.get("context", ()))
     for decision in (*item["records"], *filter(is_business, records["decisions", minuted])):
-        yield _Step("decision", decision, decision["text"], decision["kind"])
+        yield _Step("decision", decision, decision["text"], decision["kind"], decision.get("context", ()))
 
 
 def _report_order(report: Row) -> tuple[dt.date, str]:

@@ -6,6 +6,7 @@ blocks in the order in which the two papers would be printed.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -84,7 +85,8 @@ class MeetingPage:
         if not numbers:
             return []
         items = f"item{'s' * (len(numbers) > 1)} {', '.join(numbers)}"
-        return [Notice("page-text-shortened", f"The page has a link in place of the full minutes of {items}.")]
+        message = f"The page has a link in place of the full minutes of {items}."
+        return [Notice("page-text-shortened", message, counts=Counter(f"item {number}" for number in numbers))]
 
 
 def _meeting_headings(header: Sequence[Item]) -> list[Block]:

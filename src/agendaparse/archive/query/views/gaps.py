@@ -19,7 +19,7 @@ class Gaps:
     def __init__(self, tables: Readers, *codes: str) -> None:
         """Read the diagnostics about unread pages, and those with some other codes."""
         found = tables["all_diagnostics"].filter(is_in("code", (*_UNREAD_PAGES, *codes)))
-        self._diagnostics = grouped(found.rows("pack", "page", "code", "message"), "pack")
+        self._diagnostics = grouped(found.rows("pack", "page"), "pack")
         sections = tables["all_sections"].filter(is_in("pack", self._diagnostics))
         self._sections = grouped(sections.rows("pack", "first_page", "last_page"), "pack")
 

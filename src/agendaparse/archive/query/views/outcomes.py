@@ -8,13 +8,8 @@ from agendaparse.archive.names import committee_name
 from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.views.gaps import Gaps
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.titles import same_body, term_list, terms_of
 
-_SHORTENED = "page-text-shortened"
-_FIRST_VERB = regex.compile(
-    r"(?i)\b(?:defer|postpone|adjourn|(?P<settles>(?:approv|endors|authoris|refus)e[sd]?|adopt(?:s|ed)?|granted|supported)\b)"
-)
 _ONE_PERSON = terms_of("member holder leader director officer chief")
 
 
@@ -34,7 +29,10 @@ class Outcomes:
         self._decisions = grouped(filter(is_business, tables["decisions"].rows()), "item_id")
         lost = tables["motions"].where(outcome="lost").rows("item_id", "kind")
         self._lost = {row["item_id"] for row in lost if row["kind"] in ("original", "substantive")}
-        self._gaps = Gaps(tables, _SHORTENED, "items-unreadable")
+        self._gaps = Gaps(tables, "items-unreadable")
+        self._shortened = {
+            row["pack"] for row in tables["all_diagnostics"].where(code="page-text-shortened").rows("pack")
+        }
 
     def of_item(self, item: Row) -> Row:
         """Return the columns that describe the outcome of an item."""
@@ -59,31 +57,26 @@ class Outcomes:
             return {"item_id": None, "state": "minutes_missing"}
         if not self.items:  # an early release wrote the archive, and did not link it
             return {"item_id": None, "state": None, "needs_review": True}
-        state = "minutes_incomplete" if self._is_incomplete(meeting, None) else "no_decision_found"
+        state = "minutes_incomplete" if self._gaps.in_paper_of(meeting) else "no_decision_found"
         return {"item_id": None, "state": state, "needs_review": meeting["needs_review"]}
 
     def _state(self, item: Row, minutes: Row | None, decisions: Sequence[Row]) -> str:
         if item["not_held"]:
             return "not_held"
-        verb = _FIRST_VERB.search(_joined(decisions))
-        if item["deferred"] and not (verb and verb["settles"]):
+        if item["deferred"]:
             return "deferred"
+        is_shortened = minutes is not None and minutes["pack"] in self._shortened
+        if is_shortened and item["cut_short"]:
+            return "minutes_incomplete"
         if any(row["basis"] != "narrative" or row["kind"] != "noted" for row in decisions):
             return "decided"
         if minutes is None:
             return "minutes_missing"
-        if self._is_incomplete(minutes, item["number"] or "(unnumbered)"):
+        if self._gaps.in_paper_of(minutes) or (is_shortened and item["cut_short"] is None):
             return "minutes_incomplete"
         if (item["taken_with"] or item["id"]) in self._lost:
             return "lost"
         return "decided" if decisions else "no_decision_found"
-
-    def _is_incomplete(self, minutes: Row, number: str | None) -> bool:
-        """Whether some minutes have unread pages, or are a saved page whose diagnostic lists an item as cut short."""
-        return any(
-            gap["code"] != _SHORTENED or number in (word.rstrip(".,") for word in gap["message"].split())
-            for gap in self._gaps.in_paper_of(minutes)
-        )
 
 
 def _joined(decisions: Sequence[Row]) -> str:
