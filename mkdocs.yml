@@ -49,6 +49,7 @@ nav:
       - reference/plots.md
       - reference/errors.md
   - For contributors:
+      - where-to-fix.md
       - design.md
       - gate.md
       - benchmarks.md
