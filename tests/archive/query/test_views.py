@@ -219,3 +219,14 @@ def test_the_released_recipes_still_run(archive):
 def test_averages_are_not_payments(header, expected):
     cells = read_money((header, "Amount"), [("Flat", "£100"), ("House", "£150")], (), ["The average sums paid were:"])
     assert sum(cell.payment for row in cells for cell in row) == expected
+
+
+def test_a_list_in_two_papers_counts_once_and_a_row_that_only_one_has_is_doubtful(tmp_path):
+    papers = {
+        "june/minutes.md": minutes(("Finance", PAID.replace("Signs", "Signs, by BACS"))),
+        "june/report.md": report("Finance", f"## 2. Payments\n\n{PAID}| Yew Ltd | £9.25 |"),
+        "july/report.md": report("Bills", f"## 2. Payments\n\n{PAID}\nThe Clerk was given £7.00.", date=JULY),
+    }
+    with archive_of(tmp_path, papers) as opened:
+        found = opened.sql("select month(meeting_date), sum(pounds), complete from payments group by all order by all")
+        assert found.fetchall() == [(6, 9.25, False), (6, 49.75, True), (7, 49.75, False)]

@@ -321,3 +321,65 @@ def test_a_heading_with_a_tab_after_its_number_is_not_a_column_header():
     pack = printed("Nothing to report.", "", "*3|Invoices", "Oak Ltd 12.50", "Elm Ltd 30.00")
     assert "Invoices" in [item.title for item in pack.minutes[0].items]
     assert payments(pack) == [12.5, 30]
+
+
+LIST = "Payments\nOak Ltd £12.50\nElm Ltd £30.00\n"
+RUN_ON = "Payee Cheque No Net VAT Gross Oak Ltd 100101 12.50 12.50 Elm Ltd 100102 25.00 5.00 30.00"
+CHEQUES = table("Payee|Cheque|Gross", "Oak Ltd|101|12.50", "Elm Ltd|102|30.00")
+REMARK = "The Clerk had compared the books with the statements for each month of the spring, and had then sent copies of both to all members and to the auditor. "
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        LIST + "(including £4.00 for nails)",
+        LIST + "Agreed a precept of £9000 - up from £20.10 to £21.30 a home.",
+        LIST + "Yew Club £9.00 - not to be paid",
+        LIST + "Payments on hold\nYew Club £9.00\nFir Club £8.00",
+        LIST + "Payments by the developer:\nSchools £9,000.00\nRoads £8,000.00",
+        "Payments: Oak Ltd £12.50, Elm Ltd £30.00. A letter of thanks has been received.",
+        "Payments: Oak Ltd £12.50, Elm Ltd £30.00 proposed by Cllr Ash.",
+        "Grants\nOak Club £12.50\nElm Club £30.00\nBoth had written.\nThe above payments were agreed.",
+        f"The income and expenditure were checked.\n{CHEQUES}",
+        f"Spending was below the budget.\n{CHEQUES}",
+        f"There was income of £90.00 in May.\n{CHEQUES}",
+        f"The income and expenditure were checked. {RUN_ON}",
+        f"Payments\nThere was income of £90.00, with £50.00 (rent), £30.00 (fees), £10.00 (sale).\n{RUN_ON}",
+        f"There was income of £90.00 in May. Cheques for approval - The Clerk read them out. {RUN_ON}",
+        f"{REMARK}{RUN_ON} Total 37.50 5.00 42.50 They were approved.",
+        f"{REMARK}{RUN_ON} The Clerk had received a letter.",
+    ],
+)
+def test_other_amounts_and_remarks_beside_a_list_are_accounted_for(text):
+    pack = parsed(text)
+    assert (payments(pack), warnings(pack)) == ([12.5, 30], [])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        LIST + "The hall was hired for £9.00.",
+        LIST + "Receipts\nRent £5.00\nGifts to clubs\nYew Club £9.00\nFir Club £8.00",
+        "Payments: Oak Ltd £12.50; Elm Ltd £30.00; and the Clerk was given £9.00.",
+        "It was resolved to pay Oak Ltd £12.50 from reserves.",
+        "Payments\nOak Ltd was given £12.50.",
+        f"{REMARK}{RUN_ON} Total 47.50 5.00 52.50 They were approved.",
+        f"Receipts were noted.\n{CHEQUES}",
+    ],
+)
+def test_an_amount_that_nothing_explains_is_reported(text):
+    assert warnings(parsed(text))
+
+
+def test_a_purpose_after_the_amounts_stays_with_its_payment():
+    pack = parsed("Payee Net VAT Gross Details Oak Ltd 10.00 2.00 12.00 New gate Elm Ltd 5.00 1.00 6.00 Seat")
+    assert [(row[0], row[-1]) for row in pack.minutes[0].items[1].tables[0].rows] == [
+        ("Oak Ltd", "New gate"),
+        ("Elm Ltd", "Seat"),
+    ]
+
+
+def test_a_payment_has_the_title_of_its_own_part_of_a_table():
+    rows = ("Payments In|", "Grant|£90.00", "Payments Out|", "Oak Ltd, six posts in total|£12.50")
+    cells = rows_of(parsed(table(*rows)))["table_cells"]
+    assert [cell["table_title"] for cell in cells if cell["is_payment"]] == ["Payments Out"]

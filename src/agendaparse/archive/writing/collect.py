@@ -14,7 +14,7 @@ from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import ID_HASH_CHARS, person_key
 from agendaparse.archive.writing.meeting_context import MeetingContext
 from agendaparse.archive.writing.printed_text import PrintedText
-from agendaparse.grammar.tables.money_columns import read_money
+from agendaparse.grammar.tables.money_columns import heading_subject, read_money
 
 Row = dict[str, Any]
 
@@ -180,8 +180,11 @@ class RowNode:
         """Add the cells of a table that have text or a colour, with their numbers and amounts of money."""
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
         pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
-        money = read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title))
+        money = list(read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title)))
+        title = table.title or self.title
+        lists_payments = any(cell.payment for cells in money for cell in cells)
         for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
+            title = row[0] if lists_payments and heading_subject(row) else title  # "Payments out" below "Payments in"
             where = [place for place in table.where if pages and place.page == pages[index]] or table.where
             row_text = table_text([row])
             colours = dict(enumerate(table.colours[index])) if index < len(table.colours) else {}
@@ -190,7 +193,7 @@ class RowNode:
                     continue
                 self.add(
                     "table_cells", f"{path}/rows/{index}/{column}", where=where,
-                    table_title=table.title or self.title, row=index, column=column,
+                    table_title=title, row=index, column=column,
                     header=(table.columns[column] or None) if column < len(table.columns) else None,
                     text=text, number=amount and amount.number, unit=amount and amount.unit,
                     pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,

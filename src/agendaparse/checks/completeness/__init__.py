@@ -12,7 +12,7 @@ from agendaparse.checks.completeness.front_sheet import check_front_sheet
 from agendaparse.checks.completeness.minutes import check_minutes_outline
 from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.papers import check_papers
-from agendaparse.checks.completeness.payments import check_payments, check_totals
+from agendaparse.checks.completeness.payments import check_payment_tables, check_payments
 from agendaparse.checks.completeness.printed import with_blocks
 from agendaparse.checks.completeness.reports import check_report
 from agendaparse.checks.completeness.tables import check_tables
@@ -27,5 +27,6 @@ def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
         found += [*check_decisions(minutes, blocks), *check_motions(minutes, blocks)]
         found += check_payments(minutes, blocks)
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
-        found += [*check_report(report, blocks), *check_totals((table, report.title) for table in report.tables)]
+        found += check_report(report, blocks)
+    found += [one for paper in pack.sections if paper.kind != "minutes" for one in check_payment_tables(paper)]
     return [*found, *check_tables(pack)]

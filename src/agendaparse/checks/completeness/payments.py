@@ -1,19 +1,34 @@
-"""Checks that the payments in tables are all the payments that are printed."""
+"""Checks that the payments in tables are all the payments that are printed.
+
+Every amount under a heading about payments must be accounted for: as a payment, a part or a total of payments, or by
+words that make it something else, such as a receipt, a balance or a sum that was refused.
+"""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import pairwise
+from itertools import chain, islice, pairwise
+from typing import NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks
+from agendaparse.consecutive import group_consecutive
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.tables.money_columns import MoneyCell, heading_subject, read_money
+from agendaparse.grammar.tables.money_columns import (
+    MoneyCell,
+    are_payment_headers,
+    heading_subject,
+    read_money,
+    split_before_header,
+    split_header,
+)
 from agendaparse.grammar.tables.payments import (
     PENNY,
+    Entry,
+    Subject,
     has_finite_verb,
     has_money,
     introduces_list,
@@ -21,9 +36,10 @@ from agendaparse.grammar.tables.payments import (
     is_balance_label,
     is_receipt_label,
     is_sum_of_last,
+    is_unpaid_label,
     is_vat_on,
     looks_like_payment,
-    may_mention_payments,
+    may_introduce_payments,
     money_in,
     pounds_of,
     read_entries,
@@ -35,31 +51,62 @@ from agendaparse.grammar.tables.payments import (
     subject_under,
     suggests_other_amounts,
 )
-from agendaparse.models import Diagnostic, Minutes, SectionBlock, Table
+from agendaparse.models import Diagnostic, Minutes, Section, SectionBlock, Table
 
 MAX_HEADING_WORDS = 10
 MAX_BLOCKS_TO_AMOUNT = 10  # from a heading; each cell of a header may be a block
 MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer applies
 
 _PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
+_ORDERS_PAYMENT = regex.compile(r"(?i)\b(?:(?:agreed|resolved) to pay|(?<!will )be paid(?! in))\b")
 _VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
-_BANK = regex.compile(r"(?i)\b(?:balances?|bank|account)\b")
+_OTHER_MONEY = regex.compile(
+    r"""(?ix) \b(?: balances? | (?: bank | account | a/c )\b (?! \ (?: charge | fee | transfer ) ) | reserves | precept
+                  | budget | quot(?:e|ation) | estimate | reclaim
+                  | (?: per | an? )\ (?: hour | annum | year | month ) )"""
+)
+_LISTED_AMOUNT = regex.compile(r"^£|\d\.\d\d\W*$|£ ?[\d,.]{1,15}(?:\W*$|\t| [-–(])|\t[\d,]{1,9}\.\d\d\t")
+_PART = regex.compile(r"(?i)\([^()]{0,200}\)|\b(?:includ\w+|incl?|of which)\b[^;\t]{0,30}")
+
+
+class _Candidate(NamedTuple):
+    """A text with amounts to account for. One that is not in a list may repeat a payment."""
+
+    block: SectionBlock
+    text: str
+    is_listed: bool = True
 
 
 def check_payments(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report totals that differ from their rows, and amounts that appear to be payments but are in no list."""
     tables = [(table, item.title) for item in minutes.items for table in item.tables]
-    yield from check_totals(tables)
-    titles = {item.title for item in minutes.items}
+    return _check_paper(tables, blocks, {item.title for item in minutes.items})
+
+
+def check_payment_tables(paper: Section) -> Iterator[Diagnostic]:
+    """Check a paper other than minutes in the same way, if it has a table of payments."""
+    tables = []
+    for above, block in zip((None, *paper.blocks), paper.blocks, strict=False):
+        if block.table is not None and any(has_money(cell) for row in block.table.rows for cell in row):
+            lead_in = above.text.rpartition(". ")[2] if above else ""
+            tables.append((block.table, lead_in if subject_of(lead_in) else paper.title))
+    if any(cell.payment for table, title in tables for row in _money(table, title) for cell in row):
+        yield from _check_paper(tables, paper.blocks, {one.text for one in paper.blocks if one.kind == "heading"})
+
+
+def _check_paper(
+    tables: Sequence[tuple[Table, str | None]], blocks: Blocks, titles: set[str | None]
+) -> Iterator[Diagnostic]:
+    yield from _check_totals(tables)
     if not any(block.table is not None or has_money(block.text) for block in blocks):
         return
     listed = list(_under_payment_headings(blocks, titles))
-    seen = {id(block) for block, _ in listed}
-    if listed := listed + [one for one in _like_payments(blocks, titles) if id(one[0]) not in seen]:
+    seen = {id(one.block) for one in listed}
+    if listed := listed + [_Candidate(*one) for one in _like_payments(blocks, titles) if id(one[0]) not in seen]:
         yield from _check_unclaimed(listed, tables)
 
 
-def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnostic]:
+def _check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnostic]:
     """Compare each total in a list of payments with the payments above it, which may start in an earlier table.
 
     Args:
@@ -69,7 +116,7 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
     for table, title in tables:
         if not any(has_money(cell) for row in table.rows for cell in row):
             continue
-        money = list(read_money(table.columns, table.rows, (table.title, table.notes), (title,)))
+        money = list(_money(table, title))
         start, heading = len(paid), table.title or title
         yield from _check_vat(table, money, heading)
         for row, cells in zip(table.rows, money, strict=True):
@@ -92,6 +139,10 @@ def check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagnos
                 start = len(paid)
 
 
+def _money(table: Table, title: str | None) -> Iterator[list[MoneyCell]]:
+    return read_money(table.columns, table.rows, (table.title, table.notes), (title,))
+
+
 def _check_vat(table: Table, money: Sequence[Sequence[MoneyCell]], heading: str | None) -> Iterator[Diagnostic]:
     """Report payments that are net amounts, because their VAT is printed beside them but the sum of the two is not."""
     vat = [
@@ -107,31 +158,90 @@ def _check_vat(table: Table, money: Sequence[Sequence[MoneyCell]], heading: str 
         yield Diagnostic(code="payments-unclaimed", message=message, where=table.where, counts={"lines": len(vat)})
 
 
-def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
-    """Yield each sentence, line or row with an amount that follows a heading about payments."""
-    priced = [block.table is not None or has_money(block.text) for block in blocks]
-    remaining = 0  # words without an amount that the heading still covers
-    title = None
-    for index, block in enumerate(blocks):
-        title = block.text if block.text in titles else title
-        may_be_heading = block.table is not None or may_mention_payments(block.text)
-        if remaining <= 0 and not (may_be_heading and any(priced[index : index + MAX_BLOCKS_TO_AMOUNT])):
-            continue
-        is_numbered = any(map(str.isalnum, block.label or ""))
-        has_words = any(map(str.isalpha, block.text))  # a stray number from the margin starts no section
-        if has_words and (block.text in titles or (is_numbered and not read_entries(block.text))):
-            remaining = 0
-        for text, is_row in _texts(block):
-            subject = subject_under(text, title) if remaining > 0 or not is_row else None
-            if subject and not is_row and (introduces_list(sentence_on_money(text)) or _is_heading(text)):
-                remaining = MAX_WORDS_WITHOUT_AMOUNT if subject == "payments" else 0
-            elif not has_money(text):
-                remaining -= text.count(" ") + 1
-            if remaining > 0 and has_money(text):
-                labels = [label for entry in read_entries(text) for label in entry.before]
-                remaining = 0 if any(map(is_balance_label, labels)) else MAX_WORDS_WITHOUT_AMOUNT
-                if remaining and subject in (None, "payments") and (is_row or _is_about_paying(text)):
-                    yield block, text
+def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[_Candidate]:
+    """Yield each sentence, line or row whose amounts must be accounted for."""
+    for item in group_consecutive(blocks, lambda _, block: block.text not in titles):
+        if any(block.table is not None or has_money(block.text) for block in item):
+            scope = _Scope(item[0].text)
+            for block in item:
+                scope.start_block(block)
+                for text, is_row in _texts(block):
+                    if scope.covers(text, is_row=is_row):
+                        yield _Candidate(block, text, is_row and (scope.is_payments or block.table is not None))
+
+
+class _Scope:
+    """Follows the headings within one item, to tell which of its amounts may be payments."""
+
+    def __init__(self, title: str) -> None:
+        self._title = title
+        self._subject: Subject | None = None  # according to the nearest heading
+        self._has_rows = False  # whether amounts have followed that heading
+        self._distance = 0  # in words without an amount, from that heading or from its last amount
+        self._is_finance = is_about_finance(title)
+        self._has_payments = False  # whether any heading so far was about payments
+
+    @property
+    def is_payments(self) -> bool:
+        """Whether the nearest heading is about payments."""
+        return self._subject == "payments"
+
+    def start_block(self, block: SectionBlock) -> None:
+        """A numbered paragraph ends a list, and a header of payees starts one."""
+        is_numbered = any(map(str.isalnum, block.label or "")) and any(map(str.isalpha, block.text))
+        if is_numbered and not has_money(block.text):
+            self._leave_heading()
+        if block.table is not None and self._subject is None and are_payment_headers(block.table.columns):
+            self._set_subject("payments")
+
+    def covers(self, text: str, *, is_row: bool) -> bool:
+        """Read the next text, and return whether it has amounts that may be payments."""
+        if not is_row:
+            self._read_words(text)
+        if not has_money(text):
+            return False
+        self._distance, self._has_rows = 0, True
+        if any(is_balance_label(label) for entry in read_entries(text)[:1] for label in entry.before):
+            self._set_subject("balances")
+        if self._subject == "payments":
+            return True
+        if self._subject is None and self._has_payments and is_row and _LISTED_AMOUNT.search(text):
+            return True  # a further list, under a heading that does not say what it is
+        is_listed = is_row and self._subject is not None
+        return self._is_finance and not is_listed and _PAYING.search(text) is not None
+
+    def _read_words(self, text: str) -> None:
+        is_heading = _is_heading(text)
+        if is_heading and not self._is_finance and is_about_finance(text):  # that of an item that was not found
+            self._title, self._is_finance = text, True
+        leads_in = is_heading or introduces_list(text)
+        subject = subject_under(text, self._title) if leads_in or may_introduce_payments(text) else None
+        if split_header(text)[0]:
+            self._set_subject(subject or self._subject or "payments")
+        elif subject and (is_heading or introduces_list(sentence_on_money(text)) or not self._has_payments):
+            self._set_subject(subject)
+        elif leads_in and (self._subject != "payments" or self._has_rows) and suggests_other_amounts(text):
+            self._set_subject("other")
+        elif is_heading and self._has_rows and self._subject != "payments" and " " in text:
+            self._set_subject(None)
+        elif not has_money(text):
+            self._distance += text.count(" ") + 1
+            if (
+                self._distance >= MAX_WORDS_WITHOUT_AMOUNT
+                and not self._subject == subject_of(self._title) == "payments"
+            ):
+                self._leave_heading()
+
+    def _leave_heading(self) -> None:
+        """In an item that is not about finance, what follows is other business."""
+        self._set_subject(None)
+        self._is_finance = is_about_finance(self._title) or subject_of(self._title) == "payments"
+        self._has_payments &= self._is_finance
+
+    def _set_subject(self, subject: Subject | None) -> None:
+        self._subject, self._has_rows, self._distance = subject, False, 0
+        self._has_payments |= subject == "payments"
+        self._is_finance |= subject == "payments"
 
 
 def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
@@ -174,41 +284,23 @@ def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
         return [(row, has_money(row) and not row.endswith(":")) for row in rows]
     if not has_money(block.text):
         return [(block.text, False)]
-    heading, rest = split_heading(block.text, in_list=False)
-    parts = [(rest, True)] if read_entries(rest) else [(one, False) for _, one in sentences(rest)]
-    return [(heading, False), *parts]
+    texts: list[tuple[str, bool]] = []
+    for line in split_before_header(block.text):
+        heading, rest = split_heading(line, in_list=False)
+        header, rest = split_header(rest)
+        texts += [(one, False) for one in (heading, header) if one]
+        texts += [(rest, True)] if read_entries(rest) else [(one, False) for _, one in sentences(rest)]
+    return texts
 
 
 def _is_heading(text: str) -> bool:
     return text.count(" ") < MAX_HEADING_WORDS and not has_money(text) and not has_finite_verb(text)
 
 
-def _is_about_paying(sentence: str) -> bool:
-    return _PAYING.search(sentence) is not None and _BANK.search(sentence) is None
-
-
-def _check_unclaimed(
-    listed: Sequence[tuple[SectionBlock, str]], tables: Sequence[tuple[Table, str | None]]
-) -> Iterator[Diagnostic]:
+def _check_unclaimed(listed: Sequence[_Candidate], tables: Sequence[tuple[Table, str | None]]) -> Iterator[Diagnostic]:
     """Report the texts whose amounts are not payments, receipts, totals or the sum of a list."""
-    paid: list[float] = []
-    totals: set[float] = set()
-    remarks = [cell for table, _ in tables for row in table.rows for cell in row if cell.endswith(")")]
-    for table, title in tables:
-        money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
-        received = {column for column, header in enumerate(table.columns) if subject_of(header) == "receipts"}
-        cells = [(at, cell, cell.amount.number) for row in money for at, cell in enumerate(row) if cell.amount]
-        own = [number for _, cell, number in cells if cell.payment]
-        paid += own
-        others = (number for column, cell, number in cells if cell.total or column in received)
-        totals.update(round(abs(one), 2) for one in (sum(own), sum(paid), *others))
-    unused = Counter(map(abs, paid))
-    missed = [
-        (block, text)
-        for block, text in listed
-        # A bracket in a row's description may give a part of its payment.
-        if not _is_claimed(text, unused, totals) and not any(cell.endswith(text) for cell in remarks)
-    ]
+    ledger = _Ledger(tables)
+    missed = [(one.block, part) for one in listed for part in islice(ledger.unexplained(one), 1)]
     if missed:
         block, text = missed[0]
         more = f" and {len(missed) - 1} more" if len(missed) > 1 else ""
@@ -216,18 +308,54 @@ def _check_unclaimed(
         yield Diagnostic(code="payments-unclaimed", message=message, where=block.where, counts={"lines": len(missed)})
 
 
-def _is_claimed(text: str, unused: Counter[float], totals: set[float]) -> bool:
-    """Whether a text is accounted for. Each row uses up a payment, but a sentence may repeat one."""
-    entries = read_entries(text)
-    if not entries:
-        return is_receipt_label(text) or any(abs(one) in unused or abs(one) in totals for one in money_in(text))
-    is_claimed = True
-    for entry in entries:
+class _Ledger:
+    """The amounts that the tables of a paper account for."""
+
+    def __init__(self, tables: Sequence[tuple[Table, str | None]]) -> None:
+        paid: list[float] = []
+        self._others = {0.0}  # totals and receipts
+        self._parts: set[float] = set()  # in the row of a payment, such as its VAT
+        for table, title in tables:
+            money = _money(table, title)
+            received = {column for column, header in enumerate(table.columns) if subject_of(header) == "receipts"}
+            start = len(paid)
+            for row, cells in zip(table.rows, money, strict=True):
+                amounts = [(at, cell, cell.amount.number) for at, cell in enumerate(cells) if cell.amount]
+                self._others.update(abs(number) for at, cell, number in amounts if cell.total or at in received)
+                for payment in (number for _, cell, number in amounts if cell.payment):
+                    paid.append(payment)
+                    self._parts.update(abs(number) for *_, number in amounts)
+                    self._parts.update(abs(one) for one in money_in("\t".join(row)) if abs(one) <= abs(payment))
+            self._others.update(round(abs(sum(some)), 2) for some in (paid[start:], paid))
+        self._unused = Counter(map(abs, paid))
+
+    def unexplained(self, candidate: _Candidate) -> Iterator[str]:
+        """Yield the rows and sentences of a text that nothing accounts for."""
+        entries = read_entries(candidate.text) if candidate.is_listed else ()
+        yield from [" ".join(chain(*entry)) for entry in entries if not self._claim(entry)]
+        known = {
+            abs(one) for entry in entries for one in money_in("\t".join(chain(*entry))) if abs(one) <= abs(entry.pounds)
+        }
+        for _, sentence in sentences(candidate.text):
+            amounts = set(map(abs, money_in(_PART.sub("", sentence))))
+            if amounts - known - self._others - self._parts and not _is_other_money(sentence):
+                yield sentence
+
+    def _claim(self, entry: Entry) -> bool:
+        """Use up the payment of a row, or find that it needs none."""
         amounts = [abs(one) for one in map(pounds_of, (entry.amounts[entry.paid], *entry.amounts))]
-        if (found := next((one for one in amounts if unused[one]), None)) is not None:
-            unused[found] -= 1
-        elif read_amount(entry.amounts[entry.paid]) is None:  # a range or a misprint
+        if (found := next((one for one in amounts if self._unused[one]), None)) is not None:
+            self._unused[found] -= 1
+            return True
+        if read_amount(entry.amounts[entry.paid]) is None:  # a range or a misprint
             return False
-        elif any(amounts) and totals.isdisjoint(amounts) and not is_receipt_label(" ".join(entry.before + entry.after)):
-            is_claimed = False
-    return is_claimed
+        is_part = amounts[0] in self._parts and amounts[0] not in self._unused
+        return is_part or amounts[0] in self._others or _is_other_money(" ".join(entry.before + entry.after))
+
+
+def _is_other_money(text: str) -> bool:
+    """Whether some words say that their amounts are not payments."""
+    if is_receipt_label(text) or is_unpaid_label(text) or is_balance_label(text):
+        return True
+    is_other = _OTHER_MONEY.search(text) or subject_of(text) not in (None, "payments")
+    return bool(is_other) and not _ORDERS_PAYMENT.search(text)

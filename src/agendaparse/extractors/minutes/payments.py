@@ -23,9 +23,11 @@ from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket
 from agendaparse.grammar.tables.money_columns import (
     are_payment_headers,
+    ends_with_purpose,
     heading_subject,
     names_payees,
     read_money,
+    split_before_header,
     split_header,
 )
 from agendaparse.grammar.tables.payments import (
@@ -39,6 +41,7 @@ from agendaparse.grammar.tables.payments import (
     is_balance_label,
     is_sum_of_last,
     is_total_label,
+    may_head_payees,
     may_introduce_payments,
     may_mention_payments,
     read_entries,
@@ -48,6 +51,7 @@ from agendaparse.grammar.tables.payments import (
     split_heading,
     subject_of,
     subject_under,
+    with_purposes_last,
 )
 from agendaparse.layout.labels import split_label
 
@@ -157,13 +161,15 @@ def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Bloc
     parts: list[_Line | Block] = []
     for is_table, group in groupby(body, lambda block: block.table is not None):
         blocks = list(group)
-        parts += blocks if is_table else _lines(blocks)
+        lines = (one._replace(text=text) for one in _lines(blocks) for text in split_before_header(one.text))
+        parts += blocks if is_table else lines
     reader = _Reader()
     reader.read_title(title or "", heading)
     runs = [list(run) for _, run in groupby(parts, lambda one: isinstance(one, Block) or bool(read_entries(one.text)))]
     for run, below in pairwise([*runs, []]):
-        if below and isinstance(below[0], _Line) and not read_entries(below[0].text):
-            reader.suggest_heading(below[0])
+        for line in below[:MAX_LINES_BETWEEN_ROWS]:
+            if isinstance(line, _Line) and not read_entries(line.text):
+                reader.suggest_heading(line)
         reader.judge_rows([part for part in run if isinstance(part, _Line)])
         for part in run:
             if isinstance(part, Block):
@@ -299,6 +305,7 @@ class _Reader:
         self._list: _List | None = None
         self._row_style: object = None  # of the number of the last row
         self._payee_style: object = None  # of the number of its first line, if its amount was on another
+        self._purpose_last = False  # whether the header has the purpose after the amounts
         self._paid: list[float] = []
 
     def read_title(self, title: str, blocks: Sequence[Block]) -> None:
@@ -338,10 +345,11 @@ class _Reader:
         elif self._subject is None and has_money(text) and says_how_paid(text) and read_entries(text):
             self._subject, self._heading, self._is_announced = "payments", "", False
         entries = read_entries(text) if self._subject == "payments" else []
+        entries = with_purposes_last(entries) if self._purpose_last else entries
         if entries and self._follows_total(entries[0]):
             self._set_subject("")
         elif entries and not (subject_of(text) and text.endswith(":")):
-            rows = list(takewhile(lambda one: not any(map(is_balance_label, one.before)), entries))
+            rows = _until_end_of_list(entries)
             if rows:
                 self._add(rows, line.blocks)
                 self._row_style = _list_style(line.blocks[0]) if line.blocks else None
@@ -354,7 +362,7 @@ class _Reader:
         """Whether an entry that is no total comes straight after the total of the list, and so is not part of it."""
         last = self._list.rows[-1] if self._list and self._list.rows and not self._gap else ()
         labels = last.before if isinstance(last, Entry) else last
-        return _is_payment(entry) and any(is_total_label(one) and "sub" not in one.casefold() for one in labels)
+        return _is_payment(entry) and _is_final_total(labels)
 
     def _read_text(self, line: _Line) -> None:
         """Read a line that is not a row: it may start a list, interrupt it or end it."""
@@ -378,10 +386,17 @@ class _Reader:
             if starts_other_list or (leaves_heading and not self._in_title):
                 self._set_subject("")
 
+    @property
+    def _yields_to_payees(self) -> bool:
+        """Whether a header with a column of payees changes the subject to payments."""
+        is_open = subject_of(self._heading) not in (None, "payments") and may_head_payees(self._heading)
+        return self._subject in (None, "balances") or is_open
+
     def _read_header(self, line: _Line) -> None:
-        if self._subject in (None, "balances"):
+        if self._yields_to_payees:
             self._set_subject("Payments")
             self._heading = ""
+        self._purpose_last = ends_with_purpose(line.text)
         self._gap = [line]
         self._close()
 
@@ -404,7 +419,7 @@ class _Reader:
         self._heading = sentence_on_money(heading).rstrip(" :;-–").replace("\t", " ")
         self._is_announced = introduces_list(heading) or _is_short(self._heading)
         self._in_title &= self._subject == "payments"
-        self._has_rows, self._gap = False, []
+        self._has_rows, self._gap, self._purpose_last = False, [], False
 
     def _add(self, entries: Sequence[Entry], blocks: Sequence[Block]) -> None:
         gap = [line for line in self._gap[-MAX_LINES_BETWEEN_ROWS:] if any(map(str.isalpha, line.text))]
@@ -447,7 +462,7 @@ class _Reader:
         if subject_of(text.title):
             if sentence_on_money(text.title or "").rstrip(" :;-–") != self._heading:
                 self._set_subject(text.title or "", printed.blocks)
-        elif names_payees(text.columns) and self._subject in (None, "balances"):
+        elif names_payees(text.columns) and self._yields_to_payees:
             self._subject, self._heading = "payments", ""
         elif self._heading and is_priced and not (self._in_title and text.title):
             text = text._replace(title=" – ".join(filter(None, (self._heading, text.title))))
@@ -484,6 +499,20 @@ class _Reader:
 
 def _is_payment(entry: Entry) -> bool:
     return bool(entry.amounts and (entry.before or entry.after)) and not any(map(is_total_label, entry.before))
+
+
+def _is_final_total(labels: Sequence[str]) -> bool:
+    return any(is_total_label(one) and "sub" not in one.casefold() for one in labels)
+
+
+def _until_end_of_list(entries: Sequence[Entry]) -> list[Entry]:
+    """The entries of a line before any balance, and up to the total of those before it."""
+    rows: list[Entry] = []
+    for entry in takewhile(lambda one: not any(map(is_balance_label, one.before)), entries):
+        rows.append(entry)
+        if _is_final_total(entry.before) and is_sum_of_last(entry.pounds, [one.pounds for one in rows[:-1]]):
+            break
+    return rows
 
 
 def _entries_if_paid(table: TableText) -> list[Entry]:

@@ -16,6 +16,8 @@ from agendaparse.grammar.tables.payments import (
     is_receipt_label,
     is_sum_of_last,
     is_total_label,
+    is_unpaid_label,
+    may_head_payees,
     subject_of,
     subject_under,
 )
@@ -67,7 +69,8 @@ _CASH_BOOK_HEADERS = (  # without dates, income and expenditure may be a budget 
 _STARTS_HEADING = regex.compile(r"(?:\(?[a-z]\)|To) \p{L}")  # "b) Receipts", "To note income"
 _TYPED_HEADER = regex.compile(  # the end of a header whose cells only spaces separate
     r"""(?x) \b(?: (?= (?i: payee | cheque | chq )\b ) \p{Lu} [^\d£]{2,60}? \  (?&money) | (?&money) \  (?&money) )
-        (?: \  (?&money) ){0,3}+ (?: \ \(?£\)?(?!\ ?\d) )? (?= \  | $ )
+        (?: \  (?&money) ){0,3}+ (?: \ \(?£\)?(?!\ ?\d) )?
+        (?P<purpose> \ (?i: remarks | details | description | purpose | comments | notes ) )? (?= \  | $ )
         (?(DEFINE) (?<money> (?=\p{Lu}) (?i: amount | nett? | vat | gross | total )\b ) )"""
 )
 _WITH_VAT = regex.compile(r"(?i)\b(?:inc|ex|of)\w*\W*vat\b")
@@ -131,6 +134,7 @@ def read_money(
         )
         totals.add(pounds, is_total=total)
         paid = subject == "payments" and not total and pounds is not None and not is_receipt_label(" ".join(labels))
+        paid = paid and not any(map(is_unpaid_label, labels))
         yield [MoneyCell(amount, total, paid and column == paid_column) for column, amount in enumerate(amounts)]
 
 
@@ -214,6 +218,22 @@ def split_header(line: str) -> tuple[str, str]:
     return (header, rest) if is_header and read_amount(rest) is None else ("", line)
 
 
+def split_before_header(line: str) -> list[str]:
+    """Split a line where a list with such a header runs on from a sentence."""
+    match = _TYPED_HEADER.search(line) if "\t" not in line and has_money(line) else None
+    if match is None or split_header(line)[0]:
+        return [line]
+    starts = (line.rfind(". ", 0, match.start()) + 2, match.start())
+    start = next((at for at in starts if at > 1 and split_header(line[at:])[0]), None)
+    return [line[:start].rstrip(), line[start:]] if start else [line]
+
+
+def ends_with_purpose(header: str) -> bool:
+    """Whether such a header has a column of words after its amounts."""
+    match = _TYPED_HEADER.search(header)
+    return bool(match and match["purpose"])
+
+
 def are_payment_headers(cells: Sequence[str]) -> bool:
     """Whether the cells of a line are the headers of a list of payments: one for the payee, another for the amount."""
     amounts = [one for one in cells if names_money(one)]
@@ -231,8 +251,8 @@ def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Se
         return "other"
     if own := next(filter(None, (subject_under(one, *context) for one in captions)), None):
         return own
-    around = next(filter(None, map(subject_of, context)), None)
-    return "payments" if around in (None, "balances") and names_payees(headers) else around
+    around = next(filter(subject_of, context), None)
+    return "payments" if names_payees(headers) and may_head_payees(around) else subject_of(around)
 
 
 class _MoneyColumns:

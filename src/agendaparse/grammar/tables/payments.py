@@ -11,7 +11,7 @@ from typing import Literal, NamedTuple, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.numbers.amounts import read_amount
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.text import contains_any
 
 Subject = Literal["payments", "receipts", "balances", "other"]
@@ -38,6 +38,9 @@ _SUBJECT = regex.compile(
                   | receipts | income | incomings | deposits | ^credits (?= \W*$ ) | derbyniadau )
     | (?P<other> budgets? | quotes | quotations | tenders | estimates | unpresented | uncleared
                | (?: charges | fees | rents? | allowances ) \s+ payable
+               | (?: ^ | (?: payments | invoices | cheques | grants ) \s+ (?: (?: are | were ) \s+ )? )
+                 (?: on \s+ hold | withheld | not \s+ approved )
+               | (?: payments | invoices ) \s+ (?: deferred | refused )
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
     | (?P<balances> balances? | reconciliations? | reserves )
     | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
@@ -52,9 +55,12 @@ _SUBJECT = regex.compile(
     | (?P<received> received )
     )(?!\w)"""
 )
+_OTHER_PAYER = regex.compile(
+    r"(?i)\b(?:in\s+lieu|developer|applicant\b|commuted|(?:section\s|s\.?\s?)106\s+(?:agree|oblig|contrib))"
+)
 _EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
 _BUDGET = regex.compile(r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates)\b")
-_POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below)\b")
+_POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below(?! (?:the|budget|£)))\b")
 _POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
 _METHOD = regex.compile(
     r"""(?x) \b(?i: (?: chq | cheque | siec | ch (?=\.\sno) ) \.? (?: \s (?: no | number | rhif )\b \.? )? \s? \d{3}
@@ -95,13 +101,28 @@ _ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bill
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
 _RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^(?:receipt|credit)s?\s*(?:[:–-]|$)")
+_UNPAID = regex.compile(
+    r"""(?ix) \b(?: on\ hold
+                  | not\ (?: to\ )? (?: be\ )? (?: pay | paid | approved | authorised | renew | continue ) \w*
+                    (?! \w | \ (?: last | in | at | previously )\b )            # "not paid last month" is paid now
+                  | (?: withheld | refused | declined | deferred | held\ over ) (?= \W*$ | \ until | \ pending ) )"""
+)
+_REMARK = regex.compile(  # amounts in a list of payments that are no rows of it
+    r"""(?ix) \b(?: income | receipts | precept | budget ) \ (?: of | was | were | is | at | totall\w+ ) \ £
+                (?: [^.;:\t] | \.(?!\s) ){0,400}+                               # "income of £90: £50 rent, £40 fees"
+    | ^\(? (?: (?: this | which ) \  )? (?: includ(?:es|ing) | incl?\b | of\ which ) [^\t)]{0,200}+ \)? \.? $"""
+)
+_LEADING_PURPOSE = regex.compile(  # the first word, and those after it that do not look like the start of a name
+    rf"""(?x) \S+ (?: (?: \ \S+ ){{0,3}} \  (?: (?!and\b|of\b) \p{{Ll}}\S* | \d{{2,4}} | (?i:{_MONTH}) ) )?
+    (?= \ \p{{Lu}} )"""
+)
 _TOTAL = regex.compile(
     r"""(?ix)
       ^(?: (?: grand | sub | net | gross | monthly | running ) [\s-]* )? (?: totals? | cyfanswm )
         (?: \W*$ | \W+ (?: payments? | paid | expenditure | spend | spent | receipts | income | cash | for | of | to
                          | this | all | cheques | amount | value | costs? | due | payable | net | gross | \d+
                          | inc\w* | outgoings | invoices | bills )\b )
-    | \b (?: sub[\s-]? )? totals? \W*$                                          # "Staff costs total"
+    | \b (?<! \bin\  ) (?: sub[\s-]? )? totals? \W*$ | ^in\ total\W*$           # "Staff costs total"
     """
 )
 _BALANCE = regex.compile(
@@ -138,7 +159,7 @@ _END_OF_ROW = regex.compile(
     r"[^;]*;|[^()]*\p{Ll}{5}\.(?= )|\s*(?:\([^()]*\))?[,.]?"
 )  # after its amount, in a list that is run in
 _VERB = regex.compile(
-    r"""\b (?<! \bwhich\  | \bwho\  )
+    r"""\b (?<! \bwhich\  | \bwho\  | \bas\ (?=proposed) )
         (?: was | were | is | are | has | have | had | will | would | should | could | stands? | stood | totall\w+
             | it | [Pp]roposed | reported | asked | suggested | amount(?:s|ed|ing)\ to | sum\ of
             | [Mm]ae | bod | wedi | r?oedd )\b
@@ -150,7 +171,8 @@ _VERB = regex.compile(
 _HEADING_END = regex.compile(r"(?r):[-–]?|(?<=^(?i:payments|receipts|income|expenditure))(?:\t|\ [-–])")
 _STARTS_RECEIPTS = regex.compile(r"(?i)(?:receipts|income(?!\ tax))\b")
 _BREAK = regex.compile(r"(?r)\t|\ [-–]\ |(?<=\p{Ll}{4})[.;]\ ")
-_END_OF_CLAUSE = regex.compile(r"[\t.,;:–-]|$")
+_END_OF_CLAUSE = regex.compile(r"[\t.,;:–-]|$|\G [Pp]roposed")
+_NEXT_SENTENCE = regex.compile(r"(?<=^|[\d)]|\p{Ll}{4})\. \p{Lu}| (?=(?:The|It|These|Members|Cllr) )")
 _LEADER = regex.compile(r"[.…_]{3,}")
 _WORD = regex.compile(r"\p{L}")
 _PUNCTUATION = " -–—:;,=…"
@@ -191,6 +213,8 @@ def subject_of(text: str | None) -> Subject | None:
     sentence = sentence_on_money(text or "")
     following = _FOLLOWING.search(sentence)
     found = (following and _subjects(sentence[following.start() :])) or _subjects(sentence)
+    if "payments" in found and _OTHER_PAYER.search(sentence):
+        return "other"
     if "other" in found or {"payments", "receipts"} <= set(found):
         return "other"
     return cast("Subject", next((one for one in found if one != "received"), "receipts" if found else None))
@@ -318,6 +342,31 @@ def is_receipt_label(text: str) -> bool:
     return _RECEIPT.search(text) is not None and _PAYMENT_OR_INVOICE.search(text) is None
 
 
+def is_unpaid_label(text: str) -> bool:
+    """Whether the words of a row say that it was held or refused."""
+    return _UNPAID.search(text) is not None
+
+
+def may_head_payees(text: str | None) -> bool:
+    """Whether a table of payees under a text is of payments: the text is no heading of other amounts."""
+    subject, sentence = subject_of(text), sentence_on_money(text or "")
+    is_remark = has_finite_verb(sentence) and not introduces_list(sentence)
+    if subject == "receipts":
+        return not rules_out_payments(sentence) or (is_remark and has_money(sentence))
+    return subject != "other" or (is_remark and not is_unpaid_label(sentence))
+
+
+def with_purposes_last(entries: Sequence[Entry]) -> list[Entry]:
+    """Return each purpose to its row, in a list without line breaks whose last column is the purpose."""
+    rows = list(entries[:1])
+    for entry in entries[1:]:
+        purpose = _LEADING_PURPOSE.match(entry.before[0]) if len(entry.before) == 1 and not rows[-1].after else None
+        if purpose:
+            rows[-1] = rows[-1]._replace(after=(purpose[0],))
+        rows.append(entry._replace(before=_cells(entry.before[0][purpose.end() :])) if purpose else entry)
+    return rows
+
+
 def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
     """Whether an amount is the sum of the last two or more of some amounts."""
     sums = list(accumulate(reversed(amounts[-MAX_LIST_ROWS:])))
@@ -379,8 +428,8 @@ def read_entries(line: str) -> Sequence[Entry]:
     """
     if not has_money(line):
         return []
-    masked = _BRACKETS.sub(lambda match: " " * len(match[0]), line)
-    groups = _groups(line, list(_MONEY.finditer(masked)) or list(_MONEY.finditer(line))[:1])
+    listed = _blanked(_REMARK, line)
+    groups = _groups(line, list(_MONEY.finditer(_blanked(_BRACKETS, listed))) or list(_MONEY.finditer(listed))[:1])
     in_cells = [group for group in groups if "\t" in line and any(_is_cell(line, one) for one in group)]
     if not groups:
         return []
@@ -395,8 +444,15 @@ def read_entries(line: str) -> Sequence[Entry]:
     return [_entry(line, group, *span) for group, span in rows] if 2 * len(rows) > len(parts) else []
 
 
+def _blanked(pattern: regex.Pattern[str], text: str) -> str:
+    return pattern.sub(lambda match: " " * len(match[0]), text)
+
+
 def _is_in_sentence(line: str, group: _Group, start: int, end: int) -> bool:
     """Whether some amounts are part of running text. A remark that follows them after punctuation does not count."""
+    *parts, gross = (pounds_of(one[0]) for one in group)
+    if is_sum_of_last(gross, parts) and not _WORD.search(line, group[0].end(), group[-1].start()):
+        return False  # columns of net, VAT and gross
     clause = _END_OF_CLAUSE.search(line, group[-1].end(), end)
     text = line[start : clause.start() if clause else end]
     return has_finite_verb(text) or _BRACKETS.sub("", text).count(" ") >= MAX_ROW_WORDS
@@ -459,8 +515,10 @@ def _row_end(line: str, start: int, end: int) -> int:
 
 
 def _entry(line: str, group: _Group, start: int, end: int) -> Entry:
-    """The entry in part of a line, without any words between its amounts, such as "plus VAT"."""
+    """The entry in part of a line, without words between its amounts ("plus VAT") or sentences after it."""
     before, after = line[start : group[0].start()], line[group[-1].end() : end]
+    if _WORD.search(before) and (rest := _NEXT_SENTENCE.search(after)) and has_finite_verb(after[rest.start() :]):
+        after = after if is_unpaid_label(first_sentence(after.lstrip(". "))) else after[: rest.start()]
     if before.endswith("(") and after.startswith(")"):
         if before.endswith("\t("):  # a credit, as in accounts
             return Entry(_cells(before[:-1]), (f"({group[0][0]})",), _cells(after[1:]))
