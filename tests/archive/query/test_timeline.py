@@ -116,7 +116,12 @@ def parts(tmp_path_factory):
         f"{heading}\n\nCouncillor Elm moved, seconded by Councillor Oak, that {text}. The motion was lost.\n\n"
         for heading, text in (("Ferry Times", "it sail daily"), ("Office", "ink be bought"))
     )
-    papers["later.md"] = minutes(("Maypole", "It is upright."), ("Motions", votes), date="2 July 2030")
+    papers["later.md"] = minutes(
+        ("Maypole", "It is upright."),
+        ("Motions", votes),
+        ("Benches", "One is by the well. It was agreed to oil the benches."),
+        date="2 July 2030",
+    )
     with archive_of(tmp_path_factory.mktemp("parts"), papers) as opened:
         yield opened
 
@@ -130,3 +135,7 @@ def test_a_decision_belongs_to_its_part_of_the_item(parts, words):
 
 def test_a_vote_belongs_to_its_part_of_the_item(parts):
     assert [one.text for one in parts.timeline("ferry").events if one.kind == "vote"] == ["that it sail daily."]
+
+
+def test_a_decision_on_the_title_is_not_about_what_is_mentioned_in_passing(parts):
+    assert [one.kind for one in parts.timeline("well").events] == ["item", "mention"]

@@ -24,7 +24,8 @@ from agendaparse.archive.query.search.terms import Query
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
 from agendaparse.grammar.sentences import sentences
-from agendaparse.matching.titles import share_in, terms_of
+from agendaparse.grammar.tables.payments import money_in
+from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, terms_of, words_only
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
 
 MAX_MENTIONS = 3  # of one item
 MAX_LEAD_SENTENCES = 3  # before a decision, that may name its subject
+MAX_LEAD_AMOUNTS = 4  # in one of them; with more it is a list of payments
 MAX_PART_CHARS = 2000  # from its opening to a decision; a longer part has headings that were not found
 MIN_MENTION_CHARS = 80
 MIN_REPEATED_SHARE = 0.8  # of the words of a text that only repeats another
@@ -243,11 +245,16 @@ def _steps_about(query: Query, item: Row, steps: Sequence[_Step], *, all_papers:
     return list(filter(is_about, steps))
 
 
-def _context(minute: Row, position: Position) -> tuple[str, ...]:
+def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
     """The texts that say what a motion or decision is about: its headings, and the sentences that lead up to it."""
     *outer, part = position.part.path
     headings = (one.opening if one.application else one.heading for one in outer)
-    lead = [sentence for _, sentence in sentences(position.lead)][-MAX_LEAD_SENTENCES:]
+    lead = [text for _, text in sentences(position.lead) if len(money_in(text)) <= MAX_LEAD_AMOUNTS][
+        -MAX_LEAD_SENTENCES:
+    ]
+    subject = words_only(terms_of(minute["title"])) - ROUTINE_WORDS - STAGE_WORDS - terms_of(minute["council"])
+    if not part.opening and subject & terms_of(record["text"]):
+        lead = []  # it is about the title, and anything else was mentioned in passing
     is_near = part.application or len(position.before) <= MAX_PART_CHARS
     return minute["title"] or "", *headings, part.opening if is_near else "", *lead
 
@@ -296,7 +303,7 @@ def _add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]]) -> None:
     parts = read_parts(tables, minutes, rows["motions"], rows["decisions"])
     for minute in minutes:
         for row in by_minute[minute["id"]]:
-            row["context"] = _context(minute, parts[minute["id"]].position(row))
+            row["context"] = _context(row, minute, parts[minute["id"]].position(row))
     motions = {row["id"]: row for row in rows["motions"]}
     for decision in rows["decisions"]:
         if motion := motions.get(decision["motion"]):

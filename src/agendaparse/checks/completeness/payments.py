@@ -178,7 +178,7 @@ class _Scope:
         self._subject: Subject | None = None  # according to the nearest heading
         self._has_rows = False  # whether amounts have followed that heading
         self._distance = 0  # in words without an amount, from that heading or from its last amount
-        self._is_finance = is_about_finance(title)
+        self._is_finance = is_about_finance(title) or subject_of(title) == "payments"
         self._has_payments = False  # whether any heading so far was about payments
 
     @property
@@ -208,12 +208,11 @@ class _Scope:
         if self._subject is None and self._has_payments and is_row and _LISTED_AMOUNT.search(text):
             return True  # a further list, under a heading that does not say what it is
         is_listed = is_row and self._subject is not None
-        return self._is_finance and not is_listed and _PAYING.search(text) is not None
+        return (self._is_finance or self._has_payments) and not is_listed and _PAYING.search(text) is not None
 
     def _read_words(self, text: str) -> None:
         is_heading = _is_heading(text)
-        if is_heading and not self._is_finance and is_about_finance(text):  # that of an item that was not found
-            self._title, self._is_finance = text, True
+        self._is_finance |= is_heading and is_about_finance(text)  # perhaps of an item that was not found
         leads_in = is_heading or introduces_list(text)
         subject = subject_under(text, self._title) if leads_in or may_introduce_payments(text) else None
         if split_header(text)[0]:
@@ -235,13 +234,11 @@ class _Scope:
     def _leave_heading(self) -> None:
         """In an item that is not about finance, what follows is other business."""
         self._set_subject(None)
-        self._is_finance = is_about_finance(self._title) or subject_of(self._title) == "payments"
         self._has_payments &= self._is_finance
 
     def _set_subject(self, subject: Subject | None) -> None:
         self._subject, self._has_rows, self._distance = subject, False, 0
         self._has_payments |= subject == "payments"
-        self._is_finance |= subject == "payments"
 
 
 def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
