@@ -13,6 +13,7 @@ import typer.core
 import agendaparse
 from agendaparse.cli import app, shell
 from tests.cli.commands import run
+from tests.conftest import FIXTURES
 
 MINUTES = """# Harnwell District Council
 
@@ -73,6 +74,8 @@ def test_paths_are_expanded(as_on_windows, monkeypatch, tmp_path):
     assert len((tmp_path / "all.jsonl").read_bytes().splitlines()) == 2
     assert '"plan[1].md"' in as_on_windows("parse", "plan[1].md")
     assert "matches 2 files" in as_on_windows("inspect", "*.md")
+    as_on_windows("inspect", str(FIXTURES / "packs/wickmere-parish/agenda.pdf"), "--page", "1", "-o", "~/page.png")
+    assert (tmp_path / "page.png").exists()
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,7 @@ import glob
 import os
 import re
 import shlex
+from pathlib import Path
 from typing import Any, Final
 
 from typer import BadParameter
@@ -42,7 +43,8 @@ class LiteralGroup(TyperGroup):
 
     def main(self, *arguments: Any, **options: Any) -> Any:
         """Run the program."""
-        return super().main(*arguments, **options | {"windows_expand_args": False})
+        options["windows_expand_args"] = False
+        return super().main(*arguments, **options)
 
 
 class PathCommand(TyperCommand):
@@ -56,13 +58,13 @@ class PathCommand(TyperCommand):
         return super().invoke(ctx)
 
 
-def _expanded(value: str | list[str] | tuple[str, ...]) -> str | list[str]:
+def _expanded(value: str | Path | list[str] | tuple[str, ...]) -> str | Path | list[str]:
     if isinstance(value, list | tuple):
-        return [path for pattern in value for path in _matches(pattern)]
-    path, *others = _matches(value)
+        return [path for pattern in value for path in _matches(str(pattern))]
+    path, *others = _matches(str(value))
     if others:
-        raise BadParameter(f"{value!r} matches {len(others) + 1} files. Give one.")
-    return path
+        raise BadParameter(f"{str(value)!r} matches {len(others) + 1} files. Give one.")
+    return type(value)(path)
 
 
 def _matches(pattern: str) -> list[str]:
