@@ -119,7 +119,7 @@ $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)
 
 $(VENV)/installed: $(BUILT_FROM) | $(VENV)/bin/python
-	$(BIN)/pip install --quiet --editable .
+	$(BIN)/pip install --quiet --prefer-binary --editable .
 	touch $@
 
 # An extra of pyproject.toml, with pinned versions: installed-test, installed-dev or installed-docs.

@@ -9,6 +9,7 @@ import agendaparse
 from agendaparse.archive.inputs.sources import decode_list, find, listed_sources
 from agendaparse.corrections import load_corrections
 from tests.corrections.test_corrections import PAPER
+from tests.systems import symlink
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
@@ -33,7 +34,7 @@ def test_each_linked_folder_is_read_once_and_download_marks_are_not(tmp_path):
         (tmp_path / name).write_bytes(PAPER)
     links = {"papers/latest": "papers/new", "papers/old": "store", "papers/older": "store", "papers/up": "."}
     for link, target in (links | {"store/back": "papers", "store/self": "store"}).items():
-        (tmp_path / link).symlink_to(tmp_path / target)
+        symlink(tmp_path / link, tmp_path / target)
     expected = [f"{tmp_path}/papers/new/a.txt", f"{tmp_path}/papers/old/b.txt"]
     assert [one.source for one in find([f"{tmp_path}/papers"])] == expected
     assert [one.source for one in agendaparse.check(tmp_path / "papers").papers] == expected

@@ -66,7 +66,7 @@ def test_sqlite_finds_words_and_names_rows(sqlite: Path) -> None:
 
 def test_sqlite_opens_in_datasette(sqlite: Path) -> None:
     datasette_app = pytest.importorskip("datasette.app")
-    metadata = json.loads(sqlite.with_name("packs.metadata.json").read_text())
+    metadata = json.loads(sqlite.with_name("packs.metadata.json").read_bytes())
     datasette = datasette_app.Datasette([str(sqlite)], metadata=metadata)
 
     async def browse() -> None:

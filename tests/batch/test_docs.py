@@ -14,6 +14,7 @@ from fixtures.archive import ashcombe
 from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
 from tests.docs.test_examples import NEED_AN_ARCHIVE
+from tests.systems import symlink
 from tests.text.papers import MINUTES
 
 FLAGS = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
@@ -75,8 +76,8 @@ def test_examples_run_in_page_order(samples, tmp_path, monkeypatch):
     for module in ("duckdb", "openpyxl", "polars"):
         pytest.importorskip(module)
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "samples").symlink_to(samples)
-    (tmp_path / "fixtures").symlink_to(FIXTURES)
+    symlink(tmp_path / "samples", samples)
+    symlink(tmp_path / "fixtures", FIXTURES)
     ashcombe.make(tmp_path / "ashcombe")
     shutil.copy(FIXTURES / "packs/wickmere-parish/agenda.pdf", tmp_path / "pack.pdf")
     (tmp_path / "payments.md").write_text(MINUTES, encoding="utf-8")

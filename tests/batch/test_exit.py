@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import errno
-import fcntl
 import os
 from pathlib import Path
 
@@ -85,7 +84,7 @@ def test_a_filesystem_without_locks_is_not_mistaken_for_another_run(
     def refuse(*_: object) -> None:
         raise OSError(errno.ENOLCK, "No locks available")
 
-    monkeypatch.setattr(fcntl, "flock", refuse)
+    monkeypatch.setattr(pytest.importorskip("fcntl", reason="Windows has no flock"), "flock", refuse)
     with pytest.raises(SourceError, match="does not support locks") as caught, lock.locked(store):
         pass
     assert "local disk" in caught.value.remedy

@@ -22,6 +22,7 @@ from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same, files, press_ctrl_c, start_script, wait_for_packs
 from tests.batch.parsers import workers_waiting, write_gated_papers
 from tests.batch.samples import LIMITS, archive_of, few_samples
+from tests.systems import needs_signals
 from tests.waiting import wait_for
 
 KILLS = int(os.environ.get("AGENDAPARSE_KILLS", "2"))
@@ -53,6 +54,7 @@ def assert_all_exit(processes):
 
 
 @pytest.mark.slow
+@needs_signals
 def test_kill_9_loses_and_duplicates_nothing(engine, tmp_path, monkeypatch):
     out, samples = tmp_path / "archive", few_samples()
     rng = random.Random(2031)
@@ -80,6 +82,7 @@ def test_a_child_whose_parent_has_exited_imports_nothing(tmp_path):
 
 
 @pytest.mark.slow
+@needs_signals
 def test_ctrl_c_keeps_finished_files(tmp_path):
     out, gate = tmp_path / "archive", tmp_path / "gate"
     process = start_script(GATED_RUN, write_gated_papers(tmp_path / "papers", gate, free=10, waiting=4), out)

@@ -13,6 +13,7 @@ import pytest
 
 from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
+from tests.systems import symlink
 
 BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))}
@@ -28,7 +29,7 @@ def _folder_with_a_pack(tmp_path, monkeypatch):
     """Every PDF that an example names is a copy of one full pack."""
     for name in set(re.findall(r'"([\w-]+\.pdf)"', "".join(PAGES.values()))):
         shutil.copy(FIXTURES / "packs/brackenshire-scrutiny/pack.pdf", tmp_path / name)
-    (tmp_path / "fixtures").symlink_to(FIXTURES)
+    symlink(tmp_path / "fixtures", FIXTURES)
     monkeypatch.chdir(tmp_path)
 
 

@@ -13,6 +13,7 @@ from agendaparse.cli import app
 from tests.checks.test_quality import MINUTES, UNDATED
 from tests.conftest import ROOT
 from tests.readers.word.build import packed
+from tests.systems import symlink
 
 
 def run(*arguments):
@@ -116,7 +117,7 @@ def test_nothing_in_a_folder_is_dropped_without_a_word(tmp_path):
     (tmp_path / "all.jsonl").write_text("\n".join([line, line[:200], "{}", line]), "utf-8")
     (tmp_path / "cut.json").write_text(line[:200], "utf-8")
     (tmp_path / "cut.zip").write_bytes(b"PK\x03\x04 and no more")
-    (tmp_path / "gone.pdf").symlink_to(tmp_path / "nowhere")
+    symlink(tmp_path / "gone.pdf", tmp_path / "nowhere")
     (tmp_path / "invalid.json").write_text(line.replace('"present"', '"asleep"'), "utf-8")
     (tmp_path / "papers.zip").write_bytes(packed({"2031/minutes.md": MINUTES, "README": "Notes", "one.json": line}))
     (tmp_path / "settings.json").write_text("{}")
