@@ -121,3 +121,30 @@ def test_a_report_that_prints_its_old_number_follows_its_item():
 def test_the_agenda_for_the_new_date_leads():
     old = agenda("Pier", "Ferry", note="This meeting has been moved to 11 June 2030.")
     assert merged(old, agenda("Pier", day=11)).meeting.date.day == 11
+
+
+BACKGROUND = """
+## 3. Background
+
+Divers found shipworm in eleven of the forty piles, and the handrail on the seaward side has rusted through.
+Three firms sent in prices, and the lowest could start within a fortnight of an order being placed.
+Kiosk tenants have paid no rent during the closure, and two will leave if a second season is lost.
+A marine licence is needed before any work below the tide line, which usually takes three months.
+"""
+
+
+@pytest.mark.parametrize(
+    ("top", "more", "kept"),
+    [
+        ("ADDENDUM", "", 2),
+        ("Supplementary Report", "", 2),
+        ("", BACKGROUND, 2),
+        ("", "", 1),
+        ("REVISED", BACKGROUND, 1),
+    ],
+    ids=["addendum", "supplementary", "much shorter", "reissued", "revised"],
+)
+def test_an_addendum_does_not_replace_its_report(top, more, kept):
+    first = report("Pier", "it be mended", top="Published: 20 May 2030") + more
+    later = report("Pier", "it be mended", top=f"{top}\n\nPublished: 28 May 2030")
+    assert len(merged(first, later).reports) == kept

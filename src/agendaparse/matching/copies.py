@@ -270,6 +270,8 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
         return True
     if isinstance(first, Section) and a.edition.file.is_supplement != b.edition.file.is_supplement:
         return True  # a supplement's list adds to that of the agenda
+    if isinstance(first, Report) and a.edition.is_addendum != b.edition.is_addendum:
+        return True
     fields = ["period", "as_at", "reference"] + ["date"] * (a.edition.file.for_old_date == b.edition.file.for_old_date)
     values = ((getattr(first, name, None), getattr(second, name, None)) for name in fields)
     if any(x and y and _letters(str(x)) != _letters(str(y)) for x, y in values):
@@ -304,7 +306,17 @@ def _overlap(a: _Content, b: _Content) -> float:
         is_revision = new.item is not None and new.item == old.item and new.marks.version > old.marks.version
         if a.edition.kind == "reports" and (is_revision or is_replaced):
             return max(overlap, MIN_OVERLAP)  # however much was rewritten
-    return overlap if overlap >= MIN_OVERLAP else 0.0
+    return overlap if overlap >= MIN_OVERLAP and not (_adds_to(a, b) or _adds_to(b, a)) else 0.0
+
+
+def _adds_to(later: _Content, report: _Content) -> bool:
+    """Whether a later paper lacks most of a report, and does not claim to be a new edition of it."""
+    new, old = later.edition, report.edition
+    if new.kind != "reports" or report.share_in(later) >= MIN_OVERLAP:
+        return False
+    marks = (new.marks, old.marks), (new.name_marks, old.name_marks)
+    is_revised = any(own.version > other.version or own.status > other.status for own, other in marks)
+    return not is_revised and why_preferred(new, old) is not None
 
 
 def _is_identified(record: Record) -> bool:

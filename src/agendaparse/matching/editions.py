@@ -16,6 +16,7 @@ from agendaparse.grammar.meetings.editions import (
     body_named,
     date_change,
     edition_marks,
+    is_addendum,
     is_decision_notice,
     marks_in_name,
 )
@@ -117,6 +118,11 @@ class Edition:
     def is_welsh(self) -> bool:
         """Whether it is in Welsh."""
         return welsh_words(self.text[:LANGUAGE_CHARS]) > 0
+
+    @cached_property
+    def is_addendum(self) -> bool:
+        """Whether it is headed as an addition to a report, above or below its title block."""
+        return is_addendum(_lines(self.section, 2 * OPENING_BLOCKS))
 
     @cached_property
     def marks(self) -> EditionMarks:

@@ -37,6 +37,9 @@ _DECISION_NOTICE = regex.compile(
     r"|decisions(?:$|\s(?:of|taken|made)\b)",
     regex.IGNORECASE,
 )
+_ADDENDUM = regex.compile(
+    r"(?:addendum(?:\sreport)?|supplement(?:ary|al)\s(?:report|note))(?:\s?(?:$|[\d:(–—-])|\sto\b)", regex.IGNORECASE
+)
 _REPLACES = regex.compile(
     r"\b(?:replaces|supersedes)\s(?:\w+\s){0,3}?(?:version|edition|report|agenda|minutes|paper)\b", regex.IGNORECASE
 )
@@ -160,6 +163,11 @@ def edition_marks(lines: Iterable[str]) -> EditionMarks:
 def is_decision_notice(lines: Iterable[str]) -> bool:
     """Whether the top of a paper calls it a list of decisions, which is published before the minutes."""
     return any(_DECISION_NOTICE.match(line) for line in lines)
+
+
+def is_addendum(lines: Iterable[str]) -> bool:
+    """Whether the top of a paper calls it an addition to a report: "Addendum", "Supplementary report to item 4"."""
+    return any(map(_ADDENDUM.match, lines))
 
 
 def marks_in_name(name: str, title: str | None) -> EditionMarks:
