@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front_sheet
+from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front_sheet, with_supplements
 from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
@@ -86,6 +86,8 @@ class LabelledPack:
         """The roles of layout's blocks; `reports` says whether to include those of reports, which are the most."""
         roles = SourceRoles()
         roles.add_agenda(self.front.agenda if self.front.agenda.entries else self.agenda)
+        for supplement in self.agenda.supplements:
+            roles.add_agenda(supplement)
         roles.add_front_sheet(self.front)
         for _, outline in self.minutes:
             roles.add_minutes(outline)
@@ -112,6 +114,7 @@ def label_pack(
     """
     needs_front = "minutes" in parts or not FRONT_PARTS.isdisjoint(parts)  # minutes inherit the meeting's names
     needs_reports = not {"reports", "rag_tables", "sections"}.isdisjoint(parts)  # the others use a report's title
+    agenda = ctx.guarded(with_supplements, agenda, papers) or agenda
     front = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda) if needs_front else None
     if not agenda.listed and "agenda" in parts:  # the first pages may have become a front sheet only after the split
         agenda = front.agenda if front else ctx.guarded(label_agenda, papers) or agenda

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import reduce
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Item, RoleName
@@ -14,7 +15,7 @@ from agendaparse.extractors.agenda.headings import (
     is_plain_heading,
     names_part,
 )
-from agendaparse.extractors.agenda.listing import ListedItem, list_items
+from agendaparse.extractors.agenda.listing import ListedItem, list_items, with_late_items
 from agendaparse.extractors.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.extractors.agenda.readings import choose_items
 from agendaparse.extractors.agenda.subitems import mark_sub_items
@@ -47,6 +48,7 @@ class Agenda:
         outline: Its items, with the headings of parts and the motions to exclude the public between them.
         choice: The chosen outline, its runner-up and the margin between them.
         heading: The entry that heads it, or None.
+        supplements: The agendas of the supplements that are bound into its pack.
     """
 
     entries: Sequence[Block] = ()
@@ -56,11 +58,13 @@ class Agenda:
     outline: Sequence[ListedItem | Block] = ()
     choice: Choice[Sequence[HeadingCandidate]] | None = None
     heading: Block | None = None
+    supplements: Sequence[Agenda] = ()
 
     @property
     def listed(self) -> list[ListedItem]:
-        """Its items and sub-items in printed order."""
-        return [one for one in self.outline if isinstance(one, ListedItem)]
+        """Its items and sub-items in printed order, with those that its supplements add."""
+        own = [one for one in self.outline if isinstance(one, ListedItem)]
+        return reduce(with_late_items, (one.listed for one in self.supplements), own)
 
     def is_read_from(self, items: Sequence[Item]) -> bool:
         """Whether it was read from exactly these blocks and tables."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.agenda.entries import level_of
@@ -15,6 +15,8 @@ from agendaparse.grammar.meetings.exclusions import considers_exclusion
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, without_ground
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
+from agendaparse.grammar.text import folded_words
+from agendaparse.models.agenda import full_numbers
 
 MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
 MIN_REFERENCES = 5
@@ -69,6 +71,22 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
         else _item(group, _first_and_last(found, starts))
         for group, found in zip(groups, ranges, strict=True)
     ]
+
+
+def with_late_items(items: list[ListedItem], late: Sequence[ListedItem]) -> list[ListedItem]:
+    """An agenda's items and the new ones of a supplement. One whose number is taken by other business loses it."""
+    merged, at = list(items), len(items)
+    known = {number: item for number, item in zip(full_numbers(items), items, strict=True) if number}
+    for number, item in zip(full_numbers(late), late, strict=True):
+        same = known.get(number or "")
+        if same is None or set(folded_words(same.title)).isdisjoint(folded_words(item.title)):
+            same = next((one for one in items if folded_words(one.title) == folded_words(item.title)), None)
+        if same is None:
+            same = replace(item, number=None) if number in known else item
+            merged.insert(at if item.level else len(merged), same)
+        at = merged.index(same) + 1
+        at += sum(1 for _ in takewhile(lambda one: one.level, merged[at:]))
+    return merged
 
 
 def _are_references(ranges: Sequence[PageRangeText | None]) -> bool:

@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from itertools import groupby, islice
 
-from agendaparse.document import Block, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.agenda import Agenda, read_agenda
 from agendaparse.extractors.meeting.announcement import Announcement, find_announcement
 from agendaparse.extractors.meeting.lines import FrontMatter, front_matter, lines_of_items
 from agendaparse.extractors.membership.label import ListedMember, find_members
+from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.text import folded_words
 from agendaparse.split import Paper
+
+MAX_TITLE_BLOCKS = 4  # down to the label of a list of members that is published alone
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,9 +36,23 @@ class FrontSheet:
 
 def label_agenda(papers: Sequence[Paper]) -> Agenda:
     """Label only the list of items. The split needs its page ranges before the other papers are known."""
-    sheets = _front_sheets(papers)
-    items = [item for paper in sheets for item in paper.items]
-    return read_agenda(items, supplement=_is_supplement(sheets)) if sheets else Agenda()
+    sheets = next(_front_sheets(papers), [])
+    return read_agenda(_items_of(sheets), supplement=_is_supplement(sheets)) if sheets else Agenda()
+
+
+def with_supplements(agenda: Agenda, papers: Sequence[Paper]) -> Agenda:
+    """The main agenda with the supplements that are bound before or behind its pack; `agenda` if there are none.
+
+    A front sheet of another date or committee is an attachment, and adds nothing.
+    """
+    runs = list(_front_sheets(papers))
+    if len(runs) < 2 or agenda.supplements:
+        return agenda
+    fronts = [label_front_sheet(sheets, {}) for sheets in runs]
+    own = [one.agenda for one in fronts if _is_same_meeting(one.announcement, fronts[0].announcement)]
+    main = min(own, key=lambda one: (not one.listed, one.supplement), default=agenda)
+    supplements = [one for one in own if one.supplement and one is not main]
+    return replace(main, supplements=supplements) if supplements else agenda
 
 
 def label_front_sheet(
@@ -46,10 +65,11 @@ def label_front_sheet(
         properties: The file's document properties.
         agenda: An earlier result of `label_agenda`. It is reused if the front sheet still has the same content.
     """
-    sheets = _front_sheets(papers)
+    runs = _front_sheets(papers)  # that of the agenda, which a supplement may precede, or else the first
+    sheets = max(runs, key=lambda run: agenda is not None and agenda.is_read_from(_items_of(run)), default=None)
     if not sheets:
         return FrontSheet(members=_membership(None, papers))
-    items = [item for paper in sheets for item in paper.items]
+    items = _items_of(sheets)
     if agenda is None or not agenda.is_read_from(items) or (_is_supplement(sheets) and not agenda.supplement):
         agenda = label_agenda(sheets)
     pages = [page for paper in sheets for page in paper.pages]
@@ -60,15 +80,22 @@ def label_front_sheet(
     return FrontSheet(agenda, find_announcement(front, properties, pack_text), members)
 
 
-def _front_sheets(papers: Sequence[Paper]) -> list[Paper]:
-    """The first run of front sheets and letters; one after other papers belongs to another meeting."""
-    found: list[Paper] = []
-    for paper in papers:
-        if paper.kind in ("front_sheet", "supplement_letter"):
-            found.append(paper)
-        elif found and paper.kind != "blank":
-            break
-    return found
+def _front_sheets(papers: Sequence[Paper]) -> Iterator[list[Paper]]:
+    """Each run of front sheets and letters."""
+    printed = (paper for paper in papers if paper.kind != "blank")
+    runs = groupby(printed, lambda paper: paper.kind in ("front_sheet", "supplement_letter"))
+    return (list(run) for is_front, run in runs if is_front)
+
+
+def _items_of(sheets: Sequence[Paper]) -> list[Item]:
+    return [item for paper in sheets for item in paper.items]
+
+
+def _is_same_meeting(a: Announcement | None, b: Announcement | None) -> bool:
+    if a is None or b is None or a.date is None or b.date is None:
+        return False
+    own, other = (set(folded_words(one.committee.name if one.committee else "")) for one in (a, b))
+    return a.date.date.date == b.date.date.date and (own <= other or other <= own)
 
 
 def _is_supplement(sheets: Sequence[Paper]) -> bool:
@@ -76,13 +103,17 @@ def _is_supplement(sheets: Sequence[Paper]) -> bool:
 
 
 def _membership(front: FrontMatter | None, papers: Sequence[Paper]) -> Sequence[ListedMember]:
-    """The members on the front sheet, or else those in a forward plan."""
+    """The members on the front sheet, or else those in a list that is a file of its own or in a forward plan."""
     return next(filter(None, map(find_members, _membership_sources(front, papers))), ())
 
 
 def _membership_sources(front: FrontMatter | None, papers: Sequence[Paper]) -> Iterator[list[Block]]:
     if front is not None:
         yield front.lines
+    elif len(papers) == 1 and papers[0].kind == "other":
+        labels = (read_list_label(block.text) for block in islice(blocks_in(papers[0].items), MAX_TITLE_BLOCKS))
+        if any(label and label.is_heading and label.names_follow for label in labels):
+            yield lines_of_items(papers[0].items)
     for paper in papers:
         if paper.kind == "work_plan":
             yield lines_of_items(item for item in paper.items if not (isinstance(item, Table) and item.ruled))

@@ -45,13 +45,20 @@ class _Details:
 
 def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
     """Build the items of a labelled agenda in printed order, each sub-item after its item."""
+    built = {key: item for one in (agenda, *agenda.supplements) for key, item in _items(one, ctx).items()}
+    pairs = ((listed, built.get(id(listed.entries))) for listed in agenda.listed)
+    return tuple(item.model_copy(update={"number": listed.number}) for listed, item in pairs if item)
+
+
+def _items(agenda: Agenda, ctx: Context) -> dict[int, AgendaItem]:
+    """The items of one list, by the identity of their entries. Its parts and exclusions do not extend to another."""
     outline = agenda.outline
     details = [
         None if isinstance(one, Block) else ctx.guarded(_read_details, one, ctx, about=one.blocks) for one in outline
     ]
     business = list(map(_as_business, outline, details))
     exempt = find_exempt(business)
-    found: list[AgendaItem] = []
+    found: dict[int, AgendaItem] = {}
     group: str | None = None
     for index, (listed, own) in enumerate(zip(outline, details, strict=True)):
         if isinstance(listed, Block):
@@ -59,16 +66,17 @@ def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
                 group, _ = group_heading(heading) or (heading, False)
         elif own is not None:
             causes = [(outline[at], business[at]) for at in exempt.get(index, ())]
-            found.append(_item(listed, own, group, causes, ctx))
+            found[id(listed.entries)] = _item(listed, own, group, causes, ctx)
     _note_gaps(agenda, ctx)
     _note_letter_gaps(() if agenda.supplement else agenda.listed, ctx)
-    return tuple(found)
+    return found
 
 
 def possibly_closed_items(agenda: Agenda) -> set[tuple[str | None, ...]]:
     """The numbers and titles of the items that the public may not hear, including those that are not clearly exempt."""
     business = [_as_business(one, None) for one in agenda.outline]
-    return {(*business[index].numbers, business[index].title) for index in find_possibly_closed(business)}
+    own = {(*business[index].numbers, business[index].title) for index in find_possibly_closed(business)}
+    return own.union(*map(possibly_closed_items, agenda.supplements))
 
 
 def _as_business(listed: ListedItem | Block, details: _Details | None) -> Business:
