@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Literal
 
-from agendaparse.document.blocks import Furniture, Item
+from agendaparse.document.blocks import Furniture, Item, Table
 from agendaparse.document.content import Image, Link, Run, Shape
 from agendaparse.document.geometry import Box
 from agendaparse.document.notice import Notice
@@ -36,7 +36,8 @@ class Page:
 
     `label` is the PDF's page label, not a printed stamp. For a page read by OCR, `confidence` (0 to 100) is the
     engine's, and `ocr_rotation` is how far the page was turned clockwise, in degrees. `invisible` is text left out of
-    `runs` because it has the colour of its background or is painted over.
+    `runs` because it has the colour of its background or is painted over. `tables` are those whose cells the source
+    delimits; their text is not in `runs`.
     """
 
     number: int
@@ -51,6 +52,7 @@ class Page:
     confidence: float | None = None
     ocr_rotation: int = 0
     invisible: list[Run] = field(default_factory=list)
+    tables: list[Table] = field(default_factory=list)
 
     @property
     def landscape(self) -> bool:

@@ -14,6 +14,7 @@ from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
 from agendaparse.grammar.sentences import ends_clause
 
 OPEN_END_CHARS = 32  # at the end of a line, in which its last words are looked for
+MIN_PROSE_SPACES = 6  # in a line
 
 _LINKS = "and|or|of|the|to|in|for|by|with|from|at|on"
 _WEAK_LINKS = "that|as|between|until|via|within|ac|ar|yn"  # a title may end in some of these; the last three are Welsh
@@ -95,6 +96,15 @@ def is_house_number(above: str, number: str) -> bool:
     if not _HOUSE_NUMBER.fullmatch(number) or _ENDS_LIST_ITEM.search(end):
         return False
     return needs_next_word(end) or _BEFORE_ADDRESS.search(end) is not None
+
+
+def is_wrapped_number(above: str, number: str) -> bool:
+    """Return whether a number alone on its line ends the sentence above, as in "be limited to / 12."."""
+    end = above[-OPEN_END_CHARS:]
+    if not number[:1].isdecimal() or _ENDS_LIST_ITEM.search(end):
+        return False
+    is_prose = above.count(" ") >= MIN_PROSE_SPACES and end[-1].isalpha() and not above.isupper()
+    return is_prose and (number.endswith(".") or needs_next_word(end))
 
 
 def starts_with_year(text: str) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
 from pdfminer.fontmetrics import FONT_METRICS
@@ -23,6 +24,10 @@ _REGULAR = {"Helvetica": "Helvetica", "Times": "Times-Roman", "Courier": "Courie
 _DEFAULT_WIDTH = 556  # thousandths of an em, for characters without metrics
 _MEAN_WIDTH = 0.441  # ems per character of English prose, including spaces
 
+MAX_PAGE_LINES = 200  # more lines than this were printed on several pages
+BATCH_LINES = 10
+NEARBY_LINES = (20, 40, 80)  # above and below a batch; the fewest that have enough wrapped lines are used
+MIN_WRAPPED_LINES = 5
 GRID_FONT = "(grid)"
 """The font name given to plain text, in which every character has the same width."""
 
@@ -43,3 +48,13 @@ def length_of(words: str, font: str, bold: bool) -> float:
 def printed_length(text: str) -> float:
     """Return the width of a text in proportional type, counted in characters of average width."""
     return length_of(text, "Helvetica", False) / _MEAN_WIDTH
+
+
+def margin_windows(lines: Sequence[str]) -> Iterator[tuple[slice, slice]]:
+    """Batches of lines, each with the lines around it that show its margins. A printed page is one batch."""
+    size = BATCH_LINES if len(lines) > MAX_PAGE_LINES else MAX_PAGE_LINES
+    is_wrapped = [line.lstrip()[:1].islower() for line in lines]
+    for start in range(0, len(lines), size):
+        windows = [slice(max(start - more, 0), start + size + more) for more in NEARBY_LINES]
+        with_prose = (window for window in windows if sum(is_wrapped[window]) >= MIN_WRAPPED_LINES)
+        yield slice(start, start + size), next(with_prose, windows[-1])

@@ -7,15 +7,18 @@ which of them, if any, each segment continues.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import repeat
 
 from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Line, Run, Segment
+from agendaparse.grammar.text_widths import margin_windows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.continuation import completes_broken_word, continued_paragraph, is_next_line
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.margins import Margins, baseline_of, size_of
 from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
+from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tabbed_prose import join_tabbed_prose
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_LABEL_GAP_PT, SAME_ROW_EM
 
@@ -37,8 +40,7 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
         return [make_block(lines)]
     paragraphs: list[OpenParagraph] = []
     still_open: list[OpenParagraph] = []
-    margins = Margins([*lines, *column] if column else lines)
-    for line in join_tabbed_prose(lines, margins):
+    for line, margins in _with_margins(lines, column):
         started: list[OpenParagraph] = []  # on this line
         for candidate in _candidates(line, still_open, margins):
             paragraph = None if candidate.label else continued_paragraph(candidate, still_open, started, margins)
@@ -50,6 +52,14 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
         baseline = line.segments[0].runs[0].baseline
         still_open = [one for one in still_open + started if _stays_open(one, baseline, margins)]
     return [_finish(paragraph, page) for paragraph in _in_reading_order(paragraphs)]
+
+
+def _with_margins(lines: Sequence[Line], column: Sequence[Line]) -> Iterator[tuple[Line, Margins]]:
+    """Each line with its margins. Plain text without form feeds is one long page, whose margins change."""
+    is_text = bool(lines) and is_on_grid(lines[0].segments[0])
+    for own, nearby in margin_windows([line.text for line in lines]) if is_text else [(slice(None), slice(None))]:
+        margins = Margins([*lines[nearby], *column])
+        yield from zip(join_tabbed_prose(lines[own], margins), repeat(margins))
 
 
 def _stays_open(paragraph: OpenParagraph, baseline: float, margins: Margins) -> bool:

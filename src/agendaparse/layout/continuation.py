@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 
 from agendaparse.document import Run, Segment
-from agendaparse.grammar.line_breaks import Break, is_house_number, judge_break, needs_next_word
+from agendaparse.grammar.line_breaks import Break, is_house_number, is_wrapped_number, judge_break, needs_next_word
 from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
@@ -168,7 +168,10 @@ def _wraps_under_label(segment: Segment, paragraph: OpenParagraph, label: Segmen
 def _is_indent(shift: float, segment: Segment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether a second line that is `shift` points right of the first shows a first-line or hanging indent."""
     if shift < 0:
-        return -shift <= limit.MAX_FIRST_LINE_INDENT_PT and not paragraph.is_numbered
+        first = paragraph.segments[0]
+        is_own_line = margins.stops_short(first) and judge_break(first.text, segment.text) <= Break.UNKNOWN
+        is_own_line = is_own_line and _same_edge(segment.box.x0, margins.left) and paragraph.next_left is None
+        return -shift <= limit.MAX_FIRST_LINE_INDENT_PT and not (paragraph.is_numbered or is_own_line)
     if shift <= limit.MAX_LABEL_INDENT_PT and paragraph.has_inline_label:
         return True
     if paragraph.label is not None and shift <= paragraph.size:  # spaces after a label stop short of the indent
@@ -203,7 +206,7 @@ def _is_mid_sentence(label: str, rest: str, paragraph: OpenParagraph) -> bool:
     """Whether what looks like a label is part of a sentence: "in item / 19.03.5 as a member"."""
     if label in DASH_BULLETS:
         return _is_mid_sentence_dash(rest, paragraph)
-    if rest and is_house_number(paragraph.segments[-1].text, label):
+    if (is_house_number if rest else is_wrapped_number)(paragraph.segments[-1].text, label):
         return not is_next_label(split_label((paragraph.label or paragraph.segments[0]).text)[0], label)
     after_word = paragraph.segments[-1].text[-1:].isalnum()
     return after_word and label[0].isdecimal() and rest[:1].islower() and not paragraph.is_numbered

@@ -17,12 +17,15 @@ from agendaparse.document import (
     Page,
     PageLayout,
     Run,
+    Table,
 )
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
-from agendaparse.layout.conversion.pages import lay_out_conversion
+from agendaparse.layout.conversion.labels import with_labels
+from agendaparse.layout.conversion.pages import lay_out_conversion, on_page
+from agendaparse.layout.conversion.tables import repair_table
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.furniture.comments import remove_comments
@@ -102,12 +105,15 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
             found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids, wording)
             for one in text_tables:
                 _insert(found, one.table)
+            # Without pages, `lay_out_conversion` repairs them later.
+            for table in with_labels(map(repair_table, part.tables)) if document.paged else part.tables:
+                _insert(found, on_page(table, page.number))
             found = _merge(join_labels(tagged.items.pop(page.number, [])), found)
             grids.forget(page)
             mark_centred(found, page.width)
             items += found
         pages.append(_page_layout(page, items, furniture[page.number] + tagged.repeated_headers[page.number]))
-        page.runs, page.shapes, page.links = [], [], []
+        page.runs, page.shapes, page.links, page.tables = [], [], [], []
     mark_headings((page.items for page in pages), drawn=document.drawn)
     return pages
 
@@ -218,7 +224,7 @@ def _insert(items: list[Item], item: Item) -> None:
 
 def _first_box(item: Item) -> Box | None:
     where = item.where
-    return where[0][1] if where else None
+    return (where[0][1] if where else None) or (item.box if isinstance(item, Table) else None)
 
 
 def _page_layout(page: Page, items: list[Item], furniture: list[Furniture]) -> PageLayout:

@@ -1,12 +1,14 @@
 """Rejoin Markdown or plain text in which each printed line is a paragraph of its own, as simple converters write it.
 
 This is done before parsing, because a line that starts with "2031." or "C. Ash" would become a list item.
+`with_empty_lines` repairs the opposite: paragraphs with no empty line between them.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import groupby, pairwise
+from math import inf
 from statistics import median
 from typing import NamedTuple
 
@@ -23,6 +25,7 @@ MIN_WRAPPED_SHARE = 0.15  # of the long lines stop in mid-sentence
 NEARBY_LINES = 5  # above and below, which show the right margin
 FULL_SHARE = 0.8  # of the margin, with the next word: indents and larger type are not known
 FULL_LIST_SHARE = 0.6  # the same in a list of names, which often starts beside its label
+MIN_UNSPACED_LINES = 6  # without an empty line, that may be several paragraphs
 BOLD_WIDTH = 1.08  # times that of plain type
 
 _MARKUP = regex.compile(r"\*+|\\(?=\W)|</?(?:b|i|u|sup)>|\]\([^()\s]*\)")
@@ -31,6 +34,8 @@ _PAGE_RULE = regex.compile(r"-{3,5}")
 _PAGE_NUMBER = regex.compile(r"(?:Page )?\d{1,3}(?: of \d{1,3})?")
 _LONE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,2})*|[a-z]|[ivx]{2,4})[.)]|(?i:item) \d{1,3}\.?|[•\ue000-\uf8ff]")
 _BOLD_LEAD = regex.compile(r"\*\*[^*]{1,60}(?::\s*\*\*|\*\*\s*:)")
+_STARTS_PARAGRAPH = regex.compile(r"\*\*\p{Lu}|\p{Lu}\p{L}+:|---$")
+_NESTED_BLOCK = regex.compile(r" *+(?:>|<(?:div|table|ul|ol|pre)\b)|.*-\|")  # an empty line would end it
 _YEAR = regex.compile(r"(?:19|20)\d\d\b")
 _UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
 
@@ -58,6 +63,32 @@ def has_printed_lines(text: str) -> bool:
     paragraphs = sum(len(above) > MAX_LINE_CHARS for above, _ in long)
     wrapped = sum(_is_mid_sentence(above, below) for above, below in long)
     return wrapped >= max(2, MIN_WRAPPED_SHARE * len(long)) and paragraphs <= MAX_PARAGRAPH_SHARE * len(long)
+
+
+def with_empty_lines(lines: Sequence[str]) -> Iterator[str]:
+    """Lines of Markdown, with an empty line at each end of a paragraph in a long passage that has none."""
+    for _, group in groupby(lines, lambda line: bool(line.strip())):
+        passage = list(group)
+        is_long = len(passage) >= MIN_UNSPACED_LINES and not any(map(_NESTED_BLOCK.match, passage))
+        width = _wrap_width(passage) if is_long else 0
+        yield passage[0]
+        for above, below in pairwise(passage):
+            yield from ("", below) if is_long and _ends_paragraph(above, below, width) else (below,)
+
+
+def _wrap_width(lines: Sequence[str]) -> float:
+    """The length in characters at which lines were wrapped; infinite if they are whole paragraphs."""
+    long = [(above, below) for above, below in pairwise(lines) if _is_long_prose(above)]
+    wrapped = [len(above) for above, below in long if _is_mid_sentence(above, below)]
+    return median(wrapped) if len(wrapped) > MIN_WRAPPED_SHARE * len(long) else inf
+
+
+def _ends_paragraph(above: str, below: str, width: float) -> bool:
+    if not above.strip() or above.endswith(("  ", "\\")) or below.startswith((" ", "\t", "==", "----")):
+        return False  # the syntax says what follows
+    word_fitted = len(above) + len(below.partition(" ")[0]) < FULL_SHARE * width
+    starts_block = _STARTS_PARAGRAPH.match(below) is not None or (ends_clause(above) and parse_label(below) is not None)
+    return (word_fitted or starts_block) and above.count("**") % 2 == 0 and not _is_mid_sentence(above, below)
 
 
 def _is_long_prose(text: str) -> bool:

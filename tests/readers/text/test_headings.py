@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.text.headings import heading_rows
+from agendaparse.readers.text.headings import heading_rows, right_margins
 
 PROSE = "The council met and said many things about the weather and the state of the roads in the"
 MORE = "parish, and went home at nine."
 
 
 def headings(*lines: str) -> list[str]:
-    return [lines[row].strip() for row in sorted(heading_rows(lines))]
+    return [lines[row].strip() for row in sorted(heading_rows(lines, right_margins(lines)))]
 
 
 def test_short_line_over_prose() -> None:

@@ -133,6 +133,8 @@ def _fits(row: ChunkRow, columns: Sequence[Interval]) -> bool:
     """Whether a line can be part of a table with these columns of numbers."""
     if any(_is_prose(chunk) or len(_overlapped(chunk, columns)) > 1 for chunk in row.chunks):
         return False
+    if len(row.chunks) == 2 and row.chunks[0].text.endswith(":") and not _DIGIT.search(row.chunks[1].text):
+        return False  # a field, as in the title block of the next paper
     if row.numbers or _is_note(row):
         return True
     # Words above several columns are a new header, and text that runs into a column from the left is a new title.

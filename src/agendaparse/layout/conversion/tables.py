@@ -13,6 +13,7 @@ from agendaparse.layout.conversion.table_headers import with_header_spans
 MAX_HEADING_WORDS = 24
 MIN_REPEATED_WORDS = 3  # a shorter text may really be the same in neighbouring cells: "Green", "March 2031"
 
+_CODE = regex.compile(r"\p{Lu}{1,6} ?\d|\d[\d.]*$")  # the reference of a row: "KPI 4"
 _RULE = regex.compile(r"[-–—=_:|+\s]{2,}")
 
 
@@ -22,9 +23,11 @@ def repair_table(table: Table) -> Table:
     Markdown has no merged cells. Converters write the text once, followed by empty cells, or repeat it in each.
     """
     rows = _merge_repeats([row for row in table.rows if any(map(_has_content, row))], table.width)
+    firsts = [row[0].text for row in rows[1:] if any(cell.text for cell in row[1:])]
+    has_codes = table.width > 3 and 2 * sum(_CODE.match(text) is not None for text in firsts) > len(firsts)
     cells: list[Cell] = []
     for index, row in enumerate(rows):
-        if _is_group_heading(row, index, rows[index + 1] if index + 1 < len(rows) else []):
+        if _is_group_heading(row, index, rows[index + 1] if index + 1 < len(rows) else [], has_codes):
             cells.append(replace(row[0], row=index, colspan=table.width))
         else:
             cells.extend(replace(cell, row=index, rowspan=min(cell.rowspan, len(rows) - index)) for cell in row)
@@ -60,8 +63,8 @@ def _is_repeated_text(cells: Sequence[Cell]) -> bool:
     return len(cells) > 1 and any(map(str.isalpha, cells[0].text))
 
 
-def _is_group_heading(row: Sequence[Cell], index: int, below: Sequence[Cell]) -> bool:
-    """Whether only the first cell of a row has text, and that is the table's title or an emphasised heading."""
+def _is_group_heading(row: Sequence[Cell], index: int, below: Sequence[Cell], has_codes: bool) -> bool:
+    """Whether only the first cell of a row has text, and that is the table's title or the heading of a group."""
     cell = row[0]
     filled = [one for one in row if one.text or one.drawings or one.fill is not None]
     if len(row) < 2 or len(filled) != 1 or filled[0].column != 0:
@@ -72,4 +75,5 @@ def _is_group_heading(row: Sequence[Cell], index: int, below: Sequence[Cell]) ->
     if index == 0:
         above_header = len(below) > 2 and all(other.text for other in below)
         return cell.text[:1].isupper() and (above_header or words > 1)
-    return cell.bold or all(block.capitals for block in cell.blocks)
+    is_among_codes = has_codes and cell.text[:1].isupper() and not _CODE.match(cell.text)
+    return cell.bold or all(block.capitals for block in cell.blocks) or is_among_codes

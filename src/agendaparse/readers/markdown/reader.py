@@ -18,6 +18,7 @@ from markdown_it.utils import EnvType, OptionsDict
 
 from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import is_wrapped_number
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.html.tables import check_table_size
@@ -33,11 +34,11 @@ from agendaparse.readers.markdown.tables import (
     pipe_rows,
     pipes_end,
     tab_rows,
-    tabs_end,
 )
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
-from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_lines, printed_paragraphs
+from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_lines, printed_paragraphs, with_empty_lines
+from agendaparse.readers.tab_tables import find_tab_tables
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
 
@@ -57,13 +58,14 @@ _PICTURE_PLACEHOLDER = regex.compile(
 # The end of a sentence directly above a rule, which Markdown would make a heading.
 _RULE_UNDER_TEXT = regex.compile(r"(?m)^(?:\p{Ll}.*|.*[.,;)][* ]{0,4})\n(?=---+ *$)")
 _BREAK = regex.compile(r"<br\s*/?>", regex.IGNORECASE)
+_LONE_NUMBER = regex.compile(r" *+\d{1,9}\. *")
 _PAGE_NUMBER = regex.compile(r"\s*[-+]\s*\d{1,4}\s*[-+]\s*")
 # Word processors put a no-break space after the marker of a heading or list item; Markdown does not count it.
 _MARKER = regex.compile(r"^( {0,3}(?:#{1,6}|[-*+]|\d{1,9}[.)]))(?! )[^\S\n\t]+", regex.MULTILINE)
 # Some converters put a bullet before a numbered heading: "- **3. Budget**".
 _FALSE_BULLET = regex.compile(r"^ {0,3}[-*+] +(?=\*\*\(?\d{1,3}(?:\.\d{1,3})*[.)]?\s)", regex.MULTILINE)
 _WRAP = f'<br class="{WRAPPED}">'
-_TABLE_ENDS = {"borderless": borderless_end, "tabs": tabs_end, "pipes": pipes_end, "drawn": drawn_end}
+_TABLE_ENDS = {"borderless": borderless_end, "pipes": pipes_end, "drawn": drawn_end}
 _TABLE_ROWS = {"borderless": borderless_rows, "tabs": tab_rows, "pipes": pipe_rows, "drawn": drawn_rows}
 
 
@@ -120,7 +122,7 @@ def _picture(match: regex.Match[str]) -> str:
 def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
     """Render one chunk as HTML. A cell of a table that is drawn with dashes may have several blocks."""
     if kind == "":
-        return str(_parser().render("\n".join(lines)))
+        return str(_parser().render("\n".join(with_empty_lines(lines))))
     rows, headed = _TABLE_ROWS[kind](lines)
     if kind == "pipes" and by_line:
         rows = mark_wrapped_lines(rows, _WRAP)
@@ -176,6 +178,7 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
     plain: list[str] = []
     at = 0
     fence = ""
+    tabbed = {table.lines.start: table for table in find_tab_tables(lines)}
     while at < len(lines):
         line = lines[at]
         opened = FENCE.match(line)
@@ -184,13 +187,18 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
             at += 1  # the content of a fence is ordinary text: converters fence whole pages
             continue
         kind, end = next(((kind, end) for kind, ends in _TABLE_ENDS.items() if (end := ends(lines, at)) > at), ("", at))
+        rows = list(lines[at:end])
+        if not kind and (table := tabbed.get(at)):
+            kind, end, rows = "tabs", table.lines.stop, list(map("\t".join, table.rows))
         if kind:
             if plain:
                 yield "", plain
                 plain = []
-            yield kind, list(lines[at:end])
+            yield kind, rows
             at = end
             continue
+        if plain and _LONE_NUMBER.fullmatch(line) and is_wrapped_number(plain[-1], line.strip()):
+            line = line.replace(".", "\\.")  # not an empty item of a list
         plain += _prose_lines(line)
         at += 1
     if plain:

@@ -2,7 +2,7 @@
 
 Cells are separated by tabs or bars, or drawn with dashes as pandoc does. For each syntax, `*_end` returns the index of
 the line after a table that starts at `at`, or `at` if none does. `*_rows` returns the cells, and whether the first row
-is a header.
+is a header. Tables with tabs are found by `readers.tab_tables`.
 """
 
 from __future__ import annotations
@@ -26,7 +26,6 @@ MIN_MID_SENTENCE_SHARE = 0.1  # of the breaks in cells are inside a sentence, if
 _PIPE = regex.compile(r"(?<!\\)\|")
 _BORDERLESS_RULE = regex.compile(r"\s*:?-{3,}:?(?:\s*\|\s*:?-{3,}:?)+\s*")  # of a table without bars at its edges
 _RULE_CELL = regex.compile(r"\s*:?-{2,}:?\s*|\s*")
-_LABEL_CELL = regex.compile(r"\s*(?:[-*+•]|\(?(?:\d{1,4}(?:\.\d{1,3})*|[A-Za-z]|[ivx]{1,5})[.)]?)\s*")
 _ALL_BOLD = regex.compile(r"(?:\*\*[^*]+\*\*\s*|</?\w{1,6}\s*/?>\s*)+")
 # A value, which is never a header: an answer, a sum of money or a percentage.
 _VALUE = regex.compile(r"yes|no|n/?a|[-–+(]?£.*|[-–+(]?\d[\d,]*\.\d+\)?|[-–+(]?\d[\d,.]*\s?%\)?", regex.IGNORECASE)
@@ -41,22 +40,6 @@ _WORD_FRAGMENT = regex.compile(  # a word too long for its column leaves a lette
 _BREAK = regex.compile(r"\s*<br\s*/?>\s*", regex.IGNORECASE)
 _MARKUP = regex.compile(r"[*_~]{1,3}|</?\w{1,6}>")
 _LOWER_CASE_WORD = regex.compile(r"\p{Ll}+(?:[ ,.]|$)")
-
-
-def tabs_end(lines: Sequence[str], at: int) -> int:
-    """The end of a table with tabs. Lines that only have a tab after an indent or number are not one."""
-    if at and "\t" in lines[at - 1]:
-        return at  # already tried from the first of these lines
-    end = at
-    while end < len(lines) and "\t" in lines[end] and lines[end].strip(" \r\n") and not FENCE.match(lines[end]):
-        end += 1
-    rows = [line.rstrip(" \r\n").split("\t") for line in lines[at:end]]
-    width = max(map(len, rows), default=0)
-    first_cells = [row[0].strip() for row in rows]
-    tabbed = width > 2 or (
-        width == 2 and len(rows) > 1 and any(header and _LABEL_CELL.fullmatch(header) is None for header in first_cells)
-    )
-    return end if tabbed else at
 
 
 def borderless_end(lines: Sequence[str], at: int) -> int:
@@ -97,15 +80,8 @@ def drawn_end(lines: Sequence[str], at: int) -> int:
 
 
 def tab_rows(lines: Sequence[str]) -> tuple[Rows, bool]:
-    """The rows of a table with tabs, which has no header. A cell that is broken over two lines is joined."""
-    rows = [line.rstrip(" \r\n").split("\t") for line in lines]
-    width = max(map(len, rows))
-    joined = join_consecutive(
-        rows,
-        lambda above, row: len(above) < width and len(above) + len(row) - 1 <= width,
-        lambda above, row: [*above[:-1], f"{above[-1]} {row[0]}", *row[1:]],
-    )
-    return _without_rules(joined), False
+    """The rows of a table with tabs, which marks no header."""
+    return _without_rules([line.split("\t") for line in lines]), False
 
 
 def borderless_rows(lines: Sequence[str]) -> tuple[Rows, bool]:

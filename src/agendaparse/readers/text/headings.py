@@ -17,7 +17,7 @@ from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.sentences import ends_clause
-from agendaparse.grammar.text_widths import printed_length
+from agendaparse.grammar.text_widths import margin_windows, printed_length
 
 MAX_STAMP_CHARS = 24
 MAX_WORDS = 12
@@ -42,10 +42,9 @@ _NOT_A_TITLE = regex.compile(
 )
 
 
-def heading_rows(lines: Sequence[str]) -> set[int]:
-    """The indices of the headings among the lines of one page, which have no trailing spaces."""
+def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
+    """The indices of the headings among the lines of one page, given the right margin at each."""
     filled = [row for row, line in enumerate(lines) if line.strip() and not _is_stamp(line.strip())]
-    margin = right_margin(lines)
     found: set[int] = set()
     for above, row, below in zip([None, *filled], filled, filled[1:], strict=False):
         label, words = _split_label(lines[row])
@@ -57,7 +56,7 @@ def heading_rows(lines: Sequence[str]) -> set[int]:
         after_gap = above is None or row - above > 1 or above in found
         after_sentence = above is not None and ends_clause(lines[above])
         starts_block = after_gap or (after_sentence and (is_usual or label is not None))
-        if starts_block and _heads_next_line(label, is_usual, lines[below], margin - _printed_end(lines[row])):
+        if starts_block and _heads_next_line(label, is_usual, lines[below], margins[row] - _printed_end(lines[row])):
             found.add(row)
     for row in filled:
         if _ITEM_NOTE.fullmatch(lines[row].strip()):
@@ -106,10 +105,17 @@ def _title_above(lines: Sequence[str], row: int) -> range:
     return range(top if titled else row, row)
 
 
-def right_margin(lines: Sequence[str]) -> float:
-    """The right margin that the lines of a page had in print, in characters of average width."""
-    ends = sorted(_printed_end(line) for line in lines if line)
-    return ends[round(MARGIN_QUANTILE * (len(ends) - 1))] if ends else 0.0
+def right_margins(lines: Sequence[str]) -> list[float]:
+    """The right margin that each line had in print, in characters of average width.
+
+    A text without form feeds may hold papers of different widths, so only the lines nearby count.
+    """
+    margins: list[float] = []
+    all_ends = list(map(_printed_end, lines))
+    for own, nearby in margin_windows(lines):
+        ends = sorted(filter(None, all_ends[nearby])) or [0.0]
+        margins += [ends[round(MARGIN_QUANTILE * (len(ends) - 1))]] * len(lines[own])
+    return margins
 
 
 def _printed_end(line: str) -> float:

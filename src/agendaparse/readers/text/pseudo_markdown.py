@@ -43,7 +43,7 @@ def as_columns(text: str) -> str:
     """Replace the bars of pipe tables by spaces. Their cells are padded, so the columns line up."""
     if "|" not in text:
         return text
-    lines = (line.rstrip() for line in text.split("\n"))
+    lines = (line.rstrip(" ") for line in text.split("\n"))
     return "\n".join(
         _BAR.sub("   ", line).replace("\\|", "|").rstrip() if _ROW.fullmatch(line) else line
         for line in lines

@@ -6,14 +6,16 @@ Form feeds separate pages, as in the output of `pdftotext`. Positions on the gri
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from agendaparse.document import Box, Document, Page, Run, Style
+from agendaparse.document import Block, Box, Cell, Document, Page, Run, Style, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import ZERO_WIDTH, join_lines
+from agendaparse.grammar.text import ZERO_WIDTH, in_capitals, join_lines, normalise
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
-from agendaparse.readers.text.headings import heading_rows, right_margin
+from agendaparse.readers.tab_tables import find_headed_tab_tables
+from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.pseudo_markdown import as_columns
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
@@ -26,6 +28,8 @@ MARGIN_LINES = 1  # above and below the text of a page
 _INVISIBLE = dict.fromkeys(map(ord, ZERO_WIDTH)) | {
     code: " " for code in (*range(32), *range(127, 160)) if chr(code) not in "\t\n\f"
 }
+_TABLE = "\0   \0"  # the line that stands in for a table with tabs; no text has these characters any more
+_BREAK = regex.compile(f"\f|{_TABLE}")
 _STYLE = Style(GRID_FONT, SIZE, False, False, 0)
 _BOLD = Style(GRID_FONT, SIZE, True, False, 0)
 _SPACES = regex.compile(r"(?<=\S) {2,}(?=\S)")
@@ -44,7 +48,11 @@ def read_text(text: str) -> Document:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
     """
     text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
-    text = _with_layout_restored(text) if lacks_layout(text) else text
+    text, tables = _take_tables(text)
+    prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
+    parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
+    breaks = iter(_BREAK.findall(text))
+    text = "".join(part.strip("\n") + "\n" + next(breaks, "") for part in parts).replace(_TABLE, f"\n{_TABLE}\n\n")
     page_texts = with_rows_of_amounts(text).split("\f")
     while len(page_texts) > 1 and not page_texts[-1].strip():
         page_texts.pop()
@@ -53,9 +61,27 @@ def read_text(text: str) -> Document:
     if not any(line for lines in pages for line in lines):
         return document
     width = max(len(line) for lines in pages for line in lines) * WIDTH + 2 * WIDTH
-    document.pages = [_page(number, lines, heading_rows(lines), width) for number, lines in enumerate(pages, 1)]
+    document.pages = [_page(number, lines, tables, width) for number, lines in enumerate(pages, 1)]
     document.page_count = len(page_texts) if document.paged else 0
     return document
+
+
+def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
+    """A text with a placeholder for each table with tabs, and those tables. Their cells are too long for the grid."""
+    lines = text.replace("\f", "\n\f\n").split("\n")
+    tables = list(find_headed_tab_tables(lines))
+    for span, _ in reversed(tables):
+        lines[span.start : span.stop] = [_TABLE]
+    return "\n".join(lines).replace("\n\f\n", "\f"), (_table(rows) for _, rows in tables)
+
+
+def _table(rows: Sequence[list[str]]) -> Table:
+    cells = [
+        Cell(row, column, [Block(text=text, style=_STYLE, capitals=in_capitals(text))] if text else [])
+        for row, texts in enumerate(rows)
+        for column, text in enumerate(map(normalise, texts))
+    ]
+    return Table(cells, "source")
 
 
 def _with_layout_restored(text: str) -> str:
@@ -77,18 +103,22 @@ def _lines(page_text: str) -> list[str]:
     return [_BEFORE_PAGE_RANGE.sub(" " * COLUMN_GAP_CHARS, line) for line in lines]
 
 
-def _page(number: int, lines: Sequence[str], headings: set[int], width: float) -> Page:
+def _page(number: int, lines: Sequence[str], tables: Iterator[Table], width: float) -> Page:
     page = Page(number, width, (len(lines) + 2 * MARGIN_LINES) * HEIGHT)
-    margin = right_margin(lines)
+    margins = right_margins(lines)
+    headings = heading_rows(lines, margins)
     for row, line in enumerate(lines):
-        if not line or _RULE.fullmatch(line):
+        if line == _TABLE:
+            top = (row + MARGIN_LINES) * HEIGHT
+            page.tables.append(replace(next(tables), box=Box(0.0, top, width, top + HEIGHT)))
+        if line in ("", _TABLE) or _RULE.fullmatch(line):
             continue
         below = lines[row + 1] if row + 1 < len(lines) else ""
         style = _BOLD if row in headings or _underlines(below, line) else _STYLE
         start = 0
         for end, begin in [*(gap.span() for gap in _GAP.finditer(line)), (len(line), len(line))]:
             if line[start:end].strip():
-                available = begin - start - COLUMN_GAP_CHARS if begin < len(line) else margin - start
+                available = begin - start - COLUMN_GAP_CHARS if begin < len(line) else margins[row] - start
                 page.runs.append(_run(line[start:end], row, start, style, available))
             start = begin
     return page
