@@ -258,6 +258,7 @@ def is_date_split(above: str, below: str) -> bool:
     return any(date.start < len(above) < date.end for date in find_dates(f"{above} {below}"))
 
 
+@lru_cache(maxsize=2048)
 def starts_with_date(text: str) -> bool:
     """Whether a line starts with a date, with or without its year."""
     stripped = text.lstrip()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
@@ -69,6 +70,7 @@ def ends_in_abbreviation(text: str) -> bool:
     return _ABBREVIATION_END.match(text) is not None
 
 
+@lru_cache(maxsize=2048)  # each reader of a paragraph splits it into sentences
 def sentence_end(text: str, start: int = 0) -> int:
     """Return the offset just after the sentence that contains `start`, its full stop included."""
     end = _SENTENCE_END.search(text, start)

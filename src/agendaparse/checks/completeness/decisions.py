@@ -58,14 +58,14 @@ _DECLARATION = regex.compile(
 )
 _APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permit|permission (?:be|is)\b)", regex.IGNORECASE)
 _NOT_IN_RESOLUTION = regex.compile(
-    r"""
+    r"""(?=[\d.MmR]|.\ R) (?:                                                   # a quick test of the first character
       (?<!^)\b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                          # 10. DISPOSAL OF LAND
     | .(?<!IT|IT\ BE|FURTHER)\ RESOLVED\b                                       # the next decision
     | \b[Mm]eeting\ (?:closed|ended|concluded|finished|terminated)\ at\b        # The meeting closed at
     | \bReasons?\ for\ (?:the\ )?[Dd]ecisions?\b
     | \.\ \(?(?:At\ this\ point|Voting|The\ Chair\w*\ (?:thanked|then))\b       # At this point Cllr Brook left
     | \.\ \(?(?:Councillor|Cllr)\ [^.]{3,40}\ (?:left|returned|requested|asked|abstained|voted)\b
-    """,
+    )""",
     regex.VERBOSE,
 )
 _FIRST_CLAUSE = regex.compile(r"(?r)(?<!\S)\(?[1ai][.)]\s")

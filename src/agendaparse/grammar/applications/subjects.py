@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -83,6 +84,7 @@ class Subject(NamedTuple):
     proposal: str | None = None
 
 
+@lru_cache(maxsize=2048)
 def address_score(text: str) -> int:
     """How many features of an address a text has: its first words, a postcode, words such as "Road"."""
     start = 2 * (_STARTS_SITE.match(text) is not None)

@@ -185,14 +185,14 @@ _RESULTS = r"""
       | N\.?B\b | (?:Note|NOTE)\s*: | \d\d?[.:]\d\d\s?(?:[ap]m)?\s?[-–]\s?\d\d?[.:]\d\d\s?[ap]m\)
       | (?:Alternative|Other)\s+(?i:options\s+considered) )"""
 _TRAILER = regex.compile(
-    rf"""
+    rf"""(?<=[\s(]) (?:
       (?<=[.;:)]\s|[.;:)]\s\() (?:{_MOVERS}|{_RESULTS})                 # "... be paid. Proposed by"
     | (?<=\s\() (?: (?i:{_MOVERS})(?=\s+by\b|\s*:|\s+{ANY_TITLE}\b) | {_RESULTS} )
       (?=[^()]*\)(?:[.;]?$|\.\s))  # "to object (Proposed Cllr Ash)", not "(Proposed Submission)"
     | (?<=[\p{{Ll}}\d)]\s) {_MOVERS}\s*:(?=.{{2,60}}\b(?:2nd|[Ss]ec))   # "to pay the clerk Prop: AA 2nd: BE"
       # "to object (5 for, 2 against)"
     | (?<=\s)\((?=(?:by\s+)?\d{{1,3}}\s+(?:votes?\s+)?(?:in\s+favour|for|to\s+\d)\b[^()]{{0,60}}\)[.;]?$)
-    """,
+    )""",
     regex.VERBOSE,
 )
 """What ends a decision inside its paragraph: the movers, the vote, an action or the reasons."""
@@ -365,6 +365,7 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     return limit if cue.starts_paragraph or cue.capitals else min(limit, sentence_end(text, cue.end))
 
 
+@cached(maxsize=2048)
 def trailer_start(text: str, start: int = 0) -> int:
     """Return where the movers, vote, action or reasons after a decision begin; the length of the text if nowhere."""
     trailer = _TRAILER.search(text, start)

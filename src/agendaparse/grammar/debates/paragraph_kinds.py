@@ -6,6 +6,8 @@ plan"). Narrative is in the past tense ("The Chair thanked officers").
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.predicates import starts_with_past_form
 from agendaparse.grammar.names.titles import ANY_TITLE
@@ -34,12 +36,12 @@ _SUBJUNCTIVE = regex.compile(  # "the fee be waived", but not "would be waived"
 _OPENING_ADVERB = regex.compile(r"^(?:also|further|unanimously)\s+", regex.IGNORECASE)
 _PAST_TENSE = regex.compile(
     r"""
-    \b(?<!\b(?:that|which|who|as)\s)
+    \m(?=\p{Ll}{3})(?<!\b(?:that|which|who|as)\s)
     (?: was|were|had|said|spoke|came|left|took|gave|felt|thanked|asked|advised|explained|stated|replied|responded
       | queried|informed
       | reminded|commented|joined|withdrew|drew|heard|undertook|wished|arrived|adjourned|ended|abstained|voted
       | returned(?=\s+to\s+the\s+(?:meeting|room|[Cc]hamber|[Cc]hair)\b)
-      | (?<=\p{L}\s)(?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s) \p{Ll}+ed
+      | (?=\p{Ll}++(?<=ed)) (?<=\p{L}\s)(?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s) \p{Ll}+ed
         (?=\s+(?:that|the|a|an|his|her|their)\b)
     )\b""",
     regex.VERBOSE,
@@ -99,6 +101,7 @@ _RECITAL = regex.compile(
 MAIN_VERB_WINDOW = 160  # characters from the start of a paragraph in which its main verb is expected
 
 
+@lru_cache(maxsize=2048)
 def is_operative(text: str) -> bool:
     """Return whether a paragraph is worded as a decision: "That ...", "To note ...", "The fee be waived"."""
     if _OPERATIVE.match(text):
@@ -122,6 +125,7 @@ def starts_with_deciding_verb(text: str) -> bool:
     return starts_with_past_form(_OPENING_ADVERB.sub("", text[:MAIN_VERB_WINDOW]))
 
 
+@lru_cache(maxsize=2048)
 def is_narrative(text: str) -> bool:
     """Return whether a paragraph reports what happened: "The Chair thanked officers"."""
     return _PAST_TENSE.search(text, 0, MAIN_VERB_WINDOW) is not None and not is_operative(text)
@@ -132,6 +136,7 @@ def is_proceedings(text: str) -> bool:
     return _SPEAKER.match(text) is not None and is_narrative(text)
 
 
+@lru_cache(maxsize=2048)
 def is_afterword(text: str) -> bool:
     """Return whether a paragraph starts a section that follows a decision: reasons, other options, actions, notes."""
     return _AFTERWORD.match(text) is not None

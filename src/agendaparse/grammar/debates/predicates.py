@@ -236,6 +236,7 @@ def is_dated(sentence: str, one: Predicate | None = None) -> bool:
     return _TIME_FIRST.match(sentence) is not None or (one is not None and _TIME_AFTER.match(one.rest) is not None)
 
 
+@lru_cache(maxsize=2048)
 def _analyse(sentence: str, printed: str, start: int, end: int) -> Predicate:
     verb, rest = _LEMMAS[printed], sentence[end : end + WINDOW_CHARS]
     before, group = _split_verb_group(_BRACKETS.sub("", sentence[max(0, start - WINDOW_CHARS) : start]))

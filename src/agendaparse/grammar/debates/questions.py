@@ -124,6 +124,7 @@ class QuestionReference:
     every: bool = False
 
 
+@lru_cache(maxsize=2048)
 def reference_in(text: str) -> QuestionReference:
     """Read which question a clause is about. The first one named counts: "the amendment to the motion"."""
     if not contains_any(text.lower(), (*_STEMS, "para")):

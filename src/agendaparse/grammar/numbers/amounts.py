@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import lru_cache
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -53,6 +54,7 @@ def unit_of(*texts: str | None) -> Unit | None:
     return None
 
 
+@lru_cache(maxsize=2048)  # each reading of a list of payments tests the same cells
 def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     """Parse a cell that holds only an amount; None for any other cell.
 

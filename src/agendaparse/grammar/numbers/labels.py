@@ -161,6 +161,7 @@ def _kind_of(value: str) -> str:
     return "number" if _PLAIN.fullmatch(value) else "decimal" if _DECIMAL.fullmatch(value) else "reference"
 
 
+@cached(maxsize=2048)  # layout and the extractors read the same lines
 def parse_label(line: str, previous: Label | None = None) -> Label | None:
     """Parse the label that a line starts with.
 

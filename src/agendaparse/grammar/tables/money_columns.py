@@ -68,7 +68,7 @@ _CASH_BOOK_HEADERS = (  # without dates, income and expenditure may be a budget 
 )
 _STARTS_HEADING = regex.compile(r"(?:\(?[a-z]\)|To) \p{L}")  # "b) Receipts", "To note income"
 _TYPED_HEADER = regex.compile(  # the end of a header whose cells only spaces separate
-    r"""(?x) \b(?: (?= (?i: payee | cheque | chq )\b ) \p{Lu} [^\d£]{2,60}? \  (?&money) | (?&money) \  (?&money) )
+    r"""(?x) (?=\p{Lu}) \b(?: (?= (?i: payee | cheque | chq )\b ) \p{Lu} [^\d£]{2,60}? | (?&money) ) \  (?&money)
         (?: \  (?&money) ){0,3}+ (?: \ \(?£\)?(?!\ ?\d) )?
         (?P<purpose> \ (?i: remarks | details | description | purpose | comments | notes ) )? (?= \  | $ )
         (?(DEFINE) (?<money> (?=\p{Lu}) (?i: amount | nett? | vat | gross | total )\b ) )"""

@@ -212,7 +212,7 @@ def subject_of(text: str | None) -> Subject | None:
     """What a heading or a paragraph says that the amounts under it are; None if it does not say."""
     sentence = sentence_on_money(text or "")
     following = _FOLLOWING.search(sentence)
-    found = (following and _subjects(sentence[following.start() :])) or _subjects(sentence)
+    found = [one.lastgroup for one in (following and _subjects(sentence[following.start() :])) or _subjects(sentence)]
     if "payments" in found and _OTHER_PAYER.search(sentence):
         return "other"
     if "other" in found or {"payments", "receipts"} <= set(found):
@@ -226,15 +226,15 @@ def subject_under(heading: str | None, *above: str | None) -> Subject | None:
     return "other" if is_planned else subject_of(heading)
 
 
-@lru_cache(maxsize=256)
 def sentence_on_money(text: str) -> str:
     """The last sentence of a text that mentions a kind of money; empty if none does."""
-    starts = [match.start() for match in _SUBJECT.finditer(text) if match.lastgroup != "ignored"]
+    starts = [match.start() for match in _subjects(text)]
     return [one for start, one in sentences(text) if start <= starts[-1]][-1] if starts else ""
 
 
-def _subjects(text: str) -> list[str | None]:
-    return [match.lastgroup for match in _SUBJECT.finditer(text) if match.lastgroup != "ignored"]
+@lru_cache(maxsize=1024)
+def _subjects(text: str) -> tuple[regex.Match[str], ...]:
+    return tuple(match for match in _SUBJECT.finditer(text) if match.lastgroup != "ignored")
 
 
 def introduces_list(text: str) -> bool:
@@ -317,7 +317,7 @@ def is_vat_on(vat: float, net: float) -> bool:
 
 def rules_out_payments(heading: str) -> bool:
     """Whether a heading is about a budget, quotations or receipts. "Income and expenditure" leaves it open."""
-    found = _subjects(heading)
+    found = [one.lastgroup for one in _subjects(heading)]
     only_receipts = subject_of(heading) == "receipts" and not may_mention_payments(_SUBJECT.sub("", heading))
     return "other" in found or only_receipts
 

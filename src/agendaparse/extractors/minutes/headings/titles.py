@@ -32,7 +32,7 @@ _PUNCTUATED_TITLE = regex.compile(
     r"""
       (?= [^.:;…–—-]*+ [.:…–—-] . )                                                     # a quick test for the next line
       (?P<title>\p{Lu}[^.:;…]{2,110}?) (?: \s*[:.…]+[-–—]?\s+ | \s+[-–—]\s+ ) (?=\S)    # Finance: The bills were paid.
-    | (?P<title>\p{Lu}[^.:;]{2,110}) [:.]?$                                             # Finance.
+    | (?P<title>\p{Lu}[^.:;]{2,110}+) [:.]?$                                            # Finance.
     """,
     regex.VERBOSE,
 )
