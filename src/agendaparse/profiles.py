@@ -7,26 +7,28 @@ from __future__ import annotations
 
 import os
 import tomllib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import Annotated, Any, Self
+from typing import Annotated, Any, NamedTuple, Self
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, model_validator
 
 from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
+from agendaparse.grammar.numbers.examples import example_title
 from agendaparse.grammar.text import fold, normalise
-from agendaparse.grammar.vocabulary import PaperKind, Vocabulary
+from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary
 from agendaparse.models.common import FrozenMap
 from agendaparse.readers.source import decode
 
 MAX_FILE_BYTES = 256 * 1024
 MAX_WORD_CHARS = 60
 MAX_NAME_CHARS = 150
+MAX_HEADING_CHARS = 200
 MAX_WORDS = 100  # in one list
 MAX_NAMES = 500  # members, or committees
 MAX_EXAMPLES = 10
@@ -48,11 +50,9 @@ def _word(text: str) -> str:
     return _literal(text).strip(" :;.?–—-")
 
 
-def _full_name(text: str) -> str:
+def _untitled(text: str) -> str:
     if text.split()[0].rstrip(".").lower() in MEMBER_TITLE_WORDS:
         raise ValueError(f"write {text!r} without its title")
-    if " " not in text:
-        raise ValueError(f"{text!r} needs a first name or an initial as well as the surname")
     return text
 
 
@@ -69,7 +69,9 @@ def _meanings(lists: Mapping[str, Sequence[str]]) -> dict[str, str]:
 Word = Annotated[str, Field(max_length=MAX_WORD_CHARS), AfterValidator(_word)]
 Words = Annotated[tuple[Word, ...], Field(max_length=MAX_WORDS)]
 Name = Annotated[str, Field(max_length=MAX_NAME_CHARS), AfterValidator(_literal)]
-Aliases = Annotated[tuple[Name, ...], Field(max_length=MAX_WORDS)]
+Names = Annotated[tuple[Name, ...], Field(max_length=MAX_WORDS)]
+Heading = Annotated[str, Field(max_length=MAX_HEADING_CHARS), AfterValidator(_literal)]
+Headings = Annotated[tuple[Heading, ...], Field(max_length=MAX_WORDS)]
 
 
 class _TomlTable(BaseModel):
@@ -125,6 +127,11 @@ class Posts(_WordTable):
     elected: Words = ()
     paid: Words = ()
     external: Words = ()
+    chair: Words = ()
+
+    def meanings(self) -> dict[str, str]:
+        """Return each post with its kind. That of the chair is elected, unless it is also listed as another kind."""
+        return dict.fromkeys(self.chair, "elected") | _meanings(self.model_dump(exclude={"chair"}))
 
 
 class DecisionCues(_WordTable):
@@ -205,21 +212,41 @@ class RagColumns(_WordTable):
     commentary: Words = ()
 
 
+class Ignored(_TomlTable):
+    """Printed words, by what they must not be taken for."""
+
+    headings: Headings = ()
+    people: Names = ()
+    decisions: Headings = ()
+    rag_columns: Words = ()
+
+
+class Entry(NamedTuple):
+    """One word, name or example of a profile, with its key, such as "ignore.headings"."""
+
+    key: str
+    text: str
+
+    def __str__(self) -> str:
+        """The entry as messages name it."""
+        return f'{self.key}: "{self.text}"'
+
+
 class Profile(_TomlTable):
     """The names and wording of one council. Every field is optional, and words are added to the built-in ones."""
 
     council: Name | None = Field(default=None, description="The council, for papers whose heading names none.")
     kind: PaperKind | None = Field(default=None, description="The kind of the first paper in each file.")
-    members: tuple[Annotated[Name, AfterValidator(_full_name)], ...] = Field(
-        default=(), max_length=MAX_NAMES, description="Members' names, without 'Councillor'."
+    members: tuple[Annotated[Name, AfterValidator(_untitled)], ...] = Field(
+        default=(), max_length=MAX_NAMES, description="Names or surnames, without 'Councillor'."
     )
     item_examples: tuple[Name, ...] = Field(
         default=(), max_length=MAX_EXAMPLES, description="Item numbers or headings, copied from an agenda or minutes."
     )
-    committees: Annotated[Mapping[Name, Aliases], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
+    committees: Annotated[Mapping[Name, Names], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
         default_factory=FrozenMap, description="The name of each committee, and the other names it is printed under."
     )
-    people: Annotated[Mapping[Name, Aliases], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
+    people: Annotated[Mapping[Name, Names], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
         default_factory=FrozenMap, description="A person's name, and the other spellings that are the same person."
     )
     attendance: AttendanceLabels = Field(default=AttendanceLabels(), description="More attendance labels.")
@@ -230,6 +257,9 @@ class Profile(_TomlTable):
     directions: RagDirections = Field(default=RagDirections(), description="More words for directions of travel.")
     rag_columns: RagColumns = Field(default=RagColumns(), description="More column headers of RAG tables.")
     posts: Posts = Field(default=Posts(), description="More posts of members, officers and visitors.")
+    headings: Headings = Field(default=(), description="Titles that start an item of an agenda or minutes.")
+    venues: Names = Field(default=(), description="Words that are the venue if a title block prints them.")
+    ignore: Ignored = Field(default=Ignored(), description="Words that are no heading, person, decision or status.")
 
     @classmethod
     @checks_types()
@@ -261,13 +291,29 @@ class Profile(_TomlTable):
         The members come last, because a few papers seldom name them all.
         """
         for table, words in self:
-            if isinstance(words, _WordTable):
-                yield from ((f"{table}.{meaning}", word, (word,)) for word, meaning in words.meanings().items())
-        yield from (("item_examples", example, (example,)) for example in self.item_examples)
+            if isinstance(words, _TomlTable):
+                yield from ((f"{table}.{meaning}", word, (word,)) for meaning, listed in words for word in listed)
+        for key in ("item_examples", "headings", "venues"):
+            yield from ((key, text, (text,)) for text in getattr(self, key))
         for name, aliases in self.committees.items():
             yield "committees", name, (name, *aliases)
             yield from (("committees", alias, (alias,)) for alias in aliases)
         yield from (("members", name, _spellings(name)) for name in self.members)
+
+    def edited(self, add: Iterable[Entry] = (), remove: Iterable[Entry] = ()) -> Profile:
+        """Return a copy with more or fewer entries. It raises `UsageError` if that is not a valid profile."""
+        data = self.model_dump(mode="json")
+        for (key, text), new in [*((one, []) for one in remove), *((one, [one.text]) for one in add)]:
+            table, _, name = key.rpartition(".")
+            holder = data[table] if table else data
+            if key == "council":
+                data[key] = text if new else None
+            elif key == "committees":
+                others = {one: [a for a in aliases if a != text] for one, aliases in data[key].items() if one != text}
+                data[key] = others | dict.fromkeys(new, ())
+            else:
+                holder[name] = [one for one in holder[name] if one != text] + new
+        return as_profile(data)
 
     @model_validator(mode="after")
     def _check_names(self) -> Self:
@@ -304,6 +350,17 @@ def as_profile(profile: ProfileLike) -> Profile:
 @lru_cache(maxsize=16)  # equal profiles share one vocabulary, and so its compiled patterns
 def vocabulary_of(profile: Profile) -> Vocabulary:
     """Return a profile in the form that the parser uses."""
+    values: dict[ListName, Iterable[str]] = {
+        "chairs": profile.posts.chair,
+        "surnames": (name for name in profile.members if " " not in name),
+        "headings": profile.headings,
+        "example_titles": map(example_title, profile.item_examples),
+        "venues": profile.venues,
+        "ignore.headings": profile.ignore.headings,
+        "ignore.people": profile.ignore.people,
+        "ignore.decisions": profile.ignore.decisions,
+        "ignore.rag_columns": profile.ignore.rag_columns,
+    }
     return Vocabulary(
         {
             "attendance": profile.attendance.meanings(),
@@ -315,7 +372,8 @@ def vocabulary_of(profile: Profile) -> Vocabulary:
             "statuses": profile.statuses.meanings(),
             "posts": profile.posts.meanings(),
             "committees": profile.committee_names(),
-            "members": {spelling: name for name in profile.members for spelling in _spellings(name)},
+            "members": {spelling: name for name in profile.members if " " in name for spelling in _spellings(name)},
+            **{name: {text: text for text in texts if text} for name, texts in values.items()},
         },
         profile.council,
         profile.kind,
@@ -325,8 +383,8 @@ def vocabulary_of(profile: Profile) -> Vocabulary:
 
 def _spellings(name: str) -> tuple[str, ...]:
     """The ways in which lists print a name: "Ann Ash", "A Ash", "A. Ash"."""
-    first, *_, last = name.split()
-    return name, f"{first[0]} {last}", f"{first[0]}. {last}"
+    last = name.split()[-1]
+    return (name,) if last == name else (name, f"{name[0]} {last}", f"{name[0]}. {last}")
 
 
 def _validated(data: Mapping[str, Any], name: str) -> Profile:

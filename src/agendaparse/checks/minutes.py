@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
-from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, with_blocks
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, with_blocks, without_ignored
 from agendaparse.checks.votes import check_votes
 from agendaparse.diagnostics import Severity
 from agendaparse.grammar import lazy_regex as regex
@@ -77,7 +77,7 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
                 or _has_misprint(numbered[max(0, at - 1) : at + 3])
                 or _is_reordered(before, one, times)
                 or (one.serial <= before.serial and _are_emphasised((before.item, one.item), blocks))
-                or _is_skipped(before, one, times, blocks)
+                or _is_skipped(before, one, times, without_ignored(blocks))
             )
             severity: Severity = "info" if is_misnumbered else "warning"
             yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=one.item.where)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from agendaparse.checks.completeness.printed import lines_of
+from agendaparse.grammar.listed import HEADINGS
 from agendaparse.grammar.numbers.examples import match_example_number
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.vocabulary import Vocabulary, using
@@ -35,11 +36,25 @@ def unmatched_in(pack: AgendaPack, profile: Profile | None) -> tuple[str, ...] |
         return known.issuperset(wanted) and f" {' '.join(wanted)} " in text
 
     lines = [f"{block.label or ''} {line}".lstrip() for block in blocks for line in lines_of([block])]
+    headings = _headings_in(lines, profile.headings + profile.ignore.headings)
+
+    def has_other_form(key: str, entry: str) -> bool:
+        if key.endswith("headings"):
+            return HEADINGS.key(entry) in headings
+        return key == "item_examples" and _has_number_like(entry, lines)
+
     return tuple(
         f'{key}: "{entry}"'
         for key, entry, spellings in profile.entries()
-        if not any(map(is_printed, spellings)) and not (key == "item_examples" and _has_number_like(entry, lines))
+        if not any(map(is_printed, spellings)) and not has_other_form(key, entry)
     )
+
+
+def _headings_in(lines: Sequence[str], headings: Sequence[str]) -> set[object]:
+    """The keys of the headings that start a line or follow its number, whatever their own numbers and punctuation."""
+    with using(Vocabulary({"headings": {one: one for one in headings}})):
+        texts = (text for line in lines if headings for text in (line, line.partition(" ")[2]))
+        return {HEADINGS.key(text[:end]) for text in texts for end in HEADINGS.ends(text)}
 
 
 def _has_number_like(example: str, lines: Sequence[str]) -> bool:

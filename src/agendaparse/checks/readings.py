@@ -9,6 +9,7 @@ from agendaparse.checks.completeness.findings import quoted
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.outlines import HeadingCandidate
 from agendaparse.extractors.common.outlines.objections import MIN_JUDGED_HEADINGS
+from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.models import Diagnostic
 from agendaparse.readings import Choice, Reading
 from agendaparse.split import Paper
@@ -33,7 +34,11 @@ def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[
     """
     candidates, confidence = outline.scores.candidates, outline.scores.confidence
     found = sum(one.chosen for one in candidates)
-    unheaded = sum(len(item.paragraphs) for item in outline.items if not item.sources)
+    unheaded = sum(
+        len(item.paragraphs)
+        for item in outline.items
+        if not item.sources and id(item.body[0]) not in outline.scores.ignored
+    )
     if unheaded >= (1 if found else MIN_UNHEADED_PARAGRAPHS):
         message = "No headings were found for most of the business of the minutes, so it is returned as one item."
         return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
@@ -113,6 +118,7 @@ def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagn
     roster = outline.attendance
     listed = tuple(f" {one.person.name}" for one in roster.entries if " " in one.person.name)
     unaccounted = [name for name in roster.unaccounted if name not in roster.rejected and not name.endswith(listed)]
+    unaccounted = [name for name in unaccounted if name not in IGNORED_PEOPLE]
     findings = (
         ("attendance-unaccounted", "These words in the attendance list belong to no attendee", "words", unaccounted),
         ("attendance-uncertain", "A list does not appear to be of people and was left out", "words", roster.rejected),

@@ -10,6 +10,7 @@ from typing import Literal, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
+from agendaparse.grammar.listed import is_listed_value
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading, names_function
 from agendaparse.grammar.meetings.venues import is_place
@@ -151,7 +152,10 @@ class FieldChooser:
         """Return the first candidate that passes the field's test and is not the value of another field."""
         for candidate in filter(None, candidates):
             text = text_of(candidate)
-            if _TESTS[field](text) and self._field_of.setdefault(tuple(folded_words(text)), field) == field:
+            if is_listed := is_listed_value(field, text):
+                self._field_of[tuple(folded_words(text))] = field
+            fits = is_listed or _TESTS[field](text)
+            if fits and self._field_of.setdefault(tuple(folded_words(text)), field) == field:
                 self.rejected.pop(field, None)
                 return candidate
             self.rejected.setdefault(field, text)

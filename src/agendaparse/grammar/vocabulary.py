@@ -40,6 +40,15 @@ ListName = Literal[
     "committees",
     "members",
     "posts",
+    "chairs",
+    "surnames",
+    "headings",
+    "example_titles",
+    "venues",
+    "ignore.headings",
+    "ignore.people",
+    "ignore.decisions",
+    "ignore.rag_columns",
 ]
 PaperKind = Literal["front_sheet", "minutes", "report", "work_plan"]
 
@@ -110,7 +119,7 @@ class WordList(Generic[T]):
         self, name: ListName, built_in: Mapping[str, T] | None = None, key: Callable[[str], Hashable] = fold
     ) -> None:
         """Store the built-in words. `key` gives the form in which words are compared."""
-        self._name, self._key = name, key
+        self._name, self.key = name, key
         self.built_in = built_in or {}
 
     @property
@@ -125,12 +134,12 @@ class WordList(Generic[T]):
 
     def get(self, text: str) -> T | None:
         """Return the meaning of a word or phrase, or None."""
-        return self.meanings().get(self._key(text))
+        return self.meanings().get(self.key(text))
 
     @cached(maxsize=64)
     def meanings(self) -> Mapping[Hashable, T]:
         """Return every word, in the form in which words are compared, with its meaning."""
-        return {self._key(word): meaning for words in (self.built_in, self.added) for word, meaning in words.items()}
+        return {self.key(word): meaning for words in (self.built_in, self.added) for word, meaning in words.items()}
 
     def is_added(self, text: str) -> bool:
         """Whether a text is one of the active profile's words and nothing else."""
@@ -167,6 +176,6 @@ def phrase_pattern(phrases: Iterable[str]) -> regex.Pattern[str]:
 
 
 def _any_spelling(phrases: Iterable[str]) -> str:
-    """Write a pattern for the phrases with or without their accents, and with either kind of apostrophe."""
+    """Write a pattern for the phrases with or without their accents, and with any kind of apostrophe or dash."""
     spellings = {spelling.replace("’", "'") for phrase in phrases for spelling in (phrase, fold(phrase))}
-    return regex.any_of(spellings).replace("'", "['’]")
+    return regex.any_of(spellings).replace("'", "['’]").replace(r"\-", "[-‐–—]")

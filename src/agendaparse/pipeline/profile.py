@@ -5,19 +5,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from pydantic import BaseModel
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting.known_bodies import COMMITTEES
+from agendaparse.grammar.listed import COMMITTEES, IGNORED_PEOPLE
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import BUILT_IN, active, using
-from agendaparse.models import AgendaPack, Diagnostic, Meeting, Minutes, Report
+from agendaparse.models import AgendaPack, Contact, Diagnostic, Meeting, Minutes, Person, Report, Signatory
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:
     from agendaparse.profiles import ProfileLike
 
 Record = TypeVar("Record", Meeting, Minutes, Report)
+
+_ONLY_TEXT = frozenset(("where", "sections", "paragraphs", "tables", "rag_tables", "resolutions", "diagnostics"))
 
 
 def using_profile(profile: ProfileLike | None) -> AbstractContextManager[None]:
@@ -42,7 +46,8 @@ def with_profile_kind(papers: Sequence[Paper], ctx: Context) -> Sequence[Paper]:
 
 
 def with_profile_names(pack: AgendaPack, ctx: Context) -> AgendaPack:
-    """Fill in the council where none was found, and replace each alias of a committee with its name."""
+    """Drop ignored people, fill in a missing council, and replace each alias of a committee with its name."""
+    pack = _without_ignored_people(pack) if IGNORED_PEOPLE.added else pack
     if active().council is None and not COMMITTEES.added:
         return pack
     return pack.model_copy(
@@ -52,6 +57,23 @@ def with_profile_names(pack: AgendaPack, ctx: Context) -> AgendaPack:
             "reports": tuple(_with_names(one, ctx) for one in pack.reports),
         }
     )
+
+
+def _without_ignored_people(value: Any) -> Any:
+    """A copy without the ignored people, in any role and from either reader. None if the value is about one of them.
+
+    They are dropped only now, because a list or a motion is read best with all its names in place.
+    """
+    if isinstance(value, tuple):
+        return tuple(kept for one in value if (kept := _without_ignored_people(one)) is not None or one is None)
+    person = getattr(value, "person", value)
+    if isinstance(person, Person | Contact | Signatory) and any(
+        getattr(person, name, None) in IGNORED_PEOPLE for name in ("name", "raw")
+    ):
+        return None
+    fields = vars(value).items() if isinstance(value, BaseModel) else ()
+    changes = {name: _without_ignored_people(held) for name, held in fields if held and name not in _ONLY_TEXT}
+    return value.model_copy(update=changes) if changes else value
 
 
 def _with_names(record: Record, ctx: Context) -> Record:

@@ -11,6 +11,7 @@ from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
+from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_description
 from agendaparse.grammar.sentences import first_sentence
@@ -111,7 +112,7 @@ def _names_officers(preamble: str) -> bool:
     """Whether a list of officers or visitors has a name in it. Some councils list only their posts."""
     label = _OFFICERS.search(preamble)
     names = _FULL_NAME.findall(preamble, label.end(), label.end() + OFFICER_LIST_CHARS) if label else []
-    return any(map(is_plausible_name, names))
+    return any(is_plausible_name(name) and name not in IGNORED_PEOPLE for name in names)
 
 
 def _names_absentees(minutes: Minutes, preamble: str) -> bool:
@@ -121,7 +122,10 @@ def _names_absentees(minutes: Minutes, preamble: str) -> bool:
     listed = {surname(one.person.name) for one in minutes.attendance}
     sentences = (first_sentence(text)[:MAX_APOLOGY_CHARS] for text in texts if not _PART_OF_MEETING.search(text))
     return any(
-        surname(one.name) not in listed for text in sentences for one in people_listed(text) if is_confirmed(one)
+        surname(one.name) not in listed
+        for text in sentences
+        for one in people_listed(text)
+        if is_confirmed(one) and one.name not in IGNORED_PEOPLE
     )
 
 
@@ -130,6 +134,8 @@ def _number_present(minutes: Minutes) -> int:
 
 
 def _is_name(text: str) -> bool:
+    if text in IGNORED_PEOPLE:
+        return False
     return any(len(word) > 2 for word in words_in(text)) and is_plausible_name(text) and not is_description(text)
 
 

@@ -14,6 +14,7 @@ from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.decision_sentences import ItemContext, find_decision_sentences
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
+from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.numbers.labels import follows, parse_label
@@ -115,7 +116,7 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
     if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
         sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
         lost = [text for text in sentences if not is_conduct_of_debate(text)]
-    if lost:
+    if lost and not any(IGNORED_DECISIONS.find_added(text) for text in (item.title or "", *texts)):
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
         diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
         yield diagnostic.model_copy(update={"where": next(one.where for one in item.paragraphs if lost[0] in one.text)})

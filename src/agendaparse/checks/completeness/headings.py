@@ -8,7 +8,7 @@ from statistics import mode
 from typing import NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.checks.completeness.printed import Blocks, key_of
+from agendaparse.checks.completeness.printed import Blocks, key_of, without_ignored
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.values import parse_int
@@ -69,7 +69,7 @@ def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, pap
 
     In minutes, a line without a number or upper case is more often a sub-heading, so it is only `info`.
     """
-    if missed := _missed_headings(items, blocks):
+    if missed := _missed_headings(items, without_ignored(blocks)):
         first = quoted(f"{missed[0].label or ''} {missed[0].text}")
         more = f" There are {len(missed)} such lines." if len(missed) > 1 else ""
         is_likely = paper != "minutes" or any(block.label or block.text.isupper() for block in missed)

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import IGNORED_HEADINGS
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.models import Minutes, Report, Section, SectionBlock
 
@@ -50,6 +51,13 @@ def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: st
     for record in records:
         pages = sorted({citation.page for citation in record.where if citation.page is not None})
         yield record, [block for page in pages for block in by_page.get(page, ())]
+
+
+def without_ignored(blocks: Blocks) -> Blocks:
+    """The blocks that do not start with a heading that the profile ignores."""
+    if not IGNORED_HEADINGS.added:
+        return blocks
+    return [one for one in blocks if not any(map(IGNORED_HEADINGS.starts, (one.text, f"{one.label} {one.text}")))]
 
 
 def lines_of(blocks: Blocks) -> Iterator[str]:

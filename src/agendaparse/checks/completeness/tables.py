@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
 from agendaparse.checks.completeness.values import MIN_ODD_TITLES
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, Table, WorkPlan
@@ -165,7 +166,7 @@ def _has_traffic_lights(table: Table) -> bool:
 
 def _has_statuses(table: Table) -> bool:
     """Whether a column is headed "RAG" or holds mostly status words. A key, which lists each once, does not count."""
-    if len(table.rows) < MIN_STATUS_CELLS:
+    if len(table.rows) < MIN_STATUS_CELLS or any(header in IGNORED_COLUMNS for header in table.columns):
         return False
     return any(map(_STATUS_HEADER.search, table.columns)) or any(map(_is_status_column, zip(*table.rows, strict=False)))
 

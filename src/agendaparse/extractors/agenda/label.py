@@ -17,6 +17,7 @@ from agendaparse.extractors.agenda.headings import (
 )
 from agendaparse.extractors.agenda.listing import ListedItem, list_items, with_late_items
 from agendaparse.extractors.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
+from agendaparse.extractors.agenda.profile import with_listed_headings
 from agendaparse.extractors.agenda.readings import choose_items
 from agendaparse.extractors.agenda.subitems import mark_sub_items
 from agendaparse.extractors.common.outlines import HeadingCandidate
@@ -112,9 +113,8 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     if series:
         EntryClassifier(entries, series, heading).mark()
         mark_sub_items(entries, partial=supplement)
-    return Agenda(
-        entries, series, supplement, items, list_items(entries), choice, None if heading is None else entries[heading]
-    )
+    outline = list_items(with_listed_headings(entries, 0 if heading is None else heading + 1))
+    return Agenda(entries, series, supplement, items, outline, choice, None if heading is None else entries[heading])
 
 
 def _lists_only_some(entries: Sequence[Block], series: Sequence[HeadingCandidate]) -> bool:

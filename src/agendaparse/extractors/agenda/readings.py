@@ -90,7 +90,9 @@ def choose_items(
     rivals = {one.indices: one for one in _challengers(entries, start, rules, candidates, names_part)}
     by_example = propose_by_example(entries, lambda one: one.index < start)
     readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
-    readings += [one for one in _example_readings(by_example, candidates) if one.indices != rules.indices]
+    readings += [
+        one for one in _example_readings(by_example, candidates) if not series or _is_rival(entries, one, rules)
+    ]
     paged = [position for position, entry in enumerate(entries) if has_page_range(entry)]
 
     def lead_needed(rival: Sequence[HeadingCandidate]) -> float:

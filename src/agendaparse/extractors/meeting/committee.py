@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.document.rows import follows_below
+from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.meeting.council import NamedBody, bilingual_name_lines, is_link
-from agendaparse.extractors.meeting.known_bodies import find_known_committee
 from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
@@ -44,6 +44,7 @@ from agendaparse.grammar.meetings.publishers import corporation_in_heading
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import active
 
 # The evidence for a name, by where it is printed.
 COUNCIL_SUMMONED = 9.0
@@ -93,10 +94,12 @@ def committee_of(
     """
     candidates = list(_candidates(front, council))
     body = chooser.choose("committee", _ranked(_agreeing(candidates, title)), _NAME) or _deciding_member(front)
-    if (known := find_known_committee(front, body.name if body else None)) is not None:
-        body = NamedBody(known[0], "printed", [known[1]])
+    if (known := find_known_committee(front.before_items, body.name if body else None)) is not None:
+        body = NamedBody(known[0], "printed", known[1])
     elif council is not None and _meets_under_own_name(council.name, body):
         body = council
+    elif council is None and body is not None and (own := active().council) and _meets_under_own_name(own, body):
+        body = replace(body, name=own)
     elif body is None and title is not None:
         body = NamedBody(title.committee, "properties")
     return chooser.choose("committee", chain([body], _named_by_function(front), [_whole_body(front, council)]), _NAME)

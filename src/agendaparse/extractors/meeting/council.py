@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
+from itertools import takewhile
 
 from agendaparse.document import Block, Box
-from agendaparse.extractors.meeting.known_bodies import find_known_council
+from agendaparse.extractors.common.known_bodies import find_known_council
 from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
@@ -92,13 +93,15 @@ def council_of(
             accepted only if the heading or an e-mail address confirms it.
         venue: Where the meeting is held. A council that is named only there may have lent the room.
     """
-    if (known := find_known_council(front)) is not None:
+    if (known := find_known_council(front.before_items)) is not None:
         return NamedBody(known[0], "printed", [known[1]])
-    if active().council is not None:  # the profile is better evidence than a logo, the properties or the text
-        return _printed_council(front)
     printed = _printed_council(front)
+    printed = None if printed is not None and _is_only_in_venue(printed.name, venue, front) else printed
+    if active().council is not None:  # only the heading above the members is better evidence than the profile
+        heading = list(takewhile(lambda line: not front.lists_member(line), front.before_items))
+        return printed if printed and all(line in heading for line in printed.lines[:1]) else None
     return (
-        (None if printed is not None and _is_only_in_venue(printed.name, venue, front) else printed)
+        printed
         or _pictured_council(front)
         or _council_of_properties(properties)
         or _council_of_text(front, texts, venue)

@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import dropwhile
 from operator import itemgetter
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.front_lines import is_before_items
+from agendaparse.extractors.common.known_bodies import find_known_venue
 from agendaparse.extractors.meeting.dates import MEETING_WORDS, PUBLISHED, MeetingDate
 from agendaparse.extractors.meeting.lines import FrontMatter, is_directly_below, join_line_texts
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.field_types import FieldChooser
+from agendaparse.grammar.listed import VENUES
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.meetings.venues import POSTCODE, is_place
@@ -109,7 +112,14 @@ def venue_of(
         mentions: The mentions of the meeting's date, the likeliest first.
         chooser: Tests the candidates.
     """
-    return chooser.choose("venue", _venues(front, mentions), itemgetter(0))
+    found = chooser.choose("venue", _venues(front, mentions), itemgetter(0))
+    if not VENUES.added:
+        return found
+    lines = front.before_items
+    if found is not None and is_place(found[0]):  # a listed address above it and the date is that of the letterhead
+        stated = [*found[1], *(line for one in mentions[:1] for line in one.lines)]
+        lines = list(dropwhile(lambda line: line not in stated, lines))
+    return chooser.choose("venue", [find_known_venue(lines, found[0] if found else None), found], itemgetter(0))
 
 
 def lines_under_label(front: FrontMatter) -> list[Block]:

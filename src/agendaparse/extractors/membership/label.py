@@ -22,6 +22,7 @@ from agendaparse.grammar.attendance.membership import (
     office_in,
     read_list_label,
 )
+from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
@@ -311,7 +312,12 @@ def _members(found: _MembershipList) -> list[ListedMember]:
                 member = ListedMember(person, role, person.party or section.party, cell.block)
                 members.setdefault((fold(person.name), role), member)
     chairs = {name for name, role in members if role in CHAIR_ROLES}
-    return [member for (name, role), member in members.items() if role != "member" or name not in chairs]
+    listed = [member for (name, role), member in members.items() if role != "member" or name not in chairs]
+    unchaired = listed if CHAIRS.added and all(one.role != "chair" for one in listed) else []
+    holder = next(
+        (one for one in unchaired if is_chairs_post(one.person.position, one.person.office, *one.person.notes)), None
+    )
+    return [one._replace(role="chair") if one is holder else one for one in listed]
 
 
 def _people_in(section: _MembershipSection) -> list[tuple[PersonText, TextCell]]:

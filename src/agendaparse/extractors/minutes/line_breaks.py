@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
-from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.person import ends_with_member, name_shaped
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 
@@ -110,7 +110,7 @@ def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred
         return False
     if judge_break(before, after) >= Break.PAUSE or after[0].islower() or after[0] in "(&–—-":
         return False
-    if starts_with_person(after) or _starts_with_name_and_post(after):
+    if ends_with_member(before) or starts_with_person(after) or _starts_with_name_and_post(after):
         return True
     if is_on_grid(above.segments[-1]):
         return not centred and is_manual_break(above.segments[-1], below.segments[0], margins.limit(above))

@@ -10,7 +10,12 @@ from agendaparse.document import Block, Item, Role, RoleName
 from agendaparse.extractors.applications import ApplicationText
 from agendaparse.extractors.minutes.attendance import Roster
 from agendaparse.extractors.minutes.attendance.extent import attendance_list_indexes
-from agendaparse.extractors.minutes.block_roles import assign_own_roles, assign_remaining_roles, business_role
+from agendaparse.extractors.minutes.block_roles import (
+    assign_own_roles,
+    assign_remaining_roles,
+    business_role,
+    starts_attendance,
+)
 from agendaparse.extractors.minutes.body.action_owners import attach_owners
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
@@ -18,17 +23,18 @@ from agendaparse.extractors.minutes.body.wrapped_lines import join_wrapped_lines
 from agendaparse.extractors.minutes.debate import Question
 from agendaparse.extractors.minutes.declarations import DeclaredInterest
 from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
+from agendaparse.extractors.minutes.headings.business import is_business
 from agendaparse.extractors.minutes.headings.choice import HeadingScores, mark_headings
 from agendaparse.extractors.minutes.headings.minute_numbers import number_items_from_text
-from agendaparse.extractors.minutes.headings.titles import title_end
+from agendaparse.extractors.minutes.headings.titles import split_heading
 from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.extractors.minutes.title_block import MinutesHeading
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
-from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
+from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, item_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
-from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.sentences import is_finished
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
 MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
@@ -122,6 +128,8 @@ def find_outline(items: Sequence[Item]) -> Outline:
     _move_time_slots(outline.items)
     if not outline.items or _is_business_above(outline):
         _add_untitled_item(outline)
+    else:
+        _keep_ignored_business(outline)
     if outline.items:
         _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
@@ -168,13 +176,7 @@ def _ends_group(groups: Sequence[Block], above: Block, heading: Block) -> bool:
 
 def _start_item(block: Block, group: str | None) -> OutlineItem:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
-    end = title_end(block)
-    title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
-    title = title.strip(" :–—-" if block.emphasised else " :.…–—-")
-    rest = PAGE_REFERENCE.sub("", block.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
-    label, _, subject = title.partition(":")
-    if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
-        title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")
+    title, rest = split_heading(block)
     number = block.number.value if block.number else None
     heading = OutlineItem(title or None, number, item_reference(block.text), group, [block], block.level)
     if rest:
@@ -220,6 +222,17 @@ def _add_untitled_item(outline: Outline) -> None:
     if outline.preamble[start:]:
         outline.items.insert(0, OutlineItem(None, body=outline.preamble[start:]))
         del outline.preamble[start:]
+
+
+def _keep_ignored_business(outline: Outline) -> None:
+    """Make an untitled item of the text under an ignored first heading, unless that is above the attendance."""
+    ignored = outline.scores.ignored
+    preamble = outline.preamble if ignored else []
+    attendance = next((at for at in range(len(preamble)) if starts_attendance(preamble, at)), 0)
+    start = next((at for at in range(attendance, len(preamble)) if id(preamble[at]) in ignored), len(preamble))
+    if any(is_business(block) or is_finished(block.text) or block.table for block in preamble[start:]):
+        outline.items.insert(0, OutlineItem(None, body=preamble[start:]))
+        del preamble[start:]
 
 
 def _split_off_closing(outline: Outline) -> None:

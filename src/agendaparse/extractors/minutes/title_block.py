@@ -23,6 +23,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.field_types import FieldChooser, is_plausible_body
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.listed import COMMITTEES
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import DRAFT
 from agendaparse.grammar.meetings.names import bodies_that_meet
@@ -126,6 +127,14 @@ def find_minutes_heading(
     if front is not title_block and heading.council is None and heading.committee is None:
         heading.council, heading.committee = _council_and_committee(front, properties, title, heading)
     heading.committee = heading.committee or _committee_in_title(properties, pages)
+    is_named = heading.committee and (is_committee(heading.committee.name) or heading.committee.name in COMMITTEES)
+    if (
+        not is_named
+        and pages
+        and pages[0].number in (1, None)
+        and (listed := COMMITTEES.find_added(properties.get("Title", "")))
+    ):
+        heading.committee = NamedBody(listed[0].group(), "properties")
     return heading
 
 

@@ -13,6 +13,7 @@ from agendaparse.extractors.rag_tables.columns import RANK, RagColumn
 from agendaparse.extractors.rag_tables.evidence import is_headed_rating, rated_columns
 from agendaparse.extractors.rag_tables.objections import Objection, has_band_columns, is_heat_map, objection_to
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.tables.columns import names_rag
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
@@ -53,7 +54,8 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
     """The status columns, one for each period, or the reason why the table has none."""
     if declared := [c for c in columns if c.is_declared]:
         return [*declared, *_previous_ratings(declared, columns, len(rows))]
-    rated = _without_priorities(rated_columns(columns, len(rows)), columns, len(rows))
+    allowed = [c for c in columns if c.header not in IGNORED_COLUMNS]
+    rated = _without_priorities(rated_columns(allowed, len(rows)), allowed, len(rows))
     if not rated:
         return Objection.NO_COLUMN
     if is_heat_map(rated, columns):
@@ -65,9 +67,9 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
     if not chosen:
         are_adjacent = any(right.index == left.index + 1 for left, right in pairwise(rated))
         return Objection.ASPECTS if len(rated) >= MIN_ASPECTS and are_adjacent else Objection.RIVAL_COLUMNS
-    if _is_secondary(chosen[0]) and any(names_rag(c.header) and not _is_secondary(c) for c in columns):
+    if _is_secondary(chosen[0]) and any(names_rag(c.header) and not _is_secondary(c) for c in allowed):
         return Objection.NO_COLUMN  # the status itself is blank or could not be read
-    return objection_to(chosen, columns, rows) or [*chosen, *_previous_ratings(chosen, columns, len(rows))]
+    return objection_to(chosen, columns, rows) or [*chosen, *_previous_ratings(chosen, allowed, len(rows))]
 
 
 def _without_priorities(rated: list[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:

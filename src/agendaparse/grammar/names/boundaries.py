@@ -22,9 +22,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import (
     HONORIFIC,
     INITIAL,
+    MEMBERS,
     OFFICE,
     OFFICE_ALONE,
     PARTICLE,
+    POSTS,
     is_plural_office,
     is_post_nominal,
     parse_role,
@@ -139,8 +141,20 @@ def tokenise(text: str) -> Tokens:
         elif word == "." and at and words[at - 1].lower() in SHORTENED_NAMES:
             kind = "p"  # "St. John"
         classes.append(kind or _PUNCTUATION.get(word, word if word in "()" else "w"))
-    shape = "".join(classes)
+    shape = "".join(_with_listed_words(text, tokens, classes) if POSTS.added or MEMBERS.added else classes)
     return Tokens(shape, tuple(one.span() for one in tokens), tuple(one.span() for one in _NAME.finditer(shape)))
+
+
+def _with_listed_words(text: str, tokens: list[regex.Match[str]], classes: list[str]) -> Iterator[str]:
+    """The classes, with all the words of a profile's post as a post, and those of its members as a name."""
+    listed = {
+        at: kind
+        for kind, words in (("P", POSTS), ("N", MEMBERS))
+        for one in words.find_added(text)
+        for at in (range(*one.span()) if " " in one.group() and not one.group()[1:].islower() else ())
+    }
+    for token, kind in zip(tokens, classes, strict=True):
+        yield listed.get(token.start(), kind) if kind in "NSCPQ" else kind
 
 
 def starts_with_name(text: str) -> bool:

@@ -8,11 +8,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.boundaries import starts_with_name, tokenise
 from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, names_organisation, starts_with_post
 from agendaparse.grammar.names.person import (
     ANY_NAME,
     HONORARY_POST,
+    MEMBERS,
     PersonText,
     build_person,
     is_clerk,
@@ -253,14 +255,17 @@ class _ListParser:
             return None
         is_open = self.office.title is not None and not self.office.closed and not self.sentence
         in_post = bool(self.found) and _continues_post(self.found[-1], segment) and len(self.found) > self.clause
+        is_member = (self.listed or is_open) and segment.value.partition("(")[0] in SURNAMES
         if is_open or (not in_post and self._continues_surnames(index, segment)):
-            person = _surname(self.text, segment) if self._may_be_surname(index, segment) else None
+            person = _surname(self.text, segment) if is_member or self._may_be_surname(index, segment) else None
             if person is not None and not (in_post and self.office.spread < 2):
                 self.office.title = self.office.title if is_open else self.found[-1].office or self.office.last
                 prose_follows = self.text[person.end : segment.end].strip(" .:") != ""
                 return segment._replace(kind="person", person=person, evident=True, prose_follows=prose_follows)
         if not self.listed or segment.kind == "office" or in_post:
             return None
+        if is_member and (person := _surname(self.text, segment)) is not None:
+            return segment._replace(kind="person", person=person, evident=True)
         neighbours = (*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3])
         among_names = sum(one.person is not None or starts_with_name(one.value) for one in neighbours)
         among_people = sum(one.person is not None for one in neighbours) > 1
@@ -275,6 +280,8 @@ class _ListParser:
         """Whether a name without a title or initial, among other words, is a person and not part of a phrase."""
         lead, _, rest = self.text[segment.start : segment.end].partition(person.name)
         rest = rest.strip(" .")
+        if MEMBERS.is_added(person.name):
+            return True
         if not rest or rest[0] == "(" or person.role or is_key(rest.split()[0], person.name):
             return bool(among_names or self.found or not rest)
         if lead not in ("", "with ") or not (among_names or self.found):

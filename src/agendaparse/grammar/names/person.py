@@ -8,6 +8,7 @@ from functools import lru_cache
 from itertools import takewhile
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import (
     CIVIL_HONORIFICS,
@@ -255,6 +256,11 @@ def name_shaped(text: str) -> bool:
     )  # "Winter Hill"
 
 
+def ends_with_member(line: str) -> bool:
+    """Whether a line ends with the full name of a listed member, which the next line then cannot continue."""
+    return any(one.end() == len(line) for one in MEMBERS.find_added(line))
+
+
 def is_post_nominal(token: str) -> bool:
     """Whether a word is post-nominal letters, such as "OBE" or "JP"."""
     letters = token.strip(",").replace(".", "")
@@ -264,12 +270,14 @@ def is_post_nominal(token: str) -> bool:
 def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[PersonText, int] | None:
     """Build a person from a match of `ANY_NAME` or `TITLED_NAME`. Also return the length of the name."""
     titles = match["honorific"].strip()
-    tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
+    printed, listed = _with_listed_name(match)
+    tokens = list(_NAME_TOKEN.finditer(printed, len(match["honorific"])))
     words = [token.group() for token in tokens]
-    member = MEMBERS.match_added(match["name"][len(match["honorific"]) :])
-    count = max(_name_length(words, titled=titled), len(member.group().split()) if member else 0)
+    if SURNAMES.added and (titled or len(words) > 1):
+        listed = max(listed, _length_to_listed_surname(words, titled=titled))
+    count = max(_name_length(words, titled=titled), listed)
     kept = _without_ending(words[:count])
-    if not _is_name(kept, titled=titled or member is not None):
+    if not _is_name(kept, titled=titled or listed > 1):
         return None
     letters = list(takewhile(is_post_nominal, words[count:])) if titled or count > 1 else []
     letters = [] if _ends_name(words[count - 1]) else letters
@@ -277,12 +285,28 @@ def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[
     name = " ".join(([*titles.split()] if titles else []) + kept)
     office = singular_office(match["office"] or "") or None
     used = match.start("name") - match.start() + last_end
-    raw = match.group()[:used].rstrip()
+    raw = match.string[match.start() : match.start() + used].rstrip()
     person = PersonText(
         name=name, office=office, post_nominals=tuple(letters), honorific=titles or None,
         raw=raw, start=start, end=start + len(raw),
     )  # fmt: skip
     return person, used
+
+
+def _with_listed_name(match: regex.Match[str]) -> tuple[str, int]:
+    """The name in a match, extended to the end of a listed member's, and the number of words in that; 0 for others."""
+    name, start = match["name"], match.end("honorific")
+    member = MEMBERS.match_added(match.string[start : match.endpos]) if MEMBERS.added else None
+    if member is None or member.group()[1:].islower():  # "A green paper"
+        return name, 0
+    return max(name, match["honorific"] + member.group(), key=len), len(member.group().split())
+
+
+def _length_to_listed_surname(words: Sequence[str], *, titled: bool) -> int:
+    """The length of a name that ends in a listed surname where it would otherwise lack one; 0 for others."""
+    count = _name_length(words, titled=titled)
+    is_open = count < 2 or len(words[count - 1].rstrip(".")) == 1
+    return count + 1 if is_open and count < len(words) and words[count] in SURNAMES else 0
 
 
 def _name_length(words: Sequence[str], *, titled: bool) -> int:
@@ -315,7 +339,7 @@ def starts_post(words: Sequence[str], *, after_full_name: bool) -> bool:
     if f"{first} {second}" in POST_KINDS or (first in OFFICE_KINDS and second in JOB_WORDS and after_full_name):
         return True
     if POSTS.added and POSTS.match_added(" ".join(words)) is not None:
-        return True
+        return after_full_name or first not in SURNAMES_TOO or not POSTS.is_added(first)  # "Tom Warden"
     return after_full_name and (first in JOB_WORDS or (len(first) > 4 and parse_role(first) is not None))
 
 

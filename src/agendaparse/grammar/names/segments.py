@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import CHAIRS
 from agendaparse.grammar.names.boundaries import BRACKETS, tokenise
 from agendaparse.grammar.names.job_titles import (
     ARTICLE,
@@ -20,6 +21,7 @@ from agendaparse.grammar.names.person import (
     COUNCIL_LETTERS,
     MEMBERS,
     OFFICE_ALONE,
+    POSTS,
     TITLED_NAME,
     PersonText,
     build_person,
@@ -154,7 +156,7 @@ def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
         return unclassified._replace(kind="office", value=match["office"])
     if role := parse_role(words):
         return unclassified._replace(kind="role", value=role)
-    if _CHAIR_OF.match(words) and not TITLED_NAME.match(words.partition("(")[2]):
+    if POSTS.is_added(words) or (_CHAIR_OF.match(words) and not TITLED_NAME.match(words.partition("(")[2])):
         return unclassified._replace(kind="job", value=words)
     letters = words.partition("(")[0].split()
     if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(words):
@@ -228,7 +230,8 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
         return job
     name_end += _closes_bracket(part, 0, name_end)
     person, consumed, prose_follows, confirmed = read_trailing(built[0], part[name_end:])
-    if prose_follows and not (is_titled or (confirmed and person.position) or _ends_sentence(part, name_end)):
+    is_known = is_titled or MEMBERS.is_added(person.name)
+    if prose_follows and not (is_known or (confirmed and person.position) or _ends_sentence(part, name_end)):
         return unclassified
     person = _with_raw(person, text, start if role or position else start + match.start(), start + name_end + consumed)
     follows_post = match.start() > 0 and " " in person.name
@@ -239,7 +242,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
         plural=match["office"] if match["office"] and is_plural_office(match["office"]) else None,
         role=role,
         position=position,
-        evident=is_titled or confirmed or follows_post or MEMBERS.is_added(person.name),
+        evident=is_known or confirmed or follows_post,
         untitled=not is_titled,
         prose_follows=prose_follows,
     )
@@ -257,6 +260,10 @@ def _find_name(part: str) -> tuple[regex.Match[str] | None, bool, str | None, st
     titled, role, position = _titled_name(part)
     if titled is not None:
         return titled, True, role, position
+    if (post := POSTS.match_added(part)) and (name := ANY_NAME.match(part, post.end() + 1)):
+        is_title = post.group() in CHAIRS and not is_job_title(name.group())  # "Portreeve Ash"
+        if is_title or name_shaped(name.group()):
+            return name, is_title, None, post.group()
     if start := name_after_title(part):
         role = parse_role(part[:start])
         position = None if role else clean_title(part[:start].rstrip(" ("))

@@ -19,9 +19,12 @@ from agendaparse.grammar.names.boundaries import (
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.person import (
     HONORIFIC,
+    MEMBERS,
     OFFICE,
     OFFICE_ALONE,
+    POSTS,
     TITLED_NAME,
+    ends_with_member,
     is_job_title,
     is_post_nominal,
     name_shaped,
@@ -130,6 +133,7 @@ def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:
     inside: set[int] = set()
     for closed in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text)) if contains_any(text, "([{\t") else ():
         inside.update(range(closed.start() + 1, closed.end()))
+    inside.update(at for one in (*POSTS.find_added(text), *MEMBERS.find_added(text)) for at in range(*one.span()))
     start, separator = 0, ""
     for match in _SEPARATOR.finditer(text):
         if match.start() in inside:
@@ -198,7 +202,7 @@ def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
     last = before.split()[-1]
     if (title := _HONORIFIC.match(f"{last} {after}")) is not None and title.end() > len(last) + 1:
         return False  # "Flt" / "Sgt Ash"
-    if TITLED_NAME.match(after) or before[-1] in ")]:." or OFFICE_ALONE.fullmatch(before):
+    if TITLED_NAME.match(after) or before[-1] in ")]:." or OFFICE_ALONE.fullmatch(before) or ends_with_member(before):
         return True
     if all(map(DASH.search, (before.rpartition("\n")[2], after.partition("\n")[0]))):
         return True  # "Chief Executive - J Ash" / "Head of Parks - B Elm"

@@ -12,11 +12,12 @@ An example that has no digit in its first three words is a title.
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import active, cached
 
 _EXAMPLE = regex.compile(
     r"""
+    (?! (?:\p{L}{1,20}\ ){1,2} \(\d[\d.:]*+(?!\)) )          # not "Close (9.40 pm)"
+    (?! (?:\p{L}{1,20}\ ){1,2} (?:19|20)\d\d $ )             # not "Budget 2031"
     (?P<prefix> (?:[^\d\s]{0,20}+\ ){0,2}? [^\d\s]{0,20}? )  # "Matter ", "§", "["
     (?P<value>
         (?: \b (?!ITEM|NO\b|MIN\b) [\p{Lu}&]{1,4} \.?\  )?   # "PAR " is a part of the number
@@ -29,7 +30,6 @@ _EXAMPLE = regex.compile(
 )
 _TOKEN = regex.compile(r"(?P<digits>\d+)|(?P<code>\p{Lu}{1,8}(?=[./\-]?\d))|(?P<space> )|(?P<dash>[-–—])|.")
 _PLAIN_NUMBER = regex.compile(r"[\d.]{1,12}\p{Ll}?[.:)]?\s*")
-_TRIM = " .:"
 _ANY = {"digits": r"\d{1,5}", "code": r"\p{Lu}{1,6}", "space": r"\s*", "dash": "[-–—]"}
 
 
@@ -46,15 +46,9 @@ def match_unusual_number(text: str) -> regex.Match[str] | None:
     return None if match is None or _PLAIN_NUMBER.fullmatch(match.group()) else match
 
 
-def is_example_title(title: str) -> bool:
-    """Whether a title, without its number, is that of an example."""
-    return fold(title).strip(_TRIM) in _titles()
-
-
-@cached(maxsize=16)
-def _titles() -> frozenset[str]:
-    numbers = ((example, _EXAMPLE.match(example)) for example in active().item_examples)
-    return frozenset(fold(example[number.end() if number else 0 :]).strip(_TRIM) for example, number in numbers) - {""}
+def example_title(example: str) -> str:
+    """An example without its number."""
+    return example[number.end() if (number := _EXAMPLE.match(example)) else 0 :].strip()
 
 
 @cached(maxsize=16)

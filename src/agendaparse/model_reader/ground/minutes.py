@@ -9,7 +9,7 @@ from typing import Any, Generic, Literal, NamedTuple, TypeVar, cast, get_args
 
 from agendaparse import models
 from agendaparse.grammar.applications.outcomes import read_outcome
-from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.attendance.labels import LABEL_WORDS, attendance_label
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
@@ -17,6 +17,7 @@ from agendaparse.grammar.debates.decision_sentences import is_remark
 from agendaparse.grammar.debates.decisions import find_cues, opening_cue
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import has_past_form
+from agendaparse.grammar.debates.vote_words import reworded
 from agendaparse.grammar.debates.votes import VoteText, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import parse_role
 from agendaparse.grammar.sentences import sentences
@@ -85,12 +86,13 @@ def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) 
 
 
 def _status_reader(chosen: models.AttendanceStatus | None) -> Callable[[str], models.AttendanceStatus | None]:
-    """A label only decides whether people were there: members, officers and guests are often listed together."""
+    """A built-in label only decides whether people were there: members and officers are often listed together."""
 
     def read(words: str) -> models.AttendanceStatus | None:
         kind = (attendance_label(f"{words.rstrip(':')}:") or (None,))[0]
         is_status = kind in get_args(models.AttendanceStatus)
-        return cast("models.AttendanceStatus", kind) if is_status and (kind in ABSENT) != (chosen in ABSENT) else None
+        decides = (kind in ABSENT) != (chosen in ABSENT) or LABEL_WORDS.match_added(words)
+        return cast("models.AttendanceStatus", kind) if is_status and decides else None
 
     return read
 
@@ -203,7 +205,7 @@ def _motion(one: answer.Motion, ground: Grounder) -> Placed[Any] | None:
     text = ground.span(one.text)
     proposer, proposer_name = ground.person(one.mover)
     seconder, seconder_name = ground.person(one.seconder)
-    outcome, declared = ground.choice(one.outcome, one.outcome_words, outcome_of)
+    outcome, declared = ground.choice(one.outcome, one.outcome_words, lambda words: outcome_of(reworded(words).text))
     vote, counted = _vote(one, ground)
     record = models.Motion(
         kind=one.kind or "original",

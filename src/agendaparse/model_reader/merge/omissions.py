@@ -27,18 +27,18 @@ Heading = models.AgendaItem | models.MinuteItem
 
 def with_omitted(ours: Sequence[T], rules: Sequence[T], text_of: Callable[[T], str | None]) -> tuple[T, ...]:
     """Add the entries of a labelled list, such as voters or recommendations, that share no text with the model's."""
-    partners = _partners([text_of(one) for one in rules], [text_of(one) for one in ours])
-    return _interleaved(ours, rules, partners, range(len(rules)) if partners or not ours else ())
+    partners = partners_of([text_of(one) for one in rules], [text_of(one) for one in ours])
+    return interleaved(ours, rules, partners, range(len(rules)) if partners or not ours else ())
 
 
 def with_omitted_people(ours: Sequence[Listed], rules: Sequence[Listed]) -> tuple[Listed, ...]:
     """Add the people of each list that the model read in part, and of other lists those with a title or a post."""
     names = [one.person.name for one in rules]
-    partners = _partners(names, [one.person.name for one in ours])
-    in_posts = _partners(names, list(map(_post_of, ours)))
+    partners = partners_of(names, [one.person.name for one in ours])
+    in_posts = partners_of(names, list(map(_post_of, ours)))
     lists = {_list_of(rules[at]) for at in partners} | set(ABSENT)
     listed = (at for at, one in enumerate(rules) if _list_of(one) in lists or one.person.office or _post_of(one))
-    return _interleaved(ours, rules, partners, {at for at in listed if is_plausible_name(names[at])} - in_posts.keys())
+    return interleaved(ours, rules, partners, {at for at in listed if is_plausible_name(names[at])} - in_posts.keys())
 
 
 def _post_of(one: models.Attendance | models.Member) -> str | None:
@@ -53,9 +53,14 @@ def with_omitted_agenda(
     ours: Sequence[models.AgendaItem], rules: Sequence[models.AgendaItem]
 ) -> tuple[models.AgendaItem, ...]:
     """Add the items that continue the model's numbers or style."""
+    partners = agenda_partners(rules, ours)
+    return interleaved(ours, rules, partners, supported_items(rules, partners, len(ours)))
+
+
+def agenda_partners(rules: Sequence[models.AgendaItem], ours: Sequence[models.AgendaItem]) -> dict[int, int]:
+    """Match the rules' items to the model's, by title or else by number."""
     partners = aligned(*([one.number or text_key(one.title) for one in found] for found in (rules, ours)))
-    partners |= aligned(*([text_key(one.title) for one in found] for found in (rules, ours)))
-    return _interleaved(ours, rules, partners, supported_items(rules, partners, len(ours)))
+    return partners | aligned(*([text_key(one.title) for one in found] for found in (rules, ours)))
 
 
 def supported_items(rules: Sequence[Heading], confirmed: Collection[int], answered: int) -> set[int]:
@@ -94,14 +99,14 @@ def _counts_on(before: Heading, after: Heading) -> bool:
     return first is not None and second is not None and (step_between(first, second) == 1 or follows(first, second))
 
 
-def _partners(rules: Sequence[str | None], ours: Sequence[str | None]) -> dict[int, int]:
+def partners_of(rules: Sequence[str | None], ours: Sequence[str | None]) -> dict[int, int]:
     """Match each of the rules' texts to the first of the model's that has all its words, or only words of it."""
     known = [(index, words) for index, text in enumerate(ours) if (words := set(words_of(text or "")))]
     sought = enumerate(set(words_of(text or "")) for text in rules)
     return {at: index for at, own in sought for index, words in reversed(known) if own <= words or words <= own}
 
 
-def _interleaved(
+def interleaved(
     ours: Sequence[T], rules: Sequence[T], partners: Mapping[int, int], kept: Container[int]
 ) -> tuple[T, ...]:
     """Put each kept record of the rules that has no partner after the partner of the record before it."""

@@ -20,7 +20,7 @@ def with_omitted_minutes(
     drafts: Sequence[ItemDraft], rules: Sequence[models.MinuteItem], text: NumberedText
 ) -> list[ItemDraft]:
     """Return the model's minutes with the rules' well-supported headings, decisions, motions and interests."""
-    headings = list(_placed_headings(rules, text))
+    headings = list(placed_headings(rules, text))
     copies = [replace(one, records={name: list(found) for name, found in one.records.items()}) for one in drafts]
     merged = sorted([*copies, *_omitted_headings(drafts, headings)], key=lambda one: one.start)
     starts = [one.start for one in merged]
@@ -45,7 +45,8 @@ def _records_in_role(drafts: Sequence[ItemDraft], name: ItemField) -> list[Place
     return [one for draft in drafts for role in names for one in draft.records.get(role, ())]
 
 
-def _placed_headings(rules: Sequence[models.MinuteItem], text: NumberedText) -> Iterator[Placed[models.MinuteItem]]:
+def placed_headings(rules: Sequence[models.MinuteItem], text: NumberedText) -> Iterator[Placed[models.MinuteItem]]:
+    """Yield the rules' minutes with the places of their headings. One that is not found has no length."""
     start = Position(0, 0)
     for item in rules:
         heading = _place(item, (f"{item.number or ''} {item.title or ''}", item.title), text, start, None)

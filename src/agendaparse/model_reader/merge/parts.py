@@ -17,6 +17,7 @@ from agendaparse.model_reader.ground import Cite, Field, Part, Reading
 from agendaparse.model_reader.merge import disagreements
 from agendaparse.model_reader.merge.omissions import with_omitted, with_omitted_agenda, with_omitted_people
 from agendaparse.model_reader.merge.omitted_minutes import with_omitted_minutes
+from agendaparse.model_reader.merge.profile import with_profile
 from agendaparse.model_reader.merge.records import (
     completed,
     completed_agenda,
@@ -90,6 +91,7 @@ def merge_paper(
         cite: Makes citations.
         flagged: The parts on which the rules' result has a warning.
     """
+    reading = with_profile(reading, rules, entries)
     merge, kind = _Merge(Merged(rules), flagged), rules.sections[0].kind
     claimed = SECTION_KINDS.get(reading.kind or "")
     if kind in FRONT_KINDS and (claimed == "front_sheet" or reading.kind == "agenda_and_minutes"):

@@ -9,6 +9,7 @@ from typing import TypeVar
 
 from agendaparse import models
 from agendaparse.grammar.attendance.interests import InterestDetails
+from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft
 from agendaparse.model_reader.merge.decisions import LOCATING_WORDS, file_decisions, merged_decisions
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
@@ -115,7 +116,8 @@ def completed_items(
                 where=_by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans))),
             )
         resolutions = merged_decisions(draft, decisions.get(index, ()), text, like if index in partners else None)
-        items.append(_with_draft(base, draft, resolutions, like.declarations))
+        kept = [one for one in resolutions if not IGNORED_DECISIONS.starts(one.text)]
+        items.append(_with_draft(base, draft, kept, like.declarations))
     return tuple(items)
 
 

@@ -12,7 +12,8 @@ from agendaparse.extractors.common.outlines.candidates import EDGE_TOLERANCE, He
 from agendaparse.extractors.common.outlines.proposals import MAX_TITLE_CHARS, MAX_UNNUMBERED_CHARS, Proposal
 from agendaparse.extractors.common.outlines.series import find_series
 from agendaparse.extractors.common.outlines.styles import BlockStyle, body_style
-from agendaparse.grammar.numbers.examples import is_example_title, match_example_number
+from agendaparse.grammar.listed import EXAMPLE_TITLES
+from agendaparse.grammar.numbers.examples import match_example_number
 from agendaparse.grammar.vocabulary import active
 
 BY_EXAMPLE = "headings like the profile's example"  # the source of these proposals
@@ -43,7 +44,7 @@ def _numbered_like_example(
     """The best sequence in each style, or only in the example's own style if its title is printed too."""
     found = (describe_heading(blocks, index) for index in indices if match_example_number(blocks[index].full_text))
     numbered = [one for one in found if one.number and _is_title(one.title) and not exclude(one)]
-    printed = [one for one in numbered if is_example_title(one.title)]
+    printed = [one for one in numbered if one.title in EXAMPLE_TITLES]
     for style in dict.fromkeys(one.style.ignoring_case() for one in printed or numbered):
         yield tuple(find_series([one for one in numbered if one.style.ignoring_case() == style], ascending=True)[0])
 
@@ -56,7 +57,7 @@ def _styled_like_example(
     short = [one for one in candidates if 0 < len(one.title) <= MAX_UNNUMBERED_CHARS]
     examples: dict[BlockStyle, HeadingCandidate] = {}
     for one in short:
-        if is_example_title(one.title):
+        if one.title in EXAMPLE_TITLES:
             examples.setdefault(one.style, one)
     for style, example in examples.items():
         alike = [one for one in short if one.style == style and abs(one.left - example.left) <= EDGE_TOLERANCE]

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people
@@ -183,6 +184,14 @@ def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:
         at = roster.find(people[0]) if is_name_alone else None
         if at is not None and roster.entries[at].status == "present":
             roster.entries[at].role = "chair"
+            return
+
+
+def apply_listed_post(roster: Roster) -> None:
+    """If the minutes name no chair, take the attendee who holds a post that the profile lists as the chair's."""
+    for one in roster.entries if CHAIRS.added and not roster.has_presider else ():
+        if one.status in ("present", "virtual") and is_chairs_post(one.position, one.person.office, *one.person.notes):
+            one.role = "chair"
             return
 
 

@@ -16,6 +16,7 @@ from agendaparse.extractors.minutes.attendance.chair import (
     apply_chair_label,
     apply_civic_office,
     apply_elections,
+    apply_listed_post,
     elections_in,
     remove_absent_chair,
 )
@@ -39,6 +40,7 @@ from agendaparse.grammar.attendance.labels import (
     split_at_labels,
     starts_present_list,
 )
+from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.boundaries import starts_with_name
@@ -116,11 +118,13 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     if not any(one.status == "present" for one in roster.entries):
         _read_list_at_end(outline, tables, roster)
     resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
+    roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
     title = list(takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS]))
+    apply_listed_post(roster)
     apply_civic_office(title, roster)
     remove_absent_chair(title, roster)
     return roster

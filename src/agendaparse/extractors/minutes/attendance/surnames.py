@@ -12,8 +12,10 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
+from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, find_people
+from agendaparse.grammar.names.person import MEMBERS
 from agendaparse.grammar.names.words import SURNAMES_TOO
 
 
@@ -36,7 +38,7 @@ def _split(member: Attendee, listed: Set[str], blocks: Sequence[Block]) -> list[
     person = member.person
     *before, last = person.name.split()
     is_doubtful = before and _has_office_alone(person) and listed.isdisjoint(map(surname, before))
-    if not is_doubtful or not all(_is_member(word, blocks) for word in before):
+    if not is_doubtful or MEMBERS.is_added(person.name) or not all(_is_member(word, blocks) for word in before):
         return [member]
     others = (PersonText(word, person.office, raw=word) for word in before)
     return [
@@ -63,7 +65,7 @@ def _follows_list(before: PersonText, member: Attendee) -> bool:
 
 def _is_member(word: str, blocks: Sequence[Block]) -> bool:
     people = (one for block in blocks if word in block.text for one in find_people(block.text))
-    return any(one.name == word and one.office is not None for one in people)
+    return word in SURNAMES or any(one.name == word and one.office is not None for one in people)
 
 
 def _is_printed_again(word: str, blocks: Sequence[Block]) -> bool:

@@ -42,8 +42,9 @@ from agendaparse.grammar.debates.paragraph_kinds import (
 )
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
-from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.grammar.sentences import is_finished, is_unfinished, last_sentence
 from agendaparse.models import ResolutionBasis
 
 _LEAD_IN_ONLY = regex.compile(
@@ -110,6 +111,14 @@ class Decision:
     def printed_cue(self) -> str:
         """The words of its block before its text."""
         return self.first.text[: self.cue.end]
+
+    @property
+    def is_ignored(self) -> bool:
+        """Whether its text, or the sentence with its cue, starts with words that the profile ignores."""
+        if not IGNORED_DECISIONS.added:
+            return False
+        lead_in = last_sentence(self.printed_cue.rstrip()) if self.basis == "cue" else ""
+        return any(map(IGNORED_DECISIONS.starts, (self.text, f"{lead_in} {self.text}")))
 
     @cached_property  # first read when its blocks are complete
     def text(self) -> str:

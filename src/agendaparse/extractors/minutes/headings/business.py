@@ -59,6 +59,7 @@ class Business:
         records: The positions of the blocks that record a motion, its outcome or a decision.
         in_motions: The positions of the blocks between the movers of a motion and its outcome.
         numbered_paragraphs: The positions of the blocks whose numbers, such as "6.1", count the paragraphs of an item.
+        contents: The positions of the entries of a table of contents.
         not_headings: The positions that the paper as a whole shows not to head an item, each with the reason.
         end: The position of the last outcome, or else of the last decision; the number of blocks if there is none.
     """
@@ -73,9 +74,10 @@ class Business:
         first = decided[0] if decided else len(blocks)
         self.in_motions = _within_motions(blocks, outcomes)
         self.numbered_paragraphs = _numbered_paragraphs(blocks)
+        self.contents = _table_of_contents(blocks, first)
         vetoes: dict[str, Iterable[int]] = {
             "is on a cover or in an address": _cover(blocks, first),
-            "is in a table of contents": _table_of_contents(blocks, first),
+            "is in a table of contents": self.contents,
             "is in an attachment after the close of the meeting": _attachments(blocks, decided),
             "is in a list that a motion or decision introduces": _introduced_lists(blocks, decided),
             "is a list of attendees": _lists_of_attendees(blocks, first),

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.common.outlines import HeadingCandidate, continuity, describe_heading
-from agendaparse.extractors.common.outlines.examples import propose_by_example
+from agendaparse.extractors.common.outlines.listed import IGNORED, set_heading_number
 from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, SMALL_GAP
 from agendaparse.extractors.minutes.headings.business import Business
 from agendaparse.extractors.minutes.headings.features import (
@@ -22,7 +22,8 @@ from agendaparse.extractors.minutes.headings.features import (
     find_candidates,
 )
 from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
-from agendaparse.extractors.minutes.headings.titles import heads_exclusion, set_heading_number
+from agendaparse.extractors.minutes.headings.profile import apply_listed_headings, with_examples
+from agendaparse.extractors.minutes.headings.titles import heads_exclusion
 from agendaparse.extractors.minutes.headings.weights import weights
 from agendaparse.grammar.numbers.references import find_reference
 
@@ -56,6 +57,11 @@ class HeadingScores:
     vetoes: tuple[tuple[Block, str], ...] = ()
 
     @property
+    def ignored(self) -> set[int]:
+        """The identities of the headings that the profile ignores."""
+        return {id(block) for block, reason in self.vetoes if reason == IGNORED}
+
+    @property
     def confidence(self) -> float:
         """The F1 that the chosen headings have if the probabilities are right; 1 if there is no candidate."""
         chosen = [one.probability for one in self.candidates if one.chosen]
@@ -76,7 +82,7 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     is_listed = any(block.role is LISTED_ITEM for block in stated.values())
     business = Business([] if is_listed else blocks)
     candidates = [] if is_listed else find_candidates(blocks, business)
-    chance = _with_examples(blocks, candidates, _with_exclusions(candidates, score(candidates))) | dict.fromkeys(
+    chance = with_examples(blocks, candidates, _with_exclusions(candidates, score(candidates))) | dict.fromkeys(
         stated, 1.0
     )
     found = _with_numbers(blocks, _choose(candidates, chance))
@@ -87,15 +93,18 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     chosen = {one.index: one for one in found if one.index not in groups} | {
         index: replace(describe_heading(blocks, index), number=block.number) for index, block in stated.items()
     }
+    for index in chosen.keys() - stated.keys():
+        set_heading_number(blocks[index], chosen[index].number)
+        blocks[index].set_role(Role(RoleName.ITEM, "scored as a likely heading", RoleName.PARAGRAPH))
+    listed, ignored = apply_listed_headings(blocks, chosen.keys(), chance.keys(), business)
+    chosen = {index: one for index, one in (chosen | listed).items() if index not in ignored}
+    chance |= dict.fromkeys(listed, 1.0)
+    vetoes = business.not_headings | dict.fromkeys(ignored, IGNORED)
     for one in _with_levels([chosen[index] for index in sorted(chosen)]):
-        block = blocks[one.index]
-        block.level = one.level
-        if one.index not in stated:
-            set_heading_number(block, one.number)
-            block.set_role(Role(RoleName.ITEM, "scored as a likely heading", RoleName.PARAGRAPH))
+        blocks[one.index].level = one.level
     return HeadingScores(
-        tuple(ScoredBlock(blocks[at], chance[at], at in chosen) for at in sorted(chance)),
-        tuple((blocks[at], reason) for at, reason in business.not_headings.items()),
+        tuple(ScoredBlock(blocks[at], chance[at], at in chosen) for at in sorted(chance.keys() - ignored)),
+        tuple((blocks[at], reason) for at, reason in vetoes.items() if at not in listed or at in ignored),
     )
 
 
@@ -172,20 +181,6 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
         if found[one.index] >= LIKELY:
             above = one
     return found
-
-
-def _with_examples(
-    blocks: Sequence[Block], candidates: Sequence[Candidate], chance: dict[int, float]
-) -> dict[int, float]:
-    """Make certain the headings that are like a profile's example, and rule out those of another series among them."""
-    proposals = propose_by_example(blocks, lambda one: one.index not in chance)
-    if not proposals:
-        return chance
-    like = max((one.headings for one in proposals), key=lambda found: sum(chance.get(one.index, 0) for one in found))
-    shapes = {one.shape for one in like} - {""}
-    among = range(like[0].index, len(blocks))
-    others = [one.heading.index for one in candidates if one.heading.index in among and one.heading.shape not in shapes]
-    return chance | dict.fromkeys(others, 0.0) | {one.index: 1.0 for one in like if one.index in chance}
 
 
 def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:

@@ -18,12 +18,13 @@ from statistics import median
 
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.common.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate, body_style, find_series
+from agendaparse.extractors.common.outlines.listed import set_heading_number
 from agendaparse.extractors.common.outlines.proposals import starts_in_lower_case
 from agendaparse.extractors.minutes.block_roles import starts_attendance
 from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.extractors.minutes.headings.business import Business, names_movers, starts_wording
 from agendaparse.extractors.minutes.headings.subheadings import labels_decision, states_decision
-from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, emphasis_of, set_heading_number, title_end
+from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, emphasis_of, title_end
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from agendaparse.document import Block
+from agendaparse.extractors.common.outlines.listed import listed_title_end
 from agendaparse.extractors.common.outlines.styles import MIN_CAPITALS_CHARS, MIN_LEAD_CHARS
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.listed import EXAMPLE_TITLES, HEADINGS, spaced_as_listed
 from agendaparse.grammar.meetings.minutes_words import (
     ITEM_REFERENCE,
     PAGE_REFERENCE,
@@ -14,7 +16,7 @@ from agendaparse.grammar.meetings.minutes_words import (
     item_reference,
 )
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import next_word_fitted
 
@@ -101,15 +103,38 @@ def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
     return end if colon_dash is None else colon_dash.start()
 
 
-def set_heading_number(block: Block, number: Label | None) -> None:
-    """Make the number that a heading starts with its label, and the rest its text. Without one, all of it is text."""
-    if number is block.number:
-        return
-    printed = block.full_text
-    start = number.end if number else 0
-    lead_end = len(printed) - len(block.text) + len(block.lead)
-    block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
-    block.label, block.number = printed[:start].strip() or None, number
+def split_heading(block: Block) -> tuple[str, str]:
+    """The title of an item's heading, and the text that runs on after it. A profile's title outranks the found one."""
+    end = title_end(block)
+    found, listed = _split_at(block, end), listed_title_end(block) or _unmarked_end(block, end)
+    example = listed_title_end(block, EXAMPLE_TITLES)
+    if listed and (any(map(str.isalnum, block.text[end:listed])) or found[0] not in HEADINGS):
+        found = _split_at(block, listed)
+    elif any(map(str.isalnum, block.text[end:example])):
+        found = _split_at(block, example)
+    return spaced_as_listed(found[0]), found[1]
+
+
+def _unmarked_end(block: Block, found: int) -> int:
+    """The end of a listed title that runs into a new sentence, or that was cut short at `found`; otherwise 0."""
+    end = max(HEADINGS.ends(block.text), default=0)
+    if not end or block.text[end:].lstrip()[:1].islower():
+        return 0
+    starts_sentence = _NEW_SENTENCE.match(block.text, end) or SENTENCE_WORD.match(
+        " ".join(block.text[end:].split()[1:2])
+    )
+    return end if end > found or (starts_sentence and not (block.emphasised or block.lead)) else 0
+
+
+def _split_at(block: Block, end: int) -> tuple[str, str]:
+    title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
+    title = title.strip(" :–—-" if block.emphasised else " :.…–—-")
+    rest = PAGE_REFERENCE.sub("", block.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
+    rest = rest.removeprefix("; ") if title in HEADINGS else rest
+    label, _, subject = title.partition(":")
+    if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
+        return (subject.strip(), rest) if subject.strip() else (rest, "")
+    return title, rest
 
 
 def _upper_case_end(text: str) -> int:

@@ -36,7 +36,8 @@ def all_decisions(item: OutlineItem) -> list[Decision]:
     found += list(carried_motions(item, motions, found))
     if item.context.reports_other_meeting:
         found = [one for one in found if one.basis == "cue" or _ON_THE_REPORT.search(one.text)]
-    return [with_title(one, item) for one in sorted(found, key=position)]
+    titled = (with_title(one, item) for one in sorted(found, key=position) if not one.is_ignored)
+    return [one for one in titled if not one.is_ignored]
 
 
 def _linked(decisions: Sequence[Decision], motions: Sequence[PrintedMotion], taken: Set[int | None]) -> list[Decision]:

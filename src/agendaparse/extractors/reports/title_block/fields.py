@@ -10,9 +10,16 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.reports.sections import LabelledValue, Segmentation
 from agendaparse.extractors.reports.structure import TextLine, TitleBlock
-from agendaparse.extractors.reports.title_block.identity import Identity, read_identity, site_of, with_fallbacks
+from agendaparse.extractors.reports.title_block.identity import (
+    Identity,
+    listed_first,
+    read_identity,
+    site_of,
+    with_fallbacks,
+)
 from agendaparse.extractors.reports.title_block.key_decision import find_key_decision
 from agendaparse.grammar.field_types import FieldChooser
+from agendaparse.grammar.listed import REPORT_LABELS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
@@ -58,12 +65,13 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
         line.set_role(Role(RoleName.TITLE, "follows its label" if line.value_of else "is set as the title"))
     prefix, title = split_item_prefix(without_form_name(_with_item_word(identity)))
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
+    has_listed_title = any(entry.kind == "title" and entry.label in REPORT_LABELS for entry in labels)
     status, release = _status(labels, identity.committee)
     numbers = list(filter(None, (prefix, item, *_item_numbers(segments, identity))))
     references = (one for one in _references(segments) if one and (one not in numbers or "/" in one))
     block = TitleBlock(
         title_lines=identity.title_blocks,
-        title=(item_title if item and not prefix else title) or None,
+        title=(item_title if item and not (prefix or has_listed_title) else title) or None,
         site=site_of(labels),
         reference=chooser.choose("reference", references),
         committee=identity.committee,
@@ -130,7 +138,7 @@ def _as_member_report(block: TitleBlock, segments: Segmentation) -> TitleBlock:
 
 def _values(labels: Sequence[LabelledValue], kind: Field) -> Iterator[str]:
     """The values of a kind, except "None" and "N/A"."""
-    values = (ticked_option(entry.value) or entry.value for entry in labels if entry.kind == kind)
+    values = (ticked_option(entry.value) or entry.value for entry in listed_first(labels) if entry.kind == kind)
     return (value for value in values if fold(value).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES)
 
 

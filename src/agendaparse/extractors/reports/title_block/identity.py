@@ -9,12 +9,14 @@ from itertools import pairwise
 from operator import itemgetter
 
 from agendaparse.document import Block, RoleName
+from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.title_block.unlabelled import choose_lines, full_title
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.field_types import FieldChooser
+from agendaparse.grammar.listed import COMMITTEES, REPORT_LABELS
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.reports.labels import is_generic_title, label_field
@@ -56,8 +58,11 @@ class Identity:
 
 def read_identity(segments: Segmentation, listed_title: str | None, chooser: FieldChooser) -> Identity:
     """Read the title, committee and date: from their labels if those give them, otherwise from unlabelled lines."""
-    labels, loose = segments.head_labels, segments.unlabelled
+    labels, loose = listed_first(segments.head_labels), segments.unlabelled
     committee, date = _labelled_meeting([e for e in labels if not _names_later_body(e)], chooser)
+    known = find_known_committee(loose, None) if committee is None else None
+    if known is not None and " ".join(one.text for one in known[1]) in COMMITTEES:
+        committee, loose = known[0], [line for line in loose if line not in known[1]]
     titles = (e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value))
     entry = chooser.choose("title", titles, lambda one: one.value)
     lines = [*loose, *(e.label_block for e in labels if entry is None and _may_be_title(e, labels))]
@@ -74,6 +79,11 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
     identity = Identity(title, committee, date or _unlabelled_date(loose, committee), title_blocks, used)
     return _completed_from_other_labels(identity, labels, chooser)
+
+
+def listed_first(labels: Sequence[LabelledValue]) -> list[LabelledValue]:
+    """Put the values under a profile's labels before the others, so that they are chosen."""
+    return sorted(labels, key=lambda entry: entry.label not in REPORT_LABELS)
 
 
 def _completed_from_other_labels(

@@ -1,0 +1,53 @@
+"""Apply the headings that a profile lists or ignores to the labelled entries of an agenda."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from agendaparse.document import Block, Role, RoleName
+from agendaparse.extractors.agenda.entries import item_number
+from agendaparse.extractors.agenda.listing import ListedItem, list_items
+from agendaparse.extractors.common.outlines.listed import IGNORED, LISTED, listed_title_end, mark_listed_headings
+from agendaparse.grammar.listed import HEADINGS, IGNORED_HEADINGS, is_ignored_heading
+from agendaparse.grammar.numbers.pages import without_page_range
+
+_DESCRIPTION = Role(RoleName.DESCRIPTION, "is under one of the profile's headings")
+
+
+def with_listed_headings(entries: Sequence[Block], start: int) -> Sequence[Block]:
+    """Return the entries with the roles that the profile gives them. Items can begin at `start`."""
+    if not (HEADINGS.added or IGNORED_HEADINGS.added):
+        return entries
+    positions = [at for at, entry in enumerate(entries) if entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM)]
+    items = (one for one in list_items(entries) if isinstance(one, ListedItem))
+    titles = {at: item.title for at, item in zip(positions, items, strict=True)}
+    last = max([*positions, *mark_listed_headings(entries, titles, lambda at: at >= start)], default=0)
+    found: list[Block] = []
+    above: Role | None = None  # that of the open item
+    for at, entry in enumerate(entries):
+        if entry.role is LISTED:
+            found += _title_and_text(entry)
+            above = LISTED
+            continue
+        if at in titles and is_ignored_heading(titles[at], entry.label):
+            entry.role = above and Role(RoleName.DESCRIPTION, IGNORED)
+        elif entry.has_role(RoleName.DESCRIPTION):
+            entry.role = above and entry.role
+        elif entry.role is not None:
+            above = entry.role if at in titles else above if entry.has_role(RoleName.COLUMN_HEADING) else None
+        elif above is LISTED and (at < last or (at == last + 1 and entry.text.endswith("."))):
+            entry.role = _DESCRIPTION
+        found.append(entry)
+    return found
+
+
+def _title_and_text(entry: Block) -> Iterator[Block]:
+    """A listed heading with its number, and any text that runs on after its title."""
+    end = listed_title_end(entry)
+    rest = entry.text[end:].lstrip(" :;.…–—-")
+    number = entry.number or (item_number(entry.numeral, int(not entry.numeral.isdecimal())) if entry.numeral else None)
+    has_text = bool(without_page_range(rest))
+    yield replace(entry, number=number, text=entry.text if rest and not has_text else entry.text[:end])
+    if has_text:
+        yield replace(entry.excerpt(rest), role=_DESCRIPTION, side_blocks=())

@@ -1,0 +1,104 @@
+"""What a profile says about the headings of minutes. Examples are evidence, and listed headings are constraints."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence, Set
+from dataclasses import replace
+
+from agendaparse.document import Block, Role, RoleName
+from agendaparse.extractors.common.outlines import HeadingCandidate, describe_heading
+from agendaparse.extractors.common.outlines.examples import propose_by_example
+from agendaparse.extractors.common.outlines.listed import IGNORED, mark_listed_headings
+from agendaparse.extractors.minutes.block_roles import starts_attendance
+from agendaparse.extractors.minutes.headings.business import Business
+from agendaparse.extractors.minutes.headings.features import LIKELY, Candidate
+from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
+from agendaparse.extractors.minutes.headings.titles import split_heading
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.listed import EXAMPLE_TITLES, HEADINGS, IGNORED_HEADINGS, is_ignored_heading
+from agendaparse.grammar.numbers.examples import match_example_number, match_unusual_number
+from agendaparse.grammar.vocabulary import active
+
+EXAMPLE_ODDS = 2.0  # the factor by which looking like an example raises the odds of a heading
+
+
+def with_examples(
+    blocks: Sequence[Block], candidates: Sequence[Candidate], chance: dict[int, float]
+) -> dict[int, float]:
+    """Raise the probabilities of the headings that are like an example, to 1 if the weights have missed their style."""
+    if not active().item_examples:
+        return chance
+    likely = [one.heading for one in candidates if chance[one.heading.index] >= LIKELY]
+    start = _title_block_end(blocks, likely[0].index if likely else len(blocks))
+    possible = {one.heading.index: one.heading for one in candidates if one.heading.index >= start and _is_title(one)}
+    proposals = propose_by_example(blocks, lambda one: one.index not in possible)
+    outlines = ([one for one in proposal.headings if one.index in possible] for proposal in proposals)
+    like = max(outlines, key=lambda found: sum(chance[one.index] for one in found), default=[])
+    raised = {one.index: _with_odds(chance[one.index], EXAMPLE_ODDS) for one in like}
+    if _is_missed_style(blocks, like, likely, chance):
+        subheadings = [one.index for one in likely if one.number is None]
+        is_outline = len(like) >= len(likely) and all(like[0].index <= one.index for one in likely)
+        raised = dict.fromkeys(subheadings if is_outline else (), 0.0) | dict.fromkeys(raised, 1.0)
+    found = {EXAMPLE_TITLES.get(one.title) for one in likely}
+    printed = (
+        at
+        for at, one in possible.items()
+        if _is_example(blocks[at], one) and EXAMPLE_TITLES.get(one.title) not in found
+    )
+    return chance | raised | dict.fromkeys(printed, 1.0)
+
+
+def _with_odds(probability: float, factor: float) -> float:
+    return factor * probability / (factor * probability + 1 - probability)
+
+
+def _is_title(one: Candidate) -> bool:
+    return bool(one.heading.title) and not (
+        one.features["quoted in a motion"] or is_label_within_item(one.heading.title)
+    )
+
+
+def _is_example(block: Block, heading: HeadingCandidate) -> bool:
+    """Whether a block has the title of an example, after such a number or, if that has none, alone."""
+    if heading.number is not None:
+        return heading.title in EXAMPLE_TITLES and match_example_number(block.full_text) is not None
+    return block.text in EXAMPLE_TITLES and EXAMPLE_TITLES.get(block.text) in active().item_examples
+
+
+def _is_missed_style(
+    blocks: Sequence[Block],
+    like: Sequence[HeadingCandidate],
+    likely: Sequence[HeadingCandidate],
+    chance: Mapping[int, float],
+) -> bool:
+    """Whether most lines like an example are unlikely, although they cannot be a list or subheadings within an item."""
+    printed = [one for one in like if one.title in EXAMPLE_TITLES] or like
+    if 2 * sum(chance[one.index] >= LIKELY for one in printed) >= len(printed):
+        return False
+    is_distinct = printed is not like and (like[0].emphasis or like[0].number) and len(like) > len(likely)
+    comes_first = not likely or like[0].index <= likely[0].index
+    return bool(comes_first or is_distinct or match_unusual_number(blocks[like[0].index].full_text))
+
+
+def _title_block_end(blocks: Sequence[Block], first_item: int) -> int:
+    """The position after the date of the meeting or, if no narrative is between them, of the attendance."""
+    date = next((at + 1 for at in range(first_item) if find_dates(blocks[at].text)), 0)
+    attendance = next((at for at in range(first_item) if starts_attendance(blocks, at)), date)
+    return date if any(is_narrative(block.text) for block in blocks[date:attendance]) else attendance
+
+
+def apply_listed_headings(
+    blocks: Sequence[Block], chosen: Set[int], candidates: Set[int], business: Business
+) -> tuple[dict[int, HeadingCandidate], set[int]]:
+    """Give the listed and the ignored headings their roles. Return the first by position, and the others' positions."""
+    if not (HEADINGS.added or IGNORED_HEADINGS.added):
+        return {}, set()
+    start = _title_block_end(blocks, min(chosen, default=len(blocks)))
+    titles = {at: split_heading(blocks[at])[0] for at in chosen}
+    listed = mark_listed_headings(blocks, titles, lambda at: at >= start and at not in business.contents)
+    titles = {at: blocks[at].text for at in candidates} | titles | {at: split_heading(blocks[at])[0] for at in listed}
+    ignored = {at for at, title in titles.items() if is_ignored_heading(title, blocks[at].label)}
+    for at in ignored & {*chosen, *listed}:
+        blocks[at].set_role(Role(RoleName.PARAGRAPH, IGNORED))
+    return {at: replace(describe_heading(blocks, at), number=blocks[at].number) for at in listed}, ignored

@@ -1,0 +1,109 @@
+"""Make the model's reading obey the profile. The rules have obeyed it, so their values are taken where it applies."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from agendaparse import models
+from agendaparse.grammar.listed import (
+    CHAIRS,
+    HEADINGS,
+    IGNORED_DECISIONS,
+    IGNORED_HEADINGS,
+    REPORT_LABELS,
+    SURNAMES,
+    is_ignored_heading,
+    is_listed_value,
+)
+from agendaparse.grammar.names.person import MEMBERS, POSTS
+from agendaparse.grammar.vocabulary import BUILT_IN, active
+from agendaparse.model_reader.ground import Reading
+from agendaparse.model_reader.ground.minutes import ItemDraft
+from agendaparse.model_reader.merge.omissions import Listed, agenda_partners, interleaved, partners_of
+from agendaparse.model_reader.merge.omitted_minutes import placed_headings
+from agendaparse.model_reader.text import Entry, NumberedText
+
+
+def with_profile(reading: Reading, rules: models.AgendaPack, entries: Sequence[Entry]) -> Reading:
+    """Return a reading in which nothing contradicts the active profile. `rules` has only the same paper's records."""
+    if active() is BUILT_IN:
+        return reading
+    minutes = next(iter(rules.minutes), models.Minutes())
+    agenda, members, attendance, items = reading.agenda, reading.membership, reading.attendance, reading.items
+    fields = [one for one in reading.heading.records if not _is_stated(one.name, rules)]
+    return replace(
+        reading,
+        heading=replace(reading.heading, records=fields),
+        agenda=agenda and replace(agenda, records=_agenda(agenda.records, rules.agenda)),
+        membership=members and replace(members, records=_people(members.records, rules.membership)),
+        attendance=attendance and replace(attendance, records=_people(attendance.records, minutes.attendance)),
+        items=items and replace(items, records=_minutes(items.records, minutes.items, entries)),
+    )
+
+
+def _is_stated(field: str, rules: models.AgendaPack) -> bool:
+    """Whether the rules' value of a field of the title block rests on an entry."""
+    values = [getattr(one, field, None) for one in (rules.meeting, *rules.minutes, *rules.reports)]
+    has_label = any(REPORT_LABELS.get(label) == field for one in rules.reports for label in one.header)
+    is_listed = any(has_label or is_listed_value(field, value) for value in values if value is not None)
+    return is_listed or (field == "council" and active().council is not None)
+
+
+def _agenda(ours: Sequence[models.AgendaItem], rules: Sequence[models.AgendaItem]) -> Sequence[models.AgendaItem]:
+    kept = [one for one in ours if not is_ignored_heading(one.title, one.number)]
+    partners = agenda_partners(rules, kept)
+    listed = {at for at, one in enumerate(rules) if one.title in HEADINGS}
+    for at in listed & partners.keys():
+        kept[partners[at]] = kept[partners[at]].model_copy(update={"title": rules[at].title})
+    return interleaved(kept, rules, partners, listed)
+
+
+def _people(ours: Sequence[Listed], rules: Sequence[Listed]) -> Sequence[Listed]:
+    kept = [one for one in ours if not POSTS.is_added(one.person.name)]
+    partners = partners_of(*([one.person.name for one in found] for found in (rules, kept)))
+    has_chair = any(one.role == "chair" for one in kept)
+    stated = {at: fields for at, one in enumerate(rules) if (fields := dict(_stated_fields(one, has_chair=has_chair)))}
+    for at in stated.keys() & partners.keys():
+        kept[partners[at]] = kept[partners[at]].model_copy(update=stated[at])
+    return interleaved(kept, rules, partners, stated)
+
+
+def _stated_fields(one: models.Attendance | models.Member, *, has_chair: bool) -> Iterator[tuple[str, object]]:
+    if MEMBERS.is_added(one.person.name) or one.person.name in SURNAMES:
+        yield "person", one.person
+    if isinstance(one, models.Attendance) and POSTS.find_added(one.position or ""):
+        yield from (("position", one.position), ("status", one.status))
+    if one.role == "chair" and not has_chair and CHAIRS.added:
+        yield "role", one.role
+
+
+def _minutes(
+    ours: Sequence[ItemDraft], rules: Sequence[models.MinuteItem], entries: Sequence[Entry]
+) -> list[ItemDraft]:
+    """Drop the ignored headings and decisions, add the listed headings, and file each record under the one above it."""
+    if not (HEADINGS.added or IGNORED_HEADINGS.added or IGNORED_DECISIONS.added):
+        return list(ours)
+    placed = placed_headings(rules, NumberedText(entries)) if HEADINGS.added else ()
+    listed = [ItemDraft(*one) for one in placed if one.record.title in HEADINGS and one.start < one.end]
+    taken = {at for one in listed for at in (one.start.entry, one.end.entry)}
+    kept = [
+        one
+        for one in ours
+        if one.start.entry not in taken
+        and not (one.heading and is_ignored_heading(one.heading.title, one.heading.number))
+    ]
+    drafts = sorted((replace(one, records={}) for one in (*kept, *listed)), key=lambda one: one.start)
+    if ours and any(ours[0].records.values()) and all(ours[0].end < one.start for one in drafts):
+        drafts.insert(0, ItemDraft(models.MinuteItem(), ours[0].start, ours[0].start))
+    starts = [one.start for one in drafts]
+    texts = {entry.number: entry.text for entry in entries}
+    for draft in ours if drafts else ():
+        for name, found in draft.records.items():
+            drafts[max(0, bisect_right(starts, draft.end) - 1)].records.setdefault(name, [])
+            for one in found:
+                is_decision = isinstance(one.record, models.Resolution)
+                if not (is_decision and IGNORED_DECISIONS.starts(texts[one.start.entry])):
+                    drafts[max(0, bisect_right(starts, one.start) - 1)].records.setdefault(name, []).append(one)
+    return drafts

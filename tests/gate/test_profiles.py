@@ -1,0 +1,18 @@
+"""A profile that is made from a real paper's gold facts does not add to its errors."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.folders import REAL_PAPERS
+
+
+@pytest.mark.real_papers
+def test_a_true_profile_does_no_harm():
+    suites = [REAL_PAPERS / name for name in ("bodies", "wider", "councils", "survey")]
+    options = ["--cases", "^(?!.*pack)", "--max-harmed", "0.02", "--show"]
+    done = subprocess.run(
+        [sys.executable, REAL_PAPERS / "score/taught.py", *suites, *options], capture_output=True, text=True
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
