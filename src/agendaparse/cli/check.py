@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Unpack
 
@@ -25,9 +27,12 @@ from agendaparse.errors import AgendaParseError
 from agendaparse.pipeline.model_options import ModelOptions
 
 if TYPE_CHECKING:
+    from agendaparse.models import AgendaPack
+    from agendaparse.profiles import Profile
     from agendaparse.triage import CheckReport
 
 _COLUMNS = ("source", "council", "reasons", "coverage", "error")
+_CHANGE_COLUMNS = ("source", "page", "change", "fact", "subject", "before", "after")
 
 
 @with_model_options
@@ -46,6 +51,9 @@ def check(
     ocr: OcrOption = None,
     profile: ProfileOption = None,
     corrections: CorrectionsOption = None,
+    compare: Annotated[
+        bool, typer.Option("--compare", help="List the facts that the profile gains, loses and changes.")
+    ] = False,
     **model_options: Unpack[ModelOptions],
 ) -> None:
     """List the papers whose results need review, worst first.
@@ -60,6 +68,7 @@ def check(
       agendaparse check archive --review to-check/      one review page for each group
       agendaparse check archive -o to-check.csv         one row for each paper
       agendaparse check minutes/ pack.pdf parsed.jsonl
+      agendaparse check minutes/ --profile council.toml --compare
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
         from agendaparse.triage import check as check_sources
@@ -69,10 +78,15 @@ def check(
             password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile), reader=reader,
             unmatched=unmatched,
         )  # fmt: skip
-        report = check_sources(*sources, parser=options.parse, password=password)
+        parser, compared = (partial(_parse_with, options), options.profile) if compare else (options.parse, None)
+        report = check_sources(*sources, parser=parser, password=password, profile=compared, compare=compare)
         with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
             if output_format == "text":
                 stream.write(escape_controls(f"{report}\n{'' if review else _next_steps(report, sources)}"))
+            elif report.comparison is not None:
+                changes = ([getattr(one, name) for name in _CHANGE_COLUMNS] for one in report.comparison.changes)
+                write_rows(stream, _CHANGE_COLUMNS, changes, output_format)
+                print_message("\n\n".join(report.notes))
             else:
                 rows = (
                     [*(getattr(paper, name) for name in _COLUMNS), [one.message for one in paper.findings]]
@@ -81,6 +95,10 @@ def check(
                 write_rows(stream, (*_COLUMNS, "findings"), rows, output_format)
         if review is not None:
             _write_reviews(report, Output(f"{review}/"))
+
+
+def _parse_with(options: ParseOptions, path: str, profile: Profile | None) -> AgendaPack:
+    return replace(options, profile=profile, unmatched=None).parse(path)
 
 
 def _next_steps(report: CheckReport, sources: list[str]) -> str:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import sys
+from dataclasses import replace
 from pathlib import Path
-from typing import Annotated, Unpack
+from typing import Annotated, Any, Unpack
 
 import typer
 
@@ -90,7 +91,8 @@ def score(
     """Compare the parser's output with saved corrections.
 
     Prints one line per correction: right (the parser now gives the corrected value), wrong (the same value as
-    before), otherwise (a third value) or lost (the record cannot be identified).
+    before), otherwise (a third value) or lost (the record cannot be identified). Then it prints the profile
+    entries that would repair the same errors in other papers.
 
     \b
     Example:
@@ -99,9 +101,12 @@ def score(
     with exit_codes():
         from agendaparse.corrections import judge_all, load_corrections
         from agendaparse.corrections.score import as_text
+        from agendaparse.corrections.suggest import as_toml, suggest_entries
+        from agendaparse.profiles import Profile
 
         by_hash = load_corrections(corrections)
-        pack = ParseOptions(password=password, ocr=ocr, form=input_format, profile=load_profile(profile)).parse(file)
+        options = ParseOptions(password=password, ocr=ocr, form=input_format, profile=load_profile(profile))
+        pack = options.parse(file)
         saved = by_hash.get(pack.source.sha256)
         if saved is None:
             raise UsageError(
@@ -116,3 +121,12 @@ def score(
                 typer.echo(escape_controls(f"{'':<19} parsed {now!r}, expected {right!r}"))
         count = sum(verdict.state == "right" for verdict in verdicts)
         typer.echo(f"{count} of {len(verdicts)} parsed correctly")
+
+        def parse_with(other: Profile) -> dict[str, Any]:
+            return replace(options, profile=other).parse(file).model_dump(mode="json")
+
+        can_reread = file != "-"
+        if can_reread and (entries := suggest_entries(verdicts, options.profile or Profile(), parse_with)):
+            typer.echo(
+                escape_controls(f"\n# Add to a profile, to repair the same errors in other papers:\n{as_toml(entries)}")
+            )

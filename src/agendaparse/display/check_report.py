@@ -11,6 +11,7 @@ from lxml.html import HtmlElement
 
 from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
+from agendaparse.display.changes import ProfileComparison
 from agendaparse.display.tables import E, markup, table
 from agendaparse.models import AgendaPack, Diagnostic
 
@@ -109,11 +110,13 @@ class CheckReport:
         papers: Every paper that was checked, in the order it was found.
         skipped: The files in folders and zip files that are neither papers nor results.
         unmatched_entries: The entries of the profile that match nothing in the papers that were parsed.
+        comparison: What the profile changed, with `compare=True`; otherwise None.
     """
 
     papers: tuple[CheckedPaper, ...]
     skipped: tuple[str, ...] = ()
     unmatched_entries: tuple[str, ...] = ()
+    comparison: ProfileComparison | None = None
 
     @cached_property
     def needing_review(self) -> tuple[CheckedPaper, ...]:
@@ -154,6 +157,10 @@ class CheckReport:
             notes.append(f"Papers with minutes that were stored before JSON 1.5: {count:,}.\n{advice}")
         if self.skipped:
             notes.append(f"Skipped because they are not papers or results: {len(self.skipped):,}.")
+        if self.comparison is not None:
+            notes.append(str(self.comparison))
+            if count := len(self.papers) - self.comparison.papers:
+                notes.append(f"Not compared, because they are stored results or could not be parsed: {count:,}.")
         if self.unmatched_entries:
             notes.append(describe_unmatched(self.unmatched_entries))
         return notes
@@ -165,7 +172,8 @@ class CheckReport:
     def _repr_html_(self) -> str:
         rows = list(map(_row, self.groups))
         groups = [table(("papers", "reason", "council", "examples"), rows)] if rows else []
-        return markup(E.div(E.h4(self.headline), *groups, *map(E.p, self.notes)))
+        notes = (E.pre(note) if "\n  " in note else E.p(note) for note in self.notes)
+        return markup(E.div(E.h4(self.headline), *groups, *notes))
 
 
 def _beyond_parsing(flagged: Sequence[CheckedPaper]) -> list[str]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
+from agendaparse.display.changes import FactChange, ProfileComparison
 from agendaparse.triage.collect import check
 from agendaparse.triage.report import CheckedPaper, CheckReport, ReviewGroup
 
-__all__ = ["CheckReport", "CheckedPaper", "ReviewGroup", "check"]
+__all__ = ["CheckReport", "CheckedPaper", "FactChange", "ProfileComparison", "ReviewGroup", "check"]

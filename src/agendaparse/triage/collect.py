@@ -35,13 +35,14 @@ from agendaparse.models.pack import minor_version
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
+from agendaparse.triage.compare import Comparer
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
     from agendaparse.model_reader.reader import ModelReader
 
 T = TypeVar("T")
-Parser = Callable[[str], AgendaPack]
+Parser = Callable[..., AgendaPack]
 
 _STORED_RESULTS = (".json", ".jsonl")
 _NOT_A_RESULT = ((), ("source",), ("source", "sha256"))  # the fields at which other JSON fails to validate
@@ -54,6 +55,7 @@ def check(
     parser: Parser | None = None,
     password: str | None = None,
     profile: ProfileLike | None = None,
+    compare: bool = False,
     **model_options: Unpack[ModelOptions],
 ) -> CheckReport:
     """Find out which results need review. The minutes in an archive are also compared with the council's others.
@@ -65,6 +67,8 @@ def check(
             it options.
         password: The password of encrypted papers, for the default parser and for their review pages.
         profile: The council's own names and wording, as in `parse`, for the default parser.
+        compare: Also parse each paper without the profile, and put the differences in the report's `comparison`. Your
+            own `parser` is then called with the keyword `profile` too.
         **model_options: `model` and the other options of the model reader, as in `parse`, for the default parser.
 
     Returns:
@@ -75,12 +79,18 @@ def check(
         SourceError: A source does not exist.
         UsageError: A JSON file that was named is not the output of `parse`, or an argument is invalid.
     """
-    if parser is not None and (profile is not None or model_options):
+    if compare and profile is None:
+        raise UsageError("There is no profile to compare with.", remedy="Give one with --profile or `profile=`.")
+    if parser is not None and ((profile is not None and not compare) or model_options):
         raise UsageError("A profile or model applies only to the default parser.", remedy="Give it to your parser.")
     loaded = None if profile is None else as_profile(profile)
     with reader_of(model_options) as reader:
         default = partial(_parse, password=password, profile=loaded, model=reader)
-        return _check(sources, _FileChecker(parser or default, password, loaded))
+        if not compare or loaded is None:
+            return _check(sources, _FileChecker(parser or default, password, loaded))
+        comparer = Comparer(loaded)
+        report = _check(sources, _FileChecker(partial(parser or default, profile=loaded), password, loaded, comparer))
+        return replace(report, comparison=comparer.result())
 
 
 def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], files: _FileChecker) -> CheckReport:
@@ -105,6 +115,7 @@ class _FileChecker:
     parser: Parser
     password: str | None
     profile: Profile | None = None
+    comparer: Comparer | None = None
     skipped: list[str] = field(default_factory=list)
     unmatched: UnmatchedEntries = field(default_factory=UnmatchedEntries)
 
@@ -163,6 +174,8 @@ class _FileChecker:
         load = partial(_on_disk, self.parser, file)  # parsed again on request, so that a folder is not kept in memory
         try:
             pack = load()
+            if self.comparer is not None:
+                self.comparer.add(file.source, pack, lambda other: _on_disk(partial(self.parser, profile=other), file))
         except UsageError:
             raise
         except Exception as error:  # one bad file, or a bug, must not stop the others

@@ -1,0 +1,137 @@
+"""The facts that differ between two results for one paper, and their summary for a run."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from itertools import zip_longest
+from typing import Any, Literal, NamedTuple
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.models import AgendaPack, Evidence, MinuteItem, Person, Record
+
+_NAMES = ("person", "name", "title", "text", "reference", "number")  # the first that a record has identifies it
+_NOT_FACTS = frozenset((
+    "where", "source", "diagnostics", "quality", "corrections", "model", "blocks", "paragraphs", "content", "clauses",
+    "cells", "header", "motion_index", "raw",
+))  # fmt: skip
+
+
+@dataclass(frozen=True)
+class FactChange:
+    """One fact that a profile changes.
+
+    Attributes:
+        change: Whether it was gained, lost or changed.
+        fact: Its path in a result, without indexes: "minutes.items", "minutes.attendance.status".
+        subject: The name, title or text of its record.
+        before: The value of a field without the profile; None for a whole record.
+        after: The same, with the profile.
+        source: The paper's path.
+        where: The citations of its record.
+    """
+
+    change: Literal["gained", "lost", "changed"]
+    fact: str
+    subject: str
+    before: str | None
+    after: str | None
+    source: str
+    where: Evidence
+
+    @property
+    def page(self) -> int | None:
+        """The first PDF page that it cites."""
+        return next((one.page for one in self.where), None)
+
+    def __str__(self) -> str:
+        """Its place, its subject and its values."""
+        values = " -> ".join(quoted(one) for one in (self.before, self.after) if one is not None)
+        place = f"{self.source}, PDF page {self.page}" if self.page else self.source
+        return ": ".join(filter(None, (place, self.subject and quoted(self.subject), values)))
+
+
+class _Fact(NamedTuple):
+    path: str
+    subject: str
+    values: dict[str, str]
+    where: Evidence
+
+
+def changes_between(before: AgendaPack, after: AgendaPack, source: str) -> Iterator[FactChange]:
+    """Yield the records that only one result has, and the fields that differ in the others."""
+    old, new = (list(_facts(pack, "", {})) for pack in (before, after))
+    for one, other in _pairs(old, new):
+        if one and other:
+            for name in one.values | other.values:
+                if (was := one.values.get(name)) != (now := other.values.get(name)):
+                    change: Any = "gained" if was is None else "lost" if now is None else "changed"
+                    yield FactChange(change, f"{one.path}.{name}", other.subject, was, now, source, other.where)
+        elif only := one or other:
+            yield FactChange("lost" if one else "gained", only.path, only.subject, None, None, source, only.where)
+
+
+def _pairs(old: list[_Fact], new: list[_Fact]) -> Iterator[tuple[_Fact | None, _Fact | None]]:
+    """Pair equal records, then those with one subject, then those with one number. The rest have no partner."""
+    keys: tuple[Callable[[_Fact], object], ...] = (
+        lambda one: tuple(one.values.items()),
+        lambda one: one.subject,
+        lambda one: one.values.get("number", id(one)),
+    )
+    for key in keys:
+        groups: dict[object, tuple[list[_Fact], list[_Fact]]] = defaultdict(lambda: ([], []))
+        for side, facts in enumerate((old, new)):
+            for one in facts:
+                groups[one.path, key(one)][side].append(one)
+        pairs = [pair for group in groups.values() for pair in zip_longest(*group)]
+        yield from pairs if key is keys[-1] else filter(all, pairs)
+        old, new = [one for one, other in pairs if not other], [other for one, other in pairs if not one]
+
+
+def _facts(record: AgendaPack | Record, path: str, owner: dict[str, str]) -> Iterator[_Fact]:
+    """Yield a record and all those in it. Those of a minute have its title as their value `item`."""
+    values = dict(owner)
+    inherited = {"item": record.title or record.number or "untitled"} if isinstance(record, MinuteItem) else {}
+    for name, value in record:
+        parts = () if name in _NOT_FACTS or value is None else value if isinstance(value, tuple) else (value,)
+        if parts and isinstance(parts[0], Record) and not isinstance(parts[0], Person):
+            yield from (fact for part in parts for fact in _facts(part, f"{path}.{name}".lstrip("."), inherited))
+        elif parts:
+            values[name] = ", ".join(part.name if isinstance(part, Person) else str(part) for part in parts)
+    if isinstance(record, Record):
+        yield _Fact(path, next(filter(None, map(values.get, _NAMES)), ""), values, record.where)
+
+
+@dataclass(frozen=True)
+class ProfileComparison:
+    """What a profile did. Print it for a count and one example of each kind of change.
+
+    Attributes:
+        papers: The number of papers that were parsed with and without it.
+        changes: Every fact that differs.
+        ineffective_entries: The entries that are printed, but without which every result would be the same.
+    """
+
+    papers: int
+    changes: tuple[FactChange, ...]
+    ineffective_entries: tuple[str, ...]
+
+    @property
+    def groups(self) -> dict[tuple[str, str], list[FactChange]]:
+        """The changes by their `change` and `fact`: those lost, then those gained, then those changed."""
+        groups: dict[tuple[str, str], list[FactChange]] = defaultdict(list)
+        for one in sorted(self.changes, key=lambda one: one.change, reverse=True):
+            groups[one.change, one.fact].append(one)
+        return dict(groups)
+
+    def __str__(self) -> str:
+        """The number of papers changed, the groups, and the entries without effect."""
+        lines = [f"The profile changes {len({one.source for one in self.changes}):,} of {self.papers:,} papers parsed."]
+        lines += (f"{len(group):>5}  {' '.join(key)}\n{'':7}{group[0]}" for key, group in self.groups.items())
+        if self.ineffective_entries:
+            lines += [
+                "\nThese entries are printed but had no effect:",
+                *(f"  {one}" for one in self.ineffective_entries),
+            ]
+        return "\n".join(lines)

@@ -1,0 +1,53 @@
+"""Find out what a profile does, by parsing each paper again without it and without some of its entries."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+
+from agendaparse.checks.profile_entries import unmatched_in
+from agendaparse.display.changes import FactChange, ProfileComparison, changes_between
+from agendaparse.models import AgendaPack
+from agendaparse.profiles import Entry, Profile
+
+
+@dataclass
+class Comparer:
+    """Collects the changes in a run. `is_needed` has each printed entry, and whether a paper has needed it so far."""
+
+    profile: Profile
+    papers: int = 0
+    changes: list[FactChange] = field(default_factory=list)
+    is_needed: dict[Entry, bool] = field(default_factory=dict)
+
+    def add(self, source: str, pack: AgendaPack, parse: Callable[[Profile | None], AgendaPack]) -> None:
+        """Compare one paper, given its result with the whole profile and a function that parses it with another."""
+        changes = list(changes_between(parse(None), pack, source))
+        unmatched = set(unmatched_in(pack, self.profile) or ())
+        entries = (Entry(key, text) for key, text, _ in self.profile.entries())
+        untried = [one for one in entries if str(one) not in unmatched and not self.is_needed.get(one)]
+
+        def is_same_without(removed: Sequence[Entry]) -> bool:
+            return not changes or not any(changes_between(parse(self.profile.edited(remove=removed)), pack, source))
+
+        needless = _removable(untried, [], is_same_without)
+        self.is_needed |= {one: one not in needless for one in untried}
+        self.changes += changes
+        self.papers += 1
+
+    def result(self) -> ProfileComparison:
+        """The comparison of the papers so far."""
+        needless = (str(entry) for entry, is_needed in self.is_needed.items() if not is_needed)
+        return ProfileComparison(self.papers, tuple(self.changes), tuple(needless))
+
+
+def _removable(
+    entries: list[Entry], removed: list[Entry], is_same_without: Callable[[list[Entry]], bool]
+) -> list[Entry]:
+    """Add to `removed` the entries that can go too. By bisection, so one parse is enough if they all can."""
+    if not entries or is_same_without(removed + entries):
+        return removed + entries
+    if len(entries) == 1:
+        return removed
+    half = len(entries) // 2
+    return _removable(entries[half:], _removable(entries[:half], removed, is_same_without), is_same_without)
