@@ -253,3 +253,12 @@ def test_a_model_obeys_in_an_agenda(tmp_path):
     pack = samples.parse(AGENDA + LIST.format("Open Door"), answer, tmp_path, profile=profile)
     assert [one.title for one in pack.agenda] == ["Apologies for absence", "Open Door", "Parks"]
     assert "agenda" in pack.sections[0].model.parts
+
+
+def test_a_printed_example_is_an_item_of_an_agenda():
+    check(AGENDA + LIST.format("Open Door:"), {"item_examples": ["Open Door"]}, lambda pack: len(pack.agenda), 4)
+
+
+def test_a_member_is_not_joined_to_the_next_line():
+    text = f"{TITLE}Present: Cllrs A Ash (Chair), B Elm, C Oak\n\nSix residents and the clerk, Fay Box\n\n{BUSINESS}"
+    assert attendance(parse(text, {"members": ["Cy Oak"]}))[2] == ("C Oak", "present")

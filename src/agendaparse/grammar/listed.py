@@ -10,7 +10,7 @@ from itertools import accumulate
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.vocabulary import ListName, WordList, cached
+from agendaparse.grammar.vocabulary import ListName, WordList, active, cached
 
 _TOKEN = regex.compile(r"(?P<number>\d+(?i:st|nd|rd|th)?)|[\p{L}\p{M}]+")
 
@@ -68,6 +68,11 @@ def is_ignored_heading(title: str | None, number: str | None = None) -> bool:
     """Whether a heading is ignored, with or without its number. An exact entry in `headings` overrules that."""
     is_ignored = title in IGNORED_HEADINGS or f"{number or ''} {title or ''}" in IGNORED_HEADINGS
     return is_ignored and title not in _EXACT_HEADINGS
+
+
+def is_unnumbered_example(text: str) -> bool:
+    """Whether a text is one of the item examples that have no number."""
+    return text in EXAMPLE_TITLES and EXAMPLE_TITLES.get(text) in active().item_examples
 
 
 def spaced_as_listed(title: str) -> str:

@@ -12,6 +12,7 @@ from agendaparse.extractors.agenda.title_style import TitleStyle
 from agendaparse.extractors.common.outlines import HeadingCandidate
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
+from agendaparse.grammar.listed import is_unnumbered_example
 from agendaparse.grammar.meetings.agenda_words import (
     ends_agenda,
     is_agenda_heading,
@@ -248,6 +249,8 @@ class EntryClassifier:
     def _is_unnumbered_item(self, index: int) -> bool:
         """Whether an entry without a number is an item."""
         entry, text = self.entries[index], self.entries[index].text
+        if entry.label is None and is_unnumbered_example(text):
+            return all(self.entries[at].text.casefold() != text.casefold() for at in self.numbers)
         if not _has_title_form(entry) or (self.in_points and not self._starts_own_table(index)):
             return False
         if index < self.first:

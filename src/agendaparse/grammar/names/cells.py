@@ -15,6 +15,7 @@ from agendaparse.grammar.names.person import (
     PARTICLE,
     TITLED_NAME,
     build_person,
+    ends_with_member,
     is_post_nominal,
     name_shaped,
 )
@@ -177,7 +178,7 @@ def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bo
     """
     if (by_wording := _continues_by_wording(above, below)) is not None:
         return by_wording
-    is_whole = had_room or (forename_last(above) and forename_last(below))
+    is_whole = had_room or ends_with_member(above) or (forename_last(above) and forename_last(below))
     if is_whole or above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
         return False
     if is_prose(above) or _NEXT_FIRST_NAME.search(above):

@@ -27,14 +27,7 @@ from agendaparse.grammar.names.cells import (
     may_be_ward,
 )
 from agendaparse.grammar.names.job_titles import name_after_title
-from agendaparse.grammar.names.person import (
-    TITLED_NAME,
-    ends_with_member,
-    is_job_title,
-    name_shaped,
-    parse_role,
-    post_kind,
-)
+from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, name_shaped, parse_role, post_kind
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
@@ -235,8 +228,6 @@ def _cell_above(above: Sequence[GridCell], column: int, *, first: bool, alone: b
 
 def _is_next_line(above: GridCell, below: ListSpan, *, full_names: bool) -> bool:
     if below.mark or (above.span.complete and not below.text.startswith("(")):
-        return False
-    if below.text[:1].isupper() and ends_with_member(above.span.text):
         return False
     return continues(above.span.text, below.text, full_names=full_names, had_room=above.had_room_for(below))
 

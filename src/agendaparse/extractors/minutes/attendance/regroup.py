@@ -15,6 +15,7 @@ from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, Li
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, split_at_labels
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.cells import forename_last, is_column_header, is_description, is_one_person, is_titled
+from agendaparse.grammar.names.person import ends_with_member
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 
 MIN_PAIRS = 2  # under one label
@@ -64,6 +65,8 @@ def _runs_on(above: str, row: ListRow, *, is_last: bool) -> bool:
     if text.startswith(("(", ",")) or has_open_bracket(above) or starts_in_brackets(text):
         return True
     if above.endswith((")", ".", ";")) or is_titled(text) or (is_one_person(above) and " " in above and " " in text):
+        return False
+    if text[:1].isupper() and ends_with_member(above):
         return False
     return " " in text or is_last or " " not in above  # otherwise a single word starts the next paragraph
 

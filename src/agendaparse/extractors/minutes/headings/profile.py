@@ -16,7 +16,13 @@ from agendaparse.extractors.minutes.headings.subheadings import is_label_within_
 from agendaparse.extractors.minutes.headings.titles import split_heading
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
-from agendaparse.grammar.listed import EXAMPLE_TITLES, HEADINGS, IGNORED_HEADINGS, is_ignored_heading
+from agendaparse.grammar.listed import (
+    EXAMPLE_TITLES,
+    HEADINGS,
+    IGNORED_HEADINGS,
+    is_ignored_heading,
+    is_unnumbered_example,
+)
 from agendaparse.grammar.numbers.examples import match_example_number, match_unusual_number
 from agendaparse.grammar.vocabulary import active
 
@@ -63,7 +69,7 @@ def _is_example(block: Block, heading: HeadingCandidate) -> bool:
     """Whether a block has the title of an example, after such a number or, if that has none, alone."""
     if heading.number is not None:
         return heading.title in EXAMPLE_TITLES and match_example_number(block.full_text) is not None
-    return block.text in EXAMPLE_TITLES and EXAMPLE_TITLES.get(block.text) in active().item_examples
+    return is_unnumbered_example(block.text)
 
 
 def _is_missed_style(
