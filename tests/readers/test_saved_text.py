@@ -117,7 +117,7 @@ def test_a_table_of_numbers_ends_at_the_title_block_of_the_next_paper():
     assert [row[0].text for row in table.rows] == ["Rent", "Rates", "Water"]
 
 
-@pytest.mark.parametrize(("label", "count"), [("Membership:", 4), ("To:", 0)])
+@pytest.mark.parametrize(("label", "count"), [("Membership:", 4), ("**Membership:**", 4), ("To:", 0)])
 def test_a_list_of_members_alone(label, count):
     text = f"{label}\n\nCouncillors Ann Ash (Chair), Bo Elm, Cy Oak and Di Yew"
     assert len(agendaparse.parse(text.encode()).membership) == count

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import heapq
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
@@ -24,7 +25,7 @@ from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.labels import with_labels
-from agendaparse.layout.conversion.pages import lay_out_conversion, on_page
+from agendaparse.layout.conversion.pages import NO_BOX, lay_out_conversion, on_page
 from agendaparse.layout.conversion.tables import repair_table
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
@@ -105,9 +106,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
             found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids, wording)
             for one in text_tables:
                 _insert(found, one.table)
-            # Without pages, `lay_out_conversion` repairs them later.
-            for table in with_labels(map(repair_table, part.tables)) if document.paged else part.tables:
-                _insert(found, on_page(table, page.number))
+            found = _with_source_tables(found, part, document.paged) if part.tables else found
             found = _merge(join_labels(tagged.items.pop(page.number, [])), found)
             grids.forget(page)
             mark_centred(found, page.width)
@@ -200,6 +199,13 @@ def _items_by_geometry(
     for found in (*ruled, *numeric, *headed):
         _insert(items, with_marks(found.table, [page]))
     return order_side_by_side(items)
+
+
+def _with_source_tables(items: list[Item], page: Page, is_paged: bool) -> list[Item]:
+    """A page's items and the tables that its reader made. Without pages, `lay_out_conversion` repairs these later."""
+    tables = with_labels(map(repair_table, page.tables)) if is_paged else page.tables
+    placed = (on_page(table, page.number) for table in tables)
+    return list(heapq.merge(items, placed, key=lambda item: (_first_box(item) or NO_BOX).top))
 
 
 def _merge(tagged: list[Item], others: list[Item]) -> list[Item]:

@@ -111,7 +111,8 @@ def _membership_sources(front: FrontMatter | None, papers: Sequence[Paper]) -> I
     if front is not None:
         yield front.lines
     elif len(papers) == 1 and papers[0].kind == "other":
-        labels = (read_list_label(block.text) for block in islice(blocks_in(papers[0].items), MAX_TITLE_BLOCKS))
+        top = islice(blocks_in(papers[0].items), MAX_TITLE_BLOCKS)
+        labels = (read_list_label(block.text.strip("*")) for block in top)  # too little markup to detect Markdown
         if any(label and label.is_heading and label.names_follow for label in labels):
             yield lines_of_items(papers[0].items)
     for paper in papers:
