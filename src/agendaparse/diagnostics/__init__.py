@@ -20,7 +20,7 @@ SUBJECTS: Mapping[str, tuple[CatalogueEntry, ...]] = {
     "Files and pages": files.ENTRIES,
     "Signs of a bad parse": quality.ENTRIES,
     "Meetings, agendas and minutes": meetings.ENTRIES,
-    "RAG tables and work plans": tables.ENTRIES,
+    "Tables, payments and work plans": tables.ENTRIES,
     "The language model": model.ENTRIES,
     "Saved corrections": corrections.ENTRIES,
     "Comparisons within an archive": archives.ENTRIES,
