@@ -18,7 +18,9 @@ SITES = (
     "30/0101/FUL 2 Mill Lane, a porch.\n\nRESOLVED to object.\n\n30/0202/FUL Weir Farm, a barn.\n\nRESOLVED to support."
 )
 LETTERED = f"(a) Lighting – {moved(LAMPS)}(b) Youth – {moved(HUT)}(c) Band – Nobody spoke."
+NAMED = "RESOLVED:\n\nThat 30/0101/FUL be refused.\n\nA neighbour spoke.\n\nRESOLVED:\n\nThat 30/0202/FUL be granted."
 CASES = [
+    ("item 3, application 30/0202/FUL", "Planning", NAMED, ["That 30/0202/FUL be granted."]),
     ("item 3 (b)", "Village Life", LETTERED, [f"that {HUT}."]),
     ("item 3 (c)", "Village Life", LETTERED, []),
     ("item 3 (d)", "Village Life", LETTERED, []),

@@ -138,3 +138,11 @@ def test_brackets_that_would_be_misread_are_refused(archive, words):
 def test_a_prefix_with_many_completions_finds_them_all(archive, monkeypatch):
     monkeypatch.setattr("agendaparse.archive.query.search.terms.MAX_COMPLETIONS", 0)
     assert [keys(archive.search(words)) for words in ("parki*", "par*", "sol*")] == ["d", "de", "f"]
+
+
+def test_a_search_that_would_take_too_long_is_refused(archive, monkeypatch):
+    monkeypatch.setattr("agendaparse.archive.query.search.terms.MAX_POSTINGS", 5)
+    assert len(archive.search("the")) > 5
+    for words in (f'"{"the " * 50}"', "a* b* c* d* e* f* g* h* i*"):
+        with pytest.raises(agendaparse.UsageError, match=r"common words|8 prefixes"):
+            archive.search(words)

@@ -79,8 +79,8 @@ def declared_questions(
     on_amendment = "amendment" in terms_of(interest) - terms_of(minute["title"])
     questions = _questions(motions, decisions, split_amendments=on_amendment)
     _place(questions, parts)
-    applications = parts.applications
-    if len(applications) > 1 and (named := [one for one in applications if _names_application(interest, one)]):
+    has_several = _has_several_subjects(minute, questions, parts)
+    if has_several and (named := [one for one in parts.applications if _names_application(interest, one)]):
         return [one for one in questions if one.section and one.part.application in named]
     if (cited := _cited_parts(declaration, minute, parts)) and not on_amendment:
         within = [one for one in questions if not set(cited).isdisjoint(one.part.path)]
@@ -92,7 +92,7 @@ def declared_questions(
     if len(matching) == 1:
         return matching
     names_part = on_amendment or (part and part[1] not in _NUMBERED_PART.findall(minute["title"] or ""))
-    if names_part or _has_several_subjects(minute, questions, parts):
+    if names_part or has_several:
         return []
     return [] if _may_mean_other_business(declaration, minute, questions) else questions
 

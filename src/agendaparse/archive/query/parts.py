@@ -70,9 +70,10 @@ class Part:
     @property
     def opening(self) -> str:
         """The words that say what it is about. Text before the first label or heading has none."""
+        first = first_sentence(self.text[:MAX_OPENING_CHARS].partition("\n")[0])
         if self.application:
-            return " ".join(self.application[name] or "" for name in ("reference", "site", "proposal"))
-        return first_sentence(self.text[:MAX_OPENING_CHARS].partition("\n")[0]) if self.label or self.heading else ""
+            return " ".join((first, *(self.application[name] or "" for name in ("reference", "site", "proposal"))))
+        return first if self.label or self.heading else ""
 
 
 class Position(NamedTuple):
@@ -133,18 +134,19 @@ class MinuteParts:
         yield (part := Part(0))
         for start in sorted({*labels, *headings, *applications}):
             label, application = labels.get(start, ""), applications.get(start)
-            if self._is_clause(start):
+            if self._is_clause(start) or (application and application is part.application and not label):
                 continue
             if label or application or not self._awaits_outcome(part, start):
                 yield (part := Part(start, label, headings.get(start, ""), application))
 
     def _application_starts(self) -> Iterator[tuple[int, Row]]:
-        """The start of each sentence that names an application."""
+        """The start of each sentence, motion or decision that names an application."""
         for row in self.applications:
             name = row["reference"] or row["site"]
             for found in regex.finditer(rf"{regex.escape(name)}(?!\w)", self._text) if name else ():
                 ends = ((self._text.rfind(end, 0, found.start()), end) for end in ("\n", ". ", ") ", "; "))
-                yield max((at + len(end) for at, end in ends if at >= 0), default=0), row
+                sentence = max((at + len(end) for at, end in ends if at >= 0), default=0)
+                yield min([sentence, *(span.start for span in self._spans.values() if found.start() in span)]), row
 
     def _is_clause(self, start: int) -> bool:
         """Whether an offset is inside a motion or a decision, whose clauses are not parts."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
+from itertools import accumulate, pairwise
 from typing import Final, Literal, NamedTuple
 
 from agendaparse.archive.query.search.tokens import any_form, find_words, same_form, token_of
@@ -16,6 +16,8 @@ MAX_QUERY_CHARS: Final = 1000
 MAX_COMPOUND_PARTS: Final = 4
 MAX_COMPOUND_CHARS: Final = 30
 MAX_COMPOUND_PHRASE: Final = 12  # words; a longer phrase was copied from a paper, and is matched as it is
+MAX_SHORT_TOKENS: Final = 40  # of a query that is run whatever its words
+MAX_POSTINGS: Final = 1_000_000  # that a longer one may read, which takes about two seconds
 MAX_PREFIXES: Final = 8  # in one query
 MAX_COMPLETIONS: Final = 30  # of a prefix; with more, one prefix of tokens stands for those whose stem starts with it
 MIN_INFLECTED_CHARS: Final = 3  # of the stem of a compound's last part
@@ -128,7 +130,16 @@ def parse_query(text: str, vocabulary: Vocabulary) -> Query:
         is_alternative = terms and any(one.text == "OR" for one in wanted[before:at])
         terms.append(_either(terms.pop(), term) if is_alternative else term)
     excluded = (_term(one, vocabulary) for one in dict.fromkeys(typed) if one.is_excluded)
-    return Query(tuple(dict.fromkeys(terms)), tuple(excluded))
+    query = Query(tuple(dict.fromkeys(terms)), tuple(excluded))
+    _check_cost(query, vocabulary)
+    return query
+
+
+def _check_cost(query: Query, vocabulary: Vocabulary) -> None:
+    tokens = [token for term in (*query.terms, *query.excluded) for phrase in term.phrases for token in phrase]
+    postings = accumulate(vocabulary.count([[token]]) for token in tokens)
+    if len(tokens) > MAX_SHORT_TOKENS and any(total > MAX_POSTINGS for total in postings):
+        raise UsageError("The search has too many common words.", remedy="Use fewer words, or longer prefixes.")
 
 
 def _check(text: str) -> None:
