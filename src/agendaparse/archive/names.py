@@ -27,7 +27,6 @@ _APOSTROPHE = regex.compile(r"['’‘`]")
 _INITIALS = regex.compile(r"[A-Z]{3,6}")
 _SMALL_WORDS = r"(?:[^\p{L}]+(?:of|and|the|upon|in|on))*"
 _ARTICLES = frozenset({"the", "of"})
-_TITLES = frozenset(HONORIFICS)
 
 _WHOLE_COUNCIL = frozenset(
     {
@@ -118,7 +117,7 @@ def person_key(name: str) -> str:
     Two people can have the same key.
     """
     words = _normalised_words(name)
-    kept = [word for word in words if word not in _TITLES]
+    kept = [word for word in words if word not in HONORIFICS]
     return " ".join(kept or words)
 
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar.capitals import name_case
+from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.text import fold
 from agendaparse.models import Meeting, Minutes, RagTable, Report
 
 # In minutes, these generic names refer to the pack's own committee.
-_GENERIC_BODIES = frozenset({"committee", "the committee", "sub-committee", "panel", "board", "council"})
+_GENERIC_BODIES = frozenset({*COMMITTEE_NOUNS, "the committee", "council"})
 
 
 def resolve_meeting(meeting: Meeting | None) -> Meeting | None:

@@ -5,11 +5,12 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import ORDINALS
 from agendaparse.grammar.meetings.venues import POSTCODE
+from agendaparse.grammar.names.words import COMMON_HONORIFICS
 
 SMALL_WORDS = frozenset("a an and at by cum for from in le of on or super the to upon with y a'r ar i o yn".split())
 """Words that are lower case in a name, except at its start."""
 
-_SHORT_FORMS = frozenset("ST MR MRS DR RD".split())
+_SHORT_FORMS = {"ST", "RD", *map(str.upper, COMMON_HONORIFICS)} - {"MS"}  # "MS Teams"
 _WORD = regex.compile(r"[\p{L}\p{M}’']+")
 _VOWELS = regex.compile(r"[AEIOUYWÂÊÎÔÛŴŶ]")
 

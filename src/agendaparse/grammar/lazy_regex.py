@@ -35,8 +35,27 @@ from regex import (
 from agendaparse.grammar.precompiled import PatternKey, compile_pattern
 
 __all__ = [
-    "DOTALL", "IGNORECASE", "MULTILINE", "VERBOSE", "VERSION0", "I", "Match", "Pattern", "S",
-    "any_of", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search", "split", "sub",
+    "DOTALL",
+    "IGNORECASE",
+    "MULTILINE",
+    "VERBOSE",
+    "VERSION0",
+    "I",
+    "Match",
+    "Pattern",
+    "S",
+    "any_of",
+    "any_title_case",
+    "compile",
+    "either",
+    "escape",
+    "findall",
+    "finditer",
+    "fullmatch",
+    "match",
+    "search",
+    "split",
+    "sub",
 ]  # fmt: skip
 
 
@@ -72,6 +91,11 @@ def any_of(words: Iterable[str]) -> str:
     ordered = sorted(words, key=lambda word: (word[:1].lower(), -len(word), word))  # the same text in every process
     groups = groupby(ordered, key=lambda word: word[:1])
     return "|".join(f"{_literal(first)}(?:{'|'.join(_literal(word[1:]) for word in group)})" for first, group in groups)
+
+
+def any_title_case(words: Iterable[str]) -> str:
+    """Write a group that matches any of the words in title case."""
+    return f"(?:{any_of(map(str.title, words))})"
 
 
 def _literal(text: str) -> str:

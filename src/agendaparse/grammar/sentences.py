@@ -8,7 +8,7 @@ from functools import lru_cache
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
 
-_SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Rev|Prof|Prop|Chq?|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
+_SHORT_WORDS = r"Nos?|St|Rd|Ave|Bldgs?|Ref|Prop|Chq?|Esq|Ltd|C[Oo]|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh"
 _NUMBER_OF = r"(?i:item|minute|motion|application)s?\snos?"
 _ABBREVIATION = rf"\b(?:{SHORT_TITLE}|{_SHORT_WORDS}|{_NUMBER_OF}|\p{{Lu}})"
 _END = rf"""

@@ -10,6 +10,7 @@ from itertools import chain
 from pathlib import PurePosixPath
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import fold
 
@@ -28,7 +29,7 @@ _PAPER_WORDS = frozenset(
 )
 """Words that say what kind of paper it is, and not what it is about."""
 _SYNONYMS = {"quarter": "q", "qtr": "q", "program": "programme", "updated": "update", "chairman": "chair"}
-KINDS_OF_BODY = frozenset("assembly board cabinet commission committee executive group panel scrutiny".split())
+KINDS_OF_BODY = frozenset((*BODY_NOUNS, "assembly", "group", "scrutiny")) - {"council", "forum"}  # "Public Forum"
 _BODY_WORDS = frozenset({"committee", "full", "meeting"})
 _JOINED_WORDS = regex.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"
 _PAPER_NUMBER = regex.compile(

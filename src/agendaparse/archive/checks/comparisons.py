@@ -22,6 +22,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.titles import same_title
@@ -39,7 +40,7 @@ MAX_APPROVAL_CHARS = 600  # at the start of an item; corrections to the minutes 
 MAX_MISPRINT: Final = dt.timedelta(days=6)  # between the printed date of the last meeting and its real date
 YEAR: Final = dt.timedelta(days=365)
 
-_BEFORE_SURNAME: Final = r"(?:^|[,;:&|]|\b(?:and|cllrs?|councillors?|mrs?|ms|miss|dr|\p{L}|%s)\b\.?)\s*"
+_BEFORE_SURNAME: Final = rf"(?:^|[,;:&|]|\b(?:and|(?i:{ANY_TITLE})|\p{{L}}|%s)\b\.?)\s*"
 _APPROVED = regex.compile(r"\b(?:approv|confirm|sign|agree|accept|adopt|(?:true|correct|accurate)\b)", regex.IGNORECASE)
 _MINUTES = regex.compile(r"\bminutes?\b", regex.IGNORECASE)
 _END_OF_PHRASE = regex.compile(r"\n|\b(?:agreed|approved|signed|circulated) on\b", regex.IGNORECASE)

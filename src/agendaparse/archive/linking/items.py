@@ -18,6 +18,7 @@ from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.urls import with_url
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
@@ -29,9 +30,9 @@ MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was d
 
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
 _DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments scheme" or "the refuse contract"
-    r"""(?ix) \b (?<! \b(?: an? | the | of | on | for | not | not\ be | not\ to )\  )
+    rf"""(?ix) \b (?<! \b(?: an? | the | of | on | for | not | not\ be | not\ to )\  )
       (?P<defers> defer(?:red)? | postponed? | adjourned | gohirio ) \b
-    | (?: \b(?: be | is | are | was | were | cabinet | committee | council | board | members | (?:agreed|resolved)\ to )
+    | (?: \b(?: be | is | are | was | were | {MEETING_NOUN} | members | (?:agreed|resolved)\ to )
           \  (?: hereby\  )? | (?: ^ | [).]\  ) (?: to\  )? )
       (?: (?: approv | endors | authoris ) e[sd]? | refuse (?: [sd] | \ (?: the | planning | permission ) )
         | adopt (?: s | ed )? | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.models.common import number_key
 
@@ -28,7 +29,7 @@ _LABEL = regex.compile(
     | (?: ^ | (?<= [.:]\  ) ) (?: (?: [a-z] | [ivx]{2,4} | \d\d? ) \. | \d{1,3} (?: [./]\d{1,3} ){1,3} ) (?= \ \p{Lu} )
     | [•▪●]"""
 )
-_NO_SUBJECT = r"""(?! (?: For | Against | Abst\w+ | Mrs? | Ms | Miss | Cllrs? | Councillors? | Amendment | It )\b
+_NO_SUBJECT = rf"""(?! (?: For | Against | Abst\w+ | {ANY_TITLE} | Amendment | It )\b
     | (?i: resol\w+ | agreed | decision | recommend\w+ | actions? | propos\w+ | second\w+ | vot\w+ | reasons? | note
          | comments? | response | location | site | address | applicant | description )
       \ ? (?: [-–—:] | $ | by | that ) )"""
@@ -38,7 +39,7 @@ _HEADING = regex.compile(
       | (?: [^\s.:]{{1,30}}+ \  ){{0,6}}? [^\s.:]{{1,30}}+ (?= :\s | \ [-–—]\s ) )  # "Bus shelter – The roof leaks."
     (?<! (?i: carried | lost | resolved | agreed | unanimously | that | follows | following | \bto | was | were ) )"""
 )
-_END_OF_SENTENCE = regex.compile(r"(?<!\b(?:Cllrs?|Mrs?|Ms|Dr|\p{Lu}))[.?!]\ ")
+_END_OF_SENTENCE = regex.compile(rf"(?<!\b(?:{SHORT_TITLE}|\p{{Lu}}))[.?!]\ ")
 _ROMAN = regex.compile(r"[ivx]+")
 
 

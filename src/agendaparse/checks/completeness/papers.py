@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.models import AgendaPack, Diagnostic, Section
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
@@ -14,8 +15,8 @@ OPENING_WORDS = 50  # about a letterhead and a title
 MIN_PROCEEDINGS = 2  # a report may quote one decision
 
 _PAPER_WORD = regex.compile(
-    r"""\b(?: minutes? | agenda | report | decisions | decision\ notice | cofnodion | adroddiad  # a kind of paper
-            | meeting | committee | cabinet | board | panel | cyfarfod | pwyllgor                # who met
+    rf"""\b(?: minutes? | agenda | report | decisions | decision\ notice | cofnodion | adroddiad  # a kind of paper
+            | meeting | {COMMITTEE_OR_CABINET} | cyfarfod | pwyllgor                             # who met
             | present | apologies | resolved                                                     # a part of minutes
             | performance | risk\ register | (?:work|forward)\ (?:plan|programme)                # a table
     )\b""",

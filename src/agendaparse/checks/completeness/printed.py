@@ -7,6 +7,7 @@ from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_HEADINGS
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.models import Minutes, Report, Section, SectionBlock
 
@@ -17,8 +18,8 @@ Blocks = Sequence[SectionBlock]
 TITLE_BLOCKS = 6  # at the start of a paper
 _OPEN_MEETING = regex.compile(r"\b(?:(?:parish|town|general|public)\s+(?:meeting|assembly)|AGM)\b", regex.IGNORECASE)
 _NAMES_MEETING = regex.compile(
-    r"""
-      \b(?:committee|cabinet|panel|board|forum|commission)\b    # Audit Committee
+    rf"""
+      \b{COMMITTEE_OR_CABINET}\b                                # Audit Committee
     | \bmeeting\ of\b | \w\ meeting$                            # Meeting of the Council, Trustees Meeting
     """,
     regex.IGNORECASE | regex.VERBOSE,

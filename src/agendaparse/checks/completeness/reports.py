@@ -11,6 +11,7 @@ from agendaparse.checks.completeness.printed import Blocks, first_line_with, key
 from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE, COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.paper_lists import attached_name, is_appendix_entry
@@ -73,23 +74,23 @@ _NOT_TITLE_LINE = regex.compile(
 )
 _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
 _DATE_LABEL = regex.compile(r"(?:^|\t)(?:meeting |decision )?date(?: of (?:meeting|decision))?\b", regex.IGNORECASE)
-_NAMES_MEETING = regex.compile(r"committee|meeting|panel|board", regex.IGNORECASE)  # an application has other dates
+_NAMES_MEETING = regex.compile(rf"{COMMITTEE}|meeting", regex.IGNORECASE)  # an application has other dates
 _COMMITTEE = regex.compile(
-    r"""
-      (?:^|\t)(?:committee|meeting|report\ to)\ ?[:\t]\s*\p{L}                  # Report to: Audit
-    | (?:^|\t)(?:to:\s)?(?:[\p{L}&,’'-]{1,20}\ ){0,7}
-        (?:committee|cabinet|panel|board)(?:$|\t|\W{1,3}\d)                     # Audit Committee - 4 June
+    rf"""
+      (?:^|\t)(?:committee|meeting|report\ to)\ ?[:\t]\s*\p{{L}}                # Report to: Audit
+    | (?:^|\t)(?:to:\s)?(?:[\p{{L}}&,’'-]{{1,20}}\ ){{0,7}}
+        {COMMITTEE_OR_CABINET}(?:$|\t|\W{{1,3}}\d)                              # Audit Committee - 4 June
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ONE_DECISION_TAKER = regex.compile(r"\b(?:delegated decision|decision (?:to be )?taken by)\b", regex.IGNORECASE)
 _AMOUNT = regex.compile(r"[-(£$€ ]{0,4}\d[\d,. ]{2,18}[)km]?")
 _NOT_A_TITLE = regex.compile(
-    r"""
+    rf"""
       (?:agenda\ item|item\ no|date|wards?|author|contact|to|from|subject|title)\ ?(?::|$)      # Subject:
     | report\ (?:of|by|from|to)\b                                                              # Report of the Leader
-    | (?:\w+\ ){0,3}(?:committee|cabinet|executive|council|panel|board|directorate|department)$  # Audit Committee
-    | (?:\w+\ ){1,2}(?:and|&)\ (?:\w+\ ){1,2}services$                                # Roads and Amenity Services
+    | (?:\w+\ ){{0,3}}(?:{BODY_NOUN}|directorate|department)$                                    # Audit Committee
+    | (?:\w+\ ){{1,2}}(?:and|&)\ (?:\w+\ ){{1,2}}services$                            # Roads and Amenity Services
     | (?:(?:public|open|committee|cabinet|decision|executive)\ )*(?:report|decision|details)$  # Cabinet Report
     | (?:purpose|summary|introduction|background|recommendations?|audit\ trail)                # Purpose of Report
         (?:\ of\ (?:the\ )?report)?$

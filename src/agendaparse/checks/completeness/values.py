@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.checks.completeness.findings import implausible
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
 
@@ -24,13 +25,9 @@ _NOT_IN_BODY_NAME = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_BODY_WORD = regex.compile(
-    r"""
-      c[oy]mmitt|council|cabinet|executive|board|panel|commission|forum|group|party|authority|meeting|assembly
-    | scrutiny|partnership|trust|member|leader|mayor|holder|decision|court|conference|body|hearing|association
-    | district|area|corporation|pwyllgor|coiste|cyngor|bwrdd|comhairle|consortium|fund
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
+_BODY_WORD = regex.compile(  # or anything else that may meet or decide
+    rf"""(?ix) {ANY_BODY_NOUN}|c[oy]mmitt|party|meeting|scrutiny|trust|member|leader|mayor|holder|decision|court
+    | conference|body|hearing|association|district|area|corporation|coiste|comhairle|consortium|fund"""
 )
 _SUBJECTS = regex.compile(r"\s(?:and|&)\s", regex.IGNORECASE)  # "Finance and General Purposes"
 _NOT_A_TITLE = regex.compile(

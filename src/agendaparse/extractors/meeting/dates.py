@@ -15,7 +15,7 @@ from agendaparse.extractors.meeting.years import dates_in_paper, with_likeliest_
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
+from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
@@ -63,7 +63,7 @@ _REPLACED = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _PREDICATE = regex.compile(r",?\s+(?:was|were|had|having)\b")  # "The minutes of 8 May were taken as read"
-_NAMES_BODY = regex.compile(rf"\b(?:{'|'.join(BODY_NOUNS)}|agenda)\b", regex.IGNORECASE)
+_NAMES_BODY = regex.compile(rf"\b(?:{NAME_ENDING}|agenda)\b", regex.IGNORECASE)
 _TITLED = regex.compile(
     r"""
     \s* (?:(?:draft|public|open|unconfirmed|approved|the)\s+){0,2} (?:minutes?|notes|decisions|agenda) \s+

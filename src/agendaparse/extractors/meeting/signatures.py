@@ -12,6 +12,7 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.names.words import PROPER_OFFICER
 from agendaparse.grammar.reports.contact_labels import BEFORE_NAME, is_contact_line
 from agendaparse.grammar.reports.contacts import find_telephones
 
@@ -20,11 +21,7 @@ _SIGNED = regex.compile(
 )
 _CLOSES = regex.compile(r"yours\s+(?:sincerely|faithfully|truly)\b", regex.IGNORECASE)
 _PROPER = regex.compile(
-    r"""
-    \b(?:clerk|clerc|proper\s+officer|chief\s+(?:executive|officer)|monitoring\s+officer|solicitor|secretary|director
-        |head\s+of|general\s+counsel|prif\s+weithredwr|swyddog)\b
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
+    rf"\b(?:{PROPER_OFFICER}|chief\s+officer|solicitor|secretary|prif\s+weithredwr|clerc|swyddog)\b", regex.IGNORECASE
 )
 _DOTS = regex.compile(r"[.…_]{3,}")
 

@@ -12,7 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
-from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
+from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.names import body_in_heading, is_full_council
 from agendaparse.grammar.sentences import ends_clause
 
@@ -24,12 +24,11 @@ _CONTINUATION = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _UNFINISHED = regex.compile(  # "Minutes of the Harbours and Waterways" / "Policy Committee"
-    rf"\b(?:minutes?|meeting|notes)\s+(?:of|for)\s(?!.*\b(?:{'|'.join(BODY_NOUNS)}|meeting)\b)[^.:]{{3,80}}$",
+    rf"\b(?:minutes?|meeting|notes)\s+(?:of|for)\s(?!.*\b(?:{NAME_ENDING}|meeting)\b)[^.:]{{3,80}}$",
     regex.IGNORECASE,
 )
-_NOUN = "|".join(BODY_NOUNS)
-_OPEN_NAME = regex.compile(rf"\b(?:at|by|of)\s+(?:the\s+)?\p{{Lu}}(?!.*\b(?:{_NOUN})\b)[^.:]{{3,80}}$")
-_REST_OF_NAME = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s+){{0,3}}(?:{_NOUN})\s+meeting\b")
+_OPEN_NAME = regex.compile(rf"\b(?:at|by|of)\s+(?:the\s+)?\p{{Lu}}(?!.*\b{NAME_ENDING}\b)[^.:]{{3,80}}$")
+_REST_OF_NAME = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s+){{0,3}}{NAME_ENDING}\s+meeting\b")
 _OF_COUNCIL = regex.compile(r"^minutes\s+of\s.{3,80}\scouncil$", regex.IGNORECASE)
 MAX_OPEN_CHARS = 400  # a longer statement does not continue in the next paragraph
 

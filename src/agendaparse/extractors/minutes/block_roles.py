@@ -28,6 +28,7 @@ from agendaparse.grammar.meetings.minutes_words import (
     has_standing_words,
     item_reference,
 )
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
@@ -46,12 +47,12 @@ OWNER: regex.Pattern[str] = regex.compile(
 )
 """The owner of an action, at the right margin: "GD", "RB/IL", "Action Ned"."""
 _TITLE = regex.compile(
-    r"""
+    rf"""
     (?!.*\b(?:previous|last)\b)                                         # not "Minutes of the last meeting"
     (?!.*\b(?:approv|confirm|adopt|sign|accept|agree|receiv)(?:e|al|ing|ed|ation|ance)?\b)
-    (?:(?:[\p{L}'’-]+\s+){1,6}(?:council|committee|panel|board)\s+)?    # Hazelmoor Council
+    (?:(?:[\p{{L}}'’-]+\s+){{1,6}}{MEETING_NOUN}\s+)?                   # Hazelmoor Council
     (?:draft\s+)?(?:minutes|notes|record)\s+of\s+(?:the\s+|an?\s+)?     # Minutes of the
-    (?:[\p{L}'’-]+\s+){0,8}(?:meeting|committee|council|panel|board)\b  # Annual Meeting
+    (?:[\p{{L}}'’-]+\s+){{0,8}}(?:meeting|{MEETING_NOUN})\b             # Annual Meeting
     (?!.*\b(?:held\s+on|previous|last)\b)
     """,
     regex.IGNORECASE | regex.VERBOSE,

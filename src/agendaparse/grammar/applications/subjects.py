@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b|\b(?:[NS][EW]?|[EW]C?)\d{1,2}$")
@@ -65,8 +65,8 @@ _SEPARATOR = regex.compile(
     regex.VERBOSE,
 )
 _ASIDE = regex.compile(
-    r"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
-      | \ for\ (?:Mr|Mrs|Ms|Miss|Dr|Messrs)\b.* | \ for\ (?:[\w&]+\ ){1,4}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
+    rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
+      | \ for\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     _FLAGS,
 )
 _NOT_A_SITE = regex.compile(

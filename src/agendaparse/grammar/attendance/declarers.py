@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.known import find_known, find_same
 from agendaparse.grammar.names.parse import (
     PersonText,
@@ -59,7 +60,7 @@ _UNNAMED = regex.compile(
                                  (?:\s(?i:members?|{ANY_CLLR}))? ) | (?<=(?:,|and)\s) they )
     | (?P<group> (?!No\s) (?<!\b[Nn]o(?:ne)?\s(?:\w+\s){{0,3}})                        # "All Labour members present"
                  (?: (?i:all|several|some|those|various|other|the|each) \s (?:of\s)? ){{0,2}}
-                 (?:\p{{Lu}}\p{{L}}+\s){{0,2}} (?i: members | {CLLRS} | committee | board | trustees | aelodau )
+                 (?:\p{{Lu}}\p{{L}}+\s){{0,2}} (?i: members | {CLLRS} | {COMMITTEE} | trustees | aelodau )
                  (?: \s(?:of|who|present) \b (?: (?!\s[-–—]\s|{ANY_TITLE}\.?\s\p{{Lu}}) [^,;] ){{0,100}}?
                      (?=\s(?:declared|disclosed|had)\b) )? )
     | (?P<holder> [Tt]he (?: (?:\s(?:of|for))? [\s-]\p{{Lu}}\p{{Ll}}+ ){{1,6}} )    # "The Director of Parks"

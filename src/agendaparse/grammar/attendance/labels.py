@@ -11,7 +11,9 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
+from agendaparse.grammar.names.words import CIVIL_HONORIFICS
 from agendaparse.grammar.vocabulary import WordList, cached
 
 AttendanceKind = Literal[
@@ -70,15 +72,14 @@ _UNMISTAKABLE = _STATUS_WORDS | _CHAIRS | frozenset("clerk councillors officers 
 """Words that start a new list even if they follow a name without punctuation."""
 _VERBS = frozenset("were was from by gan".split())
 _LAST_WORDS = _STATUS_WORDS | _VERBS  # of a label without a colon
-_JOINING = _VERBS | frozenset(
+_JOINING = _VERBS.union(BODY_NOUNS) | frozenset(
     """the of to for in at on and with a as who had been have has is are there those following persons people this not
     meeting person room chamber received accepted given recorded tendered sent submitted gave without non voting elected
-    co opted independent lay appointed statutory nominated registered interested other partner school schools
-    committee council board panel cabinet forum authority commission sub trust parish town community county district
-    borough city unitary ward responsible finance financial rfo minute minutes vice deputy via link ms microsoft gallery
-    yn am y o office bearers tenant tenants leaseholder leaseholders support supporting joining joined ex
-    officio leas executive portfolio expert advisory hybrid physically leave approved recording did authorised
-    unauthorised unexplained additional""".split()
+    co opted independent lay appointed statutory nominated registered interested other partner school schools authority
+    sub trust parish town community county district borough city unitary ward responsible finance financial rfo minute
+    minutes vice deputy via link ms microsoft gallery yn am y o office bearers tenant tenants leaseholder leaseholders
+    support supporting joining joined ex officio leas portfolio expert advisory hybrid physically leave approved
+    recording did authorised unauthorised unexplained additional""".split()
 )
 """Other words that a label may contain."""
 _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official secretary".split())
@@ -86,7 +87,7 @@ _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official sec
 _SURNAMES = frozenset("ward parish lay link".split())  # and also words of labels
 _NEVER_FIRST = frozenset("of to for by from and with a as at on secretary was were is are".split())
 _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
-    rf"""(?ix) \bother\b | \bnon\s (?:(?:committee|cabinet|executive|panel|board)\s)? members?\b
+    rf"""(?ix) \bother\b | \bnon\s (?:(?:{COMMITTEE_OR_CABINET}|executive)\s)? members?\b
     | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
 _WORD = regex.compile(r"(?:[\s&/]*|-|(?<=Also),\s)(?P<word>[Oo] (?i:bell)\b|\p{L}+)(?:\([sS]\))?")
@@ -122,14 +123,14 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
 """Labels that contain words outside the vocabulary."""
 _IRREGULAR_LABEL = regex.compile("|".join(f"({form})" for _, form in _IRREGULAR_LABELS))
 MAX_LABEL_LENGTH = 90  # characters
-_MEMBERS_OF_BODY = regex.compile(r"(?:\p{Lu}\p{L}+\s){1,4}(?i:(?:board|committee|panel)\smembers)\s*")
+_MEMBERS_OF_BODY = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s){{1,4}}(?i:{COMMITTEE}\smembers)\s*")
 _OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/., \-]{4,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
 _GROUPS = frozenset(
     "members member councillors officers officer representatives advisers advisors persons leaders".split()
 )
-_NOT_IN_LABELS = frozenset(
-    "that agreed resolved noted voted asked all no mr mrs ms and allowances record".split()
-) | frozenset(map(str.lower, MEMBER_TITLES))
+_NOT_IN_LABELS = frozenset("that agreed resolved noted voted asked all no and allowances record".split()).union(
+    CIVIL_HONORIFICS, map(str.lower, MEMBER_TITLES)
+)
 _STEMS = {
     "apol": "apologies", "appol": "apologies", "ymddih": "apologies", "unable": "apologies",
     "absen": "absent", "absc": "absent", "attend": "attending",

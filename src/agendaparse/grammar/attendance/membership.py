@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.person import parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR, PARTIES
@@ -45,21 +46,20 @@ COUNCILLOR = regex.compile(rf"\b{ANY_CLLR}\b", regex.IGNORECASE)
 
 
 _HEADING = regex.compile(
-    r"""(?x)
-    (?: (?: \p{L}+ [\s,&-]+ ){0,8}? (?: committee | panel | board | cabinet | council | commission | executive ) \s+
-        member (?: s | ship )                                      # "Planning Committee Members"
+    rf"""(?x)
+    (?: (?: \p{{L}}+ [\s,&-]+ ){{0,8}}? {BODY_NOUN} \s+ member (?: s | ship )   # "Planning Committee Members"
       | (?: councillors | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
-      | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{3,90} | \s+ \d[\d/-]+ )?   # "Membership 2030/31"
+      | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{{3,90}} | \s+ \d[\d/-]+ )?  # "Membership 2030/31"
       | voting\s+members
-      | (?: the\s+ )? members (?: \s+ of \s+ (?: the\s+ )? (?! (?: the\s+ )? (?: public | press ) ) [^:(.]{3,80} )?
-      | the \s+ (?: attendance | presence ) \s+ of \s+ the \s+ following \b [^:]{0,90}
-      | (?: the\s+ )? (?: committee | panel | board | council ) \s+ (?P<verb> comprises | consists\s+of )
+      | (?: the\s+ )? members (?: \s+ of \s+ (?: the\s+ )? (?! (?: the\s+ )? (?: public | press ) ) [^:(.]{{3,80}} )?
+      | the \s+ (?: attendance | presence ) \s+ of \s+ the \s+ following \b [^:]{{0,90}}
+      | (?: the\s+ )? {MEETING_NOUN} \s+ (?P<verb> comprises | consists\s+of )
       | aelodaeth | aelodau
       | (?P<addressed> (?: to | circulation | distribution )        # "To: All Members of the Cabinet"
-          (?: \s* :? \s* (?: (?: the | all | chair\p{L}* | and ) \s+ )*
-              (?: members \b [^:(]{0,90} | councillors (?= \P{L}*$ | \s+ (?: of | on ) \b ) [^:(]{0,90} ) )? )
+          (?: \s* :? \s* (?: (?: the | all | chair\p{{L}}* | and ) \s+ )*
+              (?: members \b [^:(]{{0,90}} | councillors (?= \P{{L}}*$ | \s+ (?: of | on ) \b ) [^:(]{{0,90}} ) )? )
     )
-    (?: \s* \( [^()]{1,40} \) ){0,2} \s* (?P<colon> [:\-–]* ) \s* (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
+    (?: \s* \( [^()]{{1,40}} \) ){{0,2}} \s* (?P<colon> [:\-–]* ) \s* (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
     """,
     regex.IGNORECASE,
 )
@@ -70,7 +70,7 @@ _LABEL_WORD = regex.compile(
     | (?P<advising> advis[eo]rs? | observers? | invitees? | invited | invitation | information | officers | clerk )
     | members? | membership | {ANY_CLLR} | representatives? | persons? | aelodau
     | non | (?:non-)?voting | (?:non-)?statutory | named | standing | appointed | independent | education | rights
-    | committee | panel | board | cabinet | council | district | borough | parish | by | the | and | of
+    | {MEETING_NOUN} | district | borough | parish | by | the | and | of
     | with | without | designated | approved | nominated | pool | following | for | this | are | to | attend | other
     """,
     regex.IGNORECASE,

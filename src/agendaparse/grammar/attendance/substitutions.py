@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.parse import PersonText, parse_people, starts_with_person
 from agendaparse.grammar.names.person import PARTICLE
@@ -57,7 +58,7 @@ _UNABLE = regex.compile(
 _APPOINTED = regex.compile(r"\s(?:had\s)?(?:appointed|nominated)\s")  # "Cllr Ash had appointed Cllr Elm as ..."
 _AS_OWN_SUBSTITUTE = regex.compile(rf"\s(?:to\sact\s)?as\s(?:his|her|their)\s{_SUBSTITUTE}")
 _LASTING_CHANGE = regex.compile(  # of the membership of a body, rather than for this meeting
-    r"\bbe\s+appointed\b|\b(?:on|to)\s+the\s+(?:\p{Lu}\S*\s+(?:and\s+|&\s+)?)+(?:Committee|Board|Authority|Panel)\b"
+    rf"\bbe\s+appointed\b|\b(?:on|to)\s+the\s+(?:\p{{Lu}}\S*\s+(?:and\s+|&\s+)?)+(?:{COMMITTEE}|Authority)\b"
 )
 _NOT_NAMES = regex.compile(r"(?:Reserve|Substitute|Alternate)(?:\s+Members?)?$")
 

@@ -14,7 +14,9 @@ from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form
+from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.words import HONORARY
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.sentences import has_open_bracket, sentences
 from agendaparse.grammar.text import contains_any, folded_words
@@ -51,7 +53,7 @@ _TRUE_RECORD = regex.compile(
     _FLAGS,
 )
 _OFFICE = regex.compile(
-    r"\b(?:chair\w*|mayor|leader|conven[eo]r|provost|treasurer|secretary|representatives?|auditor|unopposed)\b", _FLAGS
+    rf"\b(?:chair\w*|mayor|leader|conven[eo]r|provost|{HONORARY}|representatives?|auditor|unopposed)\b", _FLAGS
 )
 _MANNER = r"""
     (?: [\s,]* (?: \w+ly | in\ principle | nem\.?\ con\.? | \([^()]{0,90}\) | without\ \w+
@@ -145,7 +147,7 @@ _PROCEDURE_WORDS = frozenset(
     report seconded seconder show suggestion taken that then these they this unanimous unanimously vote voted
     votes voting were which with within after following some discussion discussed second""".split()
 )
-_GENERIC_BODIES = frozenset("committee subcommittee sub board panel forum commission meeting full and".split())
+_GENERIC_BODIES = frozenset((*COMMITTEE_NOUNS, "sub", "meeting", "full", "and"))
 _SMALL_COUNCILS = frozenset({"parish", "town", "community"})
 _TIERS = _SMALL_COUNCILS | {"district", "borough", "county"}
 

@@ -17,6 +17,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_proceedings
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any, fold
@@ -81,9 +82,7 @@ INTRODUCTION: str = r"""  # "Accordingly", "After a long discussion", "On being 
         (?:,\s[^,.;:]{3,80}(?=,))? ,?\s+ )?"""
 _MOVED = r"(?:(?:duly\s+)?(?:proposed|moved)(?:,|\s+and)\s+(?:duly\s+)?seconded,?\s+and\s+)?"
 _QUALIFIERS = rf"{_ADVERB}{_MAJORITY}?{_ADVERB}"
-_MEETING = r"""
-    (?:(?:Town|Parish|Community)\s)?
-    (?:Council(?:lors)?|Members|(?:Sub[\s-])?Committee|Board|Panel|Cabinet|Executive|Authority|Commission|Forum|Meeting)"""
+_MEETING = rf"(?:(?:Town|Parish|Community)\s)?(?:Councillors|Members|(?:Sub\s)?{BODY_NOUN}|Authority|Meeting)"
 
 _IMPERSONAL = regex.compile(
     rf"""
@@ -104,7 +103,7 @@ _WITH_SUBJECT = regex.compile(
           | (?P<individual> (?:Deputy\s+)?(?:Leader(?:\s+of\s+the\s+Council)?|Mayor)
               | (?:Executive\s+)?(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder|Councillor)
                 (?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
-          | (?<=[Tt]he\s)(?:sub-)?(?:council|committee|board|panel|cabinet|forum|meeting)
+          | (?<=[Tt]he\s)(?:sub-)?(?:{MEETING_NOUN.lower()}|meeting)
           | (?<=The\s)(?:\p{{Lu}}[\p{{L}}-]+\s){{0,3}}\p{{Lu}}[\p{{L}}-]+(?=\sRESOLVED) ) ) # any body, before capitals
     :?\s+ (?:(?P<perfect>has|have|had)\s+)?
     (?i:{_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER})""",

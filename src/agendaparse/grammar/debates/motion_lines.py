@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import MotionKind, has_move
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.voters import OFFICE, holder_of
+from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE
 from agendaparse.grammar.text import contains_any
@@ -61,7 +62,7 @@ _OUTCOMES = (
     "tabled",
 )  # fmt: skip
 _LABEL_STEMS = (*_OUTCOMES, "resol", "decision", "recommend", "move", "propos", "second", "2nd", "motion", "amend", "/")
-_BODY = r"(?:council|committee|board|panel|sub-?committee|commission)(?:['’]s)?"
+_BODY = rf"(?:council|{COMMITTEE})(?:['’]s)?"
 _QUESTION = r"""
     (?:the\s+)? (?:(?:main|original|initial|substantive|procedural|amended|amending|first|second|third|further)\s+){0,2}
     (?:motion|amendment) (?:\s+to\s+the\s+(?:\w+\s+)?(?:motion|amendment))? (?:,?\s+as\s+amended)?"""

@@ -10,7 +10,9 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.predicates import starts_with_past_form
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.words import STAFF_POST
 
 _OPERATIVE_VERB = r"""
     (?: accept|acknowledge|adopt|agree|allocate|amend|appoint|approve|ask|authori[sz]e|award|believe|call|commend|commit
@@ -23,7 +25,7 @@ _OPERATIVE = regex.compile(
       | to\s+(?!the\b|date\b|this\b)\p{{L}}+            # To waive the fee
       | subject\s+to\b
       | {_OPERATIVE_VERB}s?\s+(?!of\b|was\b|were\b)     # Approves the plan
-      | (?:the\s+|this\s+|full\s+)?(?:\w+\s+){{0,3}}?(?:council|committee|cabinet|executive|board|panel|members|we)\s+
+      | (?:the\s+|this\s+|full\s+)?(?:\w+\s+){{0,3}}?(?:{BODY_NOUN}|members|we)\s+
         (?:(?:also|further|therefore|hereby)\s+)* {_OPERATIVE_VERB}s?\b   # This Council further notes
     )""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -51,7 +53,7 @@ _SPEAKER = regex.compile(
     [(\[]?
     (?: (?:{ANY_TITLE}|Members|Officers|He|She|They|It|There)\b
       | (?:The|An?|One|Several|Some)\s+(?:\p{{Lu}}[\p{{L}}-]+\s+){{0,2}}
-        (?:Chair\w*|Mayor|Provost|Conven[eo]r|Leader|Speaker|Members?|Officer|Director|Head|Clerk|[Mm]otion|[Aa]mendment
+        (?:Chair\w*|Mayor|Provost|Conven[eo]r|Leader|Speaker|Members?|{STAFF_POST}|Head|[Mm]otion|[Aa]mendment
           |proposer|mover|debate|meeting|following\s+[Mm]embers)\b
       | (?:Following|During|After|Speaking|Seconding|On\s+being|Upon|Arising|At\s+this|Thereafter)\b
       | A\s+(?:\w+\s+)?(?:debate|vote)\b

@@ -12,6 +12,7 @@ from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
 from agendaparse.grammar.names.titles import ANY_TITLE
 
 WINDOW_CHARS = 300  # read on each side of a verb, so that time is linear in a text without full stops
@@ -69,18 +70,18 @@ _PAST_VERB = r"""
     (?-i: \p{Ll}{2,}ed(?<!speed|need|shed|hundred) | [A-Z]{3,}ED | said | felt | heard | took | gave | thought | spoke
         | met | told | read | undertook | made | went | saw )"""
 _FINITE_VERB = regex.compile(rf"\b(?:{_AUXILIARY}|{_PAST_VERB}(?!\ (?:by|on|in|at)\b))\b", _FLAGS)
-_MEMBERS = r"""
+_MEMBERS = rf"""
     (?: (?:(?:a|the)\ majority\ of\ )?(?:all\ (?:of\ )?)?(?:the\ )?
-        (?:(?:parish|town|community|committee|board|panel)\ )? (?:members|council+ors|cllrs\.?|trustees)
-      | (?!(?-i:(?<=\p{Lu}\p{Ll}{1,20}\ )all))all(?:\ those)?             # not "Ash and Elm all"
+        (?:(?:parish|town|community|{COMMITTEE})\ )? (?:members|council+ors|cllrs\.?|trustees)
+      | (?!(?-i:(?<=\p{{Lu}}\p{{Ll}}{{1,20}}\ )all))all(?:\ those)?       # not "Ash and Elm all"
       | everyone | those(?=\ present) | we | the\ meeting | the\ majority )
     (?:\ present)?"""
-_BODY = r"""
+_BODY = rf"""
     (?:(?:the\ )?members\ of\ )? (?:th(?:e|is)\ )?
-    (?P<body> (?-i:(?!The\b)\p{Lu}[\p{L}'’-]{1,20}\ (?:and\ |&\ )?){0,5} (?:(?:parish|town|community|full)\ |sub[\ -]?)?
-        (?:council|committee|cabinet|executive|board|panel|commission|forum|authority|body|group|party|partnership)
+    (?P<body> (?-i:(?!The\b)\p{{Lu}}[\p{{L}}'’-]{{1,20}}\ (?:and\ |&\ )?){{0,5}}
+        (?:(?:parish|town|community|full)\ |sub[\ -]?)? (?:{BODY_NOUN}|authority|body|group|party|partnership)
         (?:\ meeting)?
-      | (?-i:\p{Lu}{0,3}[PTC]C)                                         # initials of a parish or town council
+      | (?-i:\p{{Lu}}{{0,3}}[PTC]C)                                     # initials of a parish or town council
     )"""
 _COLLECTIVE = rf"\b(?:{_MEMBERS}|{_BODY})\b"
 _COLLECTIVE_SUBJECT = regex.compile(

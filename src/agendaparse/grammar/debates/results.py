@@ -34,6 +34,7 @@ from agendaparse.grammar.debates.votes import (
     parse_vote,
 )
 from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
@@ -76,9 +77,9 @@ _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
     _FLAGS,
 )
 _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but not "Two Members voted against it"
-    r"""
+    rf"""
     (?:the\s+(?:(?:remainder|rest|majority)\s+of\s+the\s+)?|an?\s+majority\s+of\s+)?
-    (?: (?:(?-i:\p{Lu})\w{1,20}\s(?:and\s)?){0,5} (?:council|committee|cabinet|board|panel|meeting)
+    (?: (?:(?-i:\p{{Lu}})\w{{1,20}}\s(?:and\s)?){{0,5}} (?:{MEETING_NOUN}|meeting)
       | (?:all\s+)?(?:members|councillors)(?:\s+present)? | all | the\s+majority )
     \s+ (?:\w+ly\s+|then\s+)?
     (?: voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?

@@ -9,24 +9,21 @@ from itertools import dropwhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
+from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_OR_CABINET, DECIDING_NOUNS, WELSH_HEADS
 from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any
 
 MAX_NAME_CHARS = 110
 
 COMMITTEE_HEADS: tuple[str, ...] = (
-    "committee", "sub-committee", "subcommittee", "sub committee", "cabinet", "council", "panel", "board",
-    "forum", "executive", "commission", "working party", "working group", "task group", "task and finish group",
-    "assembly", "authority", "partnership", "tribunal", "conference", "meeting of the parish", "review body",
+    *DECIDING_NOUNS, "partnership", "tribunal", "conference", "meeting of the parish", "task and finish group",
     "advisory group", "steering group", "development group", "review group", "consultative group", "liaison group",
     "parenting group", "scrutiny group", "member signing", "licensing hearing", "governing body",
-    "pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "cabinet", "panel", "fforwm", "gweithgor",
 )  # fmt: skip
-"""The head nouns of the names of bodies, in English and Welsh."""
+"""The head nouns of a name that has a line to itself. "Group" needs its kind, unlike "Labour Group"."""
 
-WELSH_HEADS: tuple[str, ...] = ("pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "fforwm", "gweithgor", "y cabinet")
-"""Welsh head nouns, which start the name."""
 
 COUNCIL_KINDS: tuple[str, ...] = (
     "County", "District", "Borough", "City", "Town", "Parish", "Community", "Metropolitan", "Royal", "Unitary",
@@ -49,7 +46,7 @@ _LINK = r"(?:(?:of|and|upon|on|under|in|with|le|the|cum|&)\s+){0,2}"
 _PROPER = r"\p{Lu}[\p{L}'’.]*(?:-[\p{L}'’]+)*"
 _PLACE = rf"(?P<place>{_PROPER},?(?:\s+{_LINK}{_PROPER},?){{0,6}}?)"
 _NO_PLACE = (  # words that may follow the name of a place in a longer heading
-    r"(?i:and|upon|council|corporation|cabinet|committee|agenda|minutes|planning|scrutiny|overview|licensing|audit"
+    rf"(?i:and|upon|council|{COMMITTEE_OR_CABINET}|corporation|agenda|minutes|planning|scrutiny|overview|licensing|audit"
     r"|pensions?|policy|civic|town|supplement\p{L}*|public|health|report|housing)\b"
 )
 _PLACES = (  # "Elm and Ashham", "Queen's Elm & West Ashby"
@@ -144,7 +141,7 @@ _AUTHORITY = regex.compile(
     r"\s+A(?:uthority|UTHORITY)"
 )
 _OFFICER = regex.compile(
-    r"\b(?:clerk|secretary|solicitor|director|officer|treasurer|leader|mayor|manager|head|chief\s+executive)s?"
+    rf"\b(?:{STAFF_POST}|head|leader|mayor|chief\s+executive)s?"
     r"\s+(?:to|of|for)\b|^(?:(?:deputy|assistant|acting|interim)\s+)*(?:chief|deputy|assistant)\s+executive$",
     regex.IGNORECASE,
 )
@@ -250,15 +247,15 @@ def _whole_text_name(text: str) -> str | None:
 
 
 _BEFORE_NAME = regex.compile(
-    r"""
+    rf"""
     .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons|chambers?|offices    # Inaugural Meeting of Ambry Council
-           |rooms?|\p{L}+ed\sby
-           |committee|panel|board|body|cabinet|forum|clerk|members?|chair\p{L}*)\b   # Health Panel of Ambry Council
+           |rooms?|\p{{L}}+ed\sby
+           |{COMMITTEE_OR_CABINET}|body|clerk|members?|chair\p{{L}}*)\b              # Health Panel of Ambry Council
     (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_BODY_OF = regex.compile(r"^.*\b(?:committee|cabinet|executive|panel|board)\s+of\s+(?:the\s+)?", regex.IGNORECASE)
+_BODY_OF = regex.compile(rf"^.*\b(?:{COMMITTEE_OR_CABINET}|executive)\s+of\s+(?:the\s+)?", regex.IGNORECASE)
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",
     "UTHORITY",
@@ -284,7 +281,7 @@ def is_council_name(text: str) -> bool:
 
 
 _ONE_OF_SEVERAL = regex.compile(  # "Licensing Panel B", "Plans Sub-Committee No. 3", "Planning Committee North"
-    r"(?<=committee|panel|board|group|\))\s+"
+    rf"(?<={COMMITTEE}|group|\))\s+"
     r"(?:['‘]?[A-H]['’]?|(?:no\.?\s*)?\d|I{1,3}|one|two|three|north|south|east|west)$",
     regex.IGNORECASE,
 )

@@ -9,6 +9,7 @@ from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DateText, find_dates
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
 
@@ -71,7 +72,7 @@ _BECAUSE = r"(?:due\sto|owing\sto|because|as\s(?:there|it|the|a)|following|since
 _REASON = regex.compile(rf"^{_BECAUSE}.{{0,160}}?(?<!\b(?:of|at)\s)(?=\bth(?:is|e)\smeeting\b)", regex.IGNORECASE)
 _CHANGED = regex.compile(
     rf"""
-      \b (?: meeting | this\s(?:committee|cabinet|panel|board|hearing) ) \b [^;]{{0,160}}?
+      \b (?: meeting | this\s(?:{COMMITTEE_OR_CABINET}|hearing) ) \b [^;]{{0,160}}?
       \b (?: (?:ha[sd]\s(?:{_ADVERB})?(?:been|had\sto\sbe) | is | was) \s (?:{_ADVERB})?
              (?P<word> {_CHANGES}|{_MOVES}|called\soff )
            | (?:will|did) \s (?P<word> not|no\slonger ) \s (?:now\s)? (?:take\splace|be\sheld|(?:go|be\sgoing)\sahead)

@@ -5,32 +5,24 @@ from __future__ import annotations
 import re
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEETING_NOUN
 from agendaparse.grammar.text import contains_any
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 
-BODY_NOUNS: tuple[str, ...] = (
-    "Committee", "Sub-Committee", "Subcommittee", "Sub Committee", "Council", "Cabinet", "Executive", "Panel", "Board",
-    "Forum", "Working Group", "Working Party", "Group", "Commission", "Assembly", "Authority", "Trustees",
-    "Partnership", "Task Group", "Court", "Pwyllgor", "Cyngor", "Cabinet Member", "Full Council",
-)  # fmt: skip
-"""The nouns that end the name of a committee or other body."""
+NAME_ENDING = rf"(?:{ANY_BODY_NOUN}|Court|Cabinet\sMember)"
+"""A pattern for the end of the name of whoever holds a meeting."""
 
 BODY: str = (
     r"(?:(?:\p{Lu}[\p{L}'’\-]*|&|and|of|for|the|,)\s+){0,12}?"
-    r"(?:(?:Sub|Joint)[\s-])?(?:Committees?|Council|Cabinet|Executive|Panel|Board|Forum|Working\s+(?:Group|Party)|"
-    r"Commission|Assembly|Authority|Trustees|Task\s+Group|Review\s+Body|Pwyllgor|Cyngor|"
-    r"COMMITTEE|COUNCIL|CABINET|PANEL|BOARD)\b"
+    rf"(?:(?:Sub|Joint)[\s-])?(?:{DECIDING_NOUN}|Committees|Trustees|(?=\p{{Lu}}++\b)(?i:{MEETING_NOUN}))\b"
 )
 """A pattern for the name of a body."""
 
 BODY_FOR: str = rf"{BODY}(?:\s+for\s+\p{{Lu}}\p{{L}}+(?:,?\s+(?:and\s+|&\s+)?\p{{Lu}}\p{{L}}+){{0,6}})?"
 """The same, with its remit as in "Committee for Parks and Leisure"."""
 
-BODY_ALONE: regex.Pattern[str] = regex.compile(
-    rf"(?:the\s+)?(?:[\p{{L}}'’,&\-]+\s+){{0,12}}?(?:{'|'.join(noun.replace(' ', '[ ]') for noun in BODY_NOUNS)})",
-    regex.IGNORECASE,
-)
+BODY_ALONE = regex.compile(rf"(?:the\s+)?(?:[\p{{L}}'’,&\-]+\s+){{0,12}}?{NAME_ENDING}", regex.IGNORECASE)
 """The name of a body in upper or lower case."""
 
 _STANDING_ITEMS = re.compile(  # in lower case, for which `re` is three times as fast as `regex` ignoring case
@@ -70,9 +62,9 @@ GROUP_HEADING: regex.Pattern[str] = regex.compile(
 """A heading over several items."""
 
 CONCLUDED: regex.Pattern[str] = regex.compile(
-    r"""
-      ^(?:the\s+)?(?:council|committee|cabinet|board)\s+(?=rose\b|adjourned\b)          # The Committee rose
-    | (?:meeting|session|proceedings|business|chair(?:man|woman|person)?)\b.{0,80}?
+    rf"""
+      ^(?:the\s+)?{MEETING_NOUN}\s+(?=rose\b|adjourned\b)                               # The Committee rose
+    | (?:meeting|session|proceedings|business|chair(?:man|woman|person)?)\b.{{0,80}}?
       \b(?: clos(?:ed?|ing) | conclud(?:ed?|ing) | end(?:ed|ing|s)? | finish(?:ed|ing)? | terminat(?:ed?|ing) | rose
           | adjourned | declared\s+closed )\b                                           # The meeting ended
     | ^\s*(?:time\s+)?(?:closed|ended|concluded|finished|finish|end)(?:\s+at)?\b        # Closed at
@@ -80,7 +72,7 @@ CONCLUDED: regex.Pattern[str] = regex.compile(
       (?:\s+of\s+(?:the\s+)?meeting)?\s*[:\-–]                                          # Time of closure:
     | \b(?:clos(?:ed|ing)|conclud(?:ed|ing)|adjourned|end(?:ed|ing))\s+the\s+meeting\b  # She closed the meeting
     | meeting\s+to\s+a\s+close                                                          # brought the meeting to a close
-    | (?:daeth|ch?aeodd|ch?aewyd)\b.{0,30}?\by\s+cyfarfod\b                             # Daeth y cyfarfod i ben
+    | (?:daeth|ch?aeodd|ch?aewyd)\b.{{0,30}}?\by\s+cyfarfod\b                           # Daeth y cyfarfod i ben
     | (?:duration|time)\s+of\s+(?:the\s+)?meeting\s*(?::|$)                             # Duration of meeting:
     | (?:close|end)\s+of\s+meeting                                                      # Close of meeting
     """,

@@ -8,14 +8,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.meetings.bodies import (
-    WELSH_HEADS,
     has_name_form,
     is_committee,
     is_council_name,
     may_name_body,
 )
-from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
+from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_NOUNS, COMMITTEE_OR_CABINET, WELSH_HEADS
+from agendaparse.grammar.names.words import CHAIR, STAFF_POST
 from agendaparse.grammar.reports.meeting_lines import body_words
 from agendaparse.grammar.text import fold
 
@@ -33,19 +33,19 @@ BODY_LABEL = regex.compile(
 """A label before the name of the body: "Meeting:", "Pwyllgor / Committee"."""
 
 _MEETING_OF = regex.compile(
-    r"""(?x) \b
+    rf"""(?x) \b
     (?i: (?: minutes? | notes ) \s+ of \s+ (?: an?\s+ | the\s+ )? meeting (?! \s+ of \b )
        | (?: meeting | minutes? | notes | sitting | hearing | session | section | assembly | attend | agenda | summons
-           | decisions | proceedings ) \s+ (?: \( [^()]{3,60} \) \s+ )?                    # "meeting (via Zoom) of"
-         (?: of | for | ex\p{L}+ \s+ (?: of | from ) )                  # "Minutes extract from"
+           | decisions | proceedings ) \s+ (?: \( [^()]{{3,60}} \) \s+ )?                  # "meeting (via Zoom) of"
+         (?: of | for | ex\p{{L}}+ \s+ (?: of | from ) )                # "Minutes extract from"
        | decisions \s+ (?: taken | made ) \s+ by
     ) \s+
     (?: (?: the\s+ )? (?i: proceedings ) \s+ (?i: of | at ) \s+ )?
     (?i: (?: a | the ) \s+ meeting \s+ of \s+ )? (?i: (?: the | an? ) \s+ )?
-    (?P<body> [\p{Lu}\d] [^.;:]{2,110}? (?: \s \( [^().;:]{1,40} \) (?: \s [A-H] \b )? )? )
-    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | which | that | are | be | \p{L}{3,6}day
+    (?P<body> [\p{{Lu}}\d] [^.;:]{{2,110}}? (?: \s \( [^().;:]{{1,40}} \) (?: \s [A-H] \b )? )? )
+    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | which | that | are | be | \p{{L}}{{3,6}}day
                | (?: public\s+ )? meeting ) \b
-      | (?<= (?i: committee | panel | board | cabinet | executive ) ) \s+ was \b
+      | (?<= (?i: {COMMITTEE_OR_CABINET} | executive ) ) \s+ was \b
       | \s* [,.;:(] | \s+ [-–—] \s | \s* $ )
     """
 )
@@ -61,7 +61,7 @@ _WELSH_MEETING = regex.compile(  # "cyfarfod o'r Pwyllgor Cynllunio a gynhaliwyd
     r"(?=\s+(?i:a\s+gyn\p{L}+|yn|ar|am|nos|ddydd)\b|\s*[,.;:(]|\s*$)"
 )
 _NAME_WITH_COMMAS = regex.compile(  # "Planning, Protective Services and Licensing Committee"
-    rf"\p{{Lu}}[^.;:]{{3,110}}?\b(?i:{'|'.join(BODY_NOUNS)})\b(?=\s+(?i:held|will|on|at|in|to|by|meeting)\b|\s*[,.(]|\s*$)"
+    rf"\p{{Lu}}[^.;:]{{3,110}}?\b(?i:{NAME_ENDING})\b(?=\s+(?i:held|will|on|at|in|to|by|meeting)\b|\s*[,.(]|\s*$)"
 )
 _SUBJECT_AFTER_NOUN = regex.compile(  # "Advisory Council" + " on Religious Education"
     r"\s+(?i:on)\s+(?!\p{L}+(?i:day)\b)\p{Lu}[\p{L} &]{3,60}?(?=\s+(?i:held|will|on|at|in)\b|\s*[,.(]|\s*$)"
@@ -97,9 +97,9 @@ _MEETING_KIND = regex.compile(
     regex.IGNORECASE,
 )
 _OFFICE = regex.compile(
-    rf"\b(?:clerk|secretary|solicitor|director|officer|{CHAIR}|leader|mayor|manager|head|member)s?\s+(?:to|of|for)\b"
+    rf"\b(?:{STAFF_POST}|{CHAIR}|leader|mayor|head|member)s?\s+(?:to|of|for)\b"
     rf"|,\s+(?:co-|deputy\s|vice[- ])?{CHAIR}\b"  # "Ann Ash, Chair Harbour Users Forum"
-    r"|\b(?:chief|deputy)\s+executive\b(?!.*\b(?:committee|panel|board)\b)"
+    rf"|\b(?:chief|deputy)\s+executive\b(?!.*\b{COMMITTEE}\b)"
     r"|\bexecutive\s+(?:director|officer|member)\b",
     regex.IGNORECASE,
 )
@@ -120,7 +120,7 @@ _FUNCTION = regex.compile(  # of a body whose name has no noun such as "Committe
 )
 _COUNCIL_OF_AREA = regex.compile(r"council\s+of\s+the\s+(?:\w+\s+)?(?:borough|city|county|district)\s+of\b", regex.I)
 _FULL_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
-_GENERIC_BODIES = frozenset(("committee", "sub-committee", "sub committee", "panel"))
+_GENERIC_BODIES = {*COMMITTEE_NOUNS, "sub committee"} - {"board", "commission", "forum"}  # a trust has one board
 
 
 def bodies_that_meet(text: str) -> Iterator[str]:

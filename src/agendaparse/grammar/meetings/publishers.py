@@ -9,13 +9,14 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading
+from agendaparse.grammar.meetings.nouns import COMMITTEE, MEETING_NOUN
 
 MAX_HEADING_CHARS = 400
 
 _NOT_A_NAME = NOT_A_PLACE - {"new"} | {"public", "open", "board", "regular", "draft"}  # as its first word
 
 _AFTER_NAME = (  # words that start the rest of a heading
-    r"(?i:council|committee|board|commission|minutes|agenda|meetings?|regular|special|ordinary|annual|public|staff"
+    rf"(?i:{MEETING_NOUN}|minutes|agenda|meetings?|regular|special|ordinary|annual|public|staff"
     r"|report|notice|city|town|village|planning|zoning|held|was|will|met|on|in|at|to|\p{L}+day)\b"
 )
 _WORD = rf"(?!{_AFTER_NAME})\p{{Lu}}[\p{{L}}’'.-]*"
@@ -26,7 +27,7 @@ _CORPORATION = rf"""
 """
 _STARTS_WITH_CORPORATION = regex.compile(rf"(?:(?i:the)\s+)??(?P<name>{_CORPORATION})", regex.VERBOSE)
 _OF_CORPORATION = regex.compile(  # "Council of the Town of Ambry"
-    rf"""\b(?i:council|committee|board|commission|trustees|commissioners|meeting|minutes),?
+    rf"""\b(?i:{MEETING_NOUN}|trustees|commissioners|meeting|minutes),?
     \s+ (?i:of|for) \s+ (?:(?i:the)\s+)?? (?P<name>{_CORPORATION})""",
     regex.VERBOSE,
 )
@@ -44,7 +45,7 @@ _BOARD_OF_ORGANISATION = regex.compile(  # "Board of Directors of Ambry Hospital
     regex.VERBOSE,
 )
 _REST = regex.compile(rf"\s*(?:$|[-–—:,|(]|{_AFTER_NAME})")
-_BARE_BODY = regex.compile(r"\s+(?:committee|commission|board(?!\s+of\b))\b", regex.IGNORECASE)
+_BARE_BODY = regex.compile(rf"\s+(?!board\s+of\b){COMMITTEE}\b", regex.IGNORECASE)
 _GOVERNING_BOARD = regex.compile(
     r"""
     (?:minutes\s+of\s+(?:the\s+|a\s+)?)? (?:(?:open|public|trust|regular|special)\s+)*

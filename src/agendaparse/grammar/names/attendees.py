@@ -15,7 +15,7 @@ from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import MEMBERS, is_job_title, name_shaped
 from agendaparse.grammar.names.shared_words import write_out
 from agendaparse.grammar.names.split import is_run_on
-from agendaparse.grammar.names.words import CAPITALISED_PARTICLES, SECOND_SURNAMES
+from agendaparse.grammar.names.words import CAPITALISED_PARTICLES, HONORARY, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -36,9 +36,9 @@ _DEPUTY = regex.compile(
 _SHARED_POST = regex.compile(r"\((?P<who>both|all)\s(?:(?:of|from)\s)?(?!Items?\b)(?P<post>\p{Lu}[^()]{2,80})\)$")
 _FOOTNOTE_MARKS = dict.fromkeys(map(ord, "*†‡"))
 _MISPLACED_HYPHEN = regex.compile(  # "Ann Ash-Chairman", and "Ann Ash- Elm," broken at the end of a line
-    r"""(?x) - (?<=(?P<name>\p{Lu}[\p{L}.]*[ ]\p{Lu}[\p{L}'’]+)-) (?<!Co-)
-    (?: (?= (?P<post> (?:(?:Vice|Deputy)[\s-]*)? (?:Chair|Conven[eo]r|Clerk|Secretary|Treasurer) ) )
-      | [ ] (?! Chair|Conven|Clerk|Secretary|Treasurer|Mayor|Leader ) (?= \p{Lu}\p{Ll}+ (?:,|\sand\s) ) )"""
+    rf"""(?x) - (?<=(?P<name>\p{{Lu}}[\p{{L}}.]*[ ]\p{{Lu}}[\p{{L}}'’]+)-) (?<!Co-)
+    (?: (?= (?P<post> (?:(?:Vice|Deputy)[\s-]*)? (?:Chair|Conven[eo]r|Clerk|{HONORARY}) ) )
+      | [ ] (?! Chair|Conven|Clerk|{HONORARY}|Mayor|Leader ) (?= \p{{Lu}}\p{{Ll}}+ (?:,|\sand\s) ) )"""
 )
 _SUBJECT_OF_POST = regex.compile(r"[^,]*\s(?:of|for|Council)\s")
 _CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note

@@ -20,6 +20,7 @@ from agendaparse.grammar.names.person import (
     name_shaped,
 )
 from agendaparse.grammar.names.split import is_run_on
+from agendaparse.grammar.names.titles import SHORT_TITLE
 from agendaparse.grammar.names.words import CHAIR, FIRMS, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.values import has_digits
@@ -39,7 +40,7 @@ _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
 _TITLE_AT_END = regex.compile(  # searched from the end
     rf"""(?rx) (?: \b (?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)
-    | \b (?:Mrs?|Ms|Dr|Cllrs?|Crs?) \.
+    | \b {SHORT_TITLE} \.
     | (?: \b(?:{OFFICE}|{HONORIFIC})\.? | [,;&] | \band ) \s (?:\p{{Lu}}\.\s?){{1,3}}       # initials: "and Mrs. R."
     ) $"""
 )

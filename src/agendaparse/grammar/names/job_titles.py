@@ -13,7 +13,7 @@ from agendaparse.grammar.names.person import (
     name_shaped,
     parse_role,
 )
-from agendaparse.grammar.names.words import FIRMS, JOB_WORDS, NEVER_NAMES, ORGANISATIONS, SURNAMES_TOO
+from agendaparse.grammar.names.words import FIRMS, JOB_WORDS, NEVER_NAMES, ORGANISATIONS, STAFF_POST, SURNAMES_TOO
 
 ARTICLE: regex.Pattern[str] = regex.compile(r"(?:the|y)\s+", regex.IGNORECASE)
 """The article before a job title or a role."""
@@ -25,7 +25,7 @@ ATTENDING: regex.Pattern[str] = regex.compile(
 )
 """A note on how or how long somebody attended: "via Teams", "until item 6"."""
 _KEY_AND_POST = regex.compile(  # "(AA) Clerk"
-    r"\(\p{Lu}[\p{L}.]{0,5}\)\s+(?i:clerk|rfo|chair\w*|vice[\s-]chair\w*|secretary|treasurer|conven[eo]r)\b.{0,40}$"
+    rf"\(\p{{Lu}}[\p{{L}}.]{{0,5}}\)\s+(?i:{STAFF_POST}|chair\w*|vice[\s-]chair\w*|conven[eo]r)\b.{{0,40}}$"
 )
 _ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
 _INITIAL = regex.compile(r"\p{Lu}\.")

@@ -38,7 +38,7 @@ from agendaparse.grammar.names.words import CIVIL_HONORIFICS, RARE_SURNAMES, SUR
 from agendaparse.grammar.sentences import sentence_end
 
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
-_POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)
+_POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)  # a remit may follow
 _CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s?\([^()]*\))?\.?")
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")

@@ -12,7 +12,7 @@ from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.names.words import CHAIR, PROPER_OFFICER
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MemberRole
@@ -46,10 +46,8 @@ _CO_OPTED = regex.compile(
 # On a partnership board the head of a service or of another organisation has a seat, although the post is paid.
 _HAS_SEAT = regex.compile(r"\b(?:chief|director|head|executive|commissioner|manager|lead)", regex.IGNORECASE)
 _PROPER_OFFICER = regex.compile(
-    r"""(?x) (?: (?: interim | acting | deputy | assistant | executive | corporate ) \s+ )*
-    (?: chief\s+executive | (?: town\s+ | parish\s+ )? clerk | (?: proper | monitoring ) \s+ officer | general\s+counsel
-      | (?: managing\s+ )? director | head\s+of | (?: borough | city | county ) \s+ solicitor ) \b""",
-    regex.IGNORECASE,
+    rf"""(?ix) (?: (?: interim | acting | deputy | assistant | executive | corporate | managing | town | parish ) \s+ )*
+    (?: {PROPER_OFFICER} | (?: borough | city | county ) \s+ solicitor ) \b"""
 )
 _AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?:wards|divisions|portfolios)\W*$", regex.IGNORECASE)
 _COLUMN_TITLE = regex.compile(

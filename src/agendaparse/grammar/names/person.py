@@ -11,9 +11,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import (
-    CIVIL_HONORIFICS,
+    COMMON_HONORIFICS,
     FIRMS,
     GENDERED,
+    HONORARY,
     HONORIFICS,
     JOB_WORDS,
     NEVER_NAMES,
@@ -91,8 +92,8 @@ POSTS: WordList[PostKind] = WordList("posts", POST_KINDS)
 """The built-in posts and those that a profile adds."""
 
 HONORARY_POST = regex.compile(
-    r"""(?ix) (?: (?:hon\w*\.?|acting|assistant|joint|planning|correspondence|membership) \s+ )?
-    (?:secretary|treasurer) \b (?: .{0,12} | \s*[|/,].* )"""
+    rf"""(?ix) (?: (?:hon\w*\.?|acting|assistant|joint|planning|correspondence|membership) \s+ )?
+    {HONORARY} \b (?: .{{0,12}} | \s*[|/,].* )"""
 )
 """A post that a member holds unpaid, although its word is that of a paid one."""
 
@@ -136,7 +137,7 @@ TITLED_NAME = regex.compile(
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
 _ROLE_LENGTHS = range(2, 50)  # characters
 _MAX_TITLE_WORDS = 16  # in a job title
-_OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"
+_OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"  # a board may be another
 _ROLE_PATTERNS = tuple(
     (role, regex.compile(rf"(?:the\s+|y\s+|an\s+)?(?:acting\s+)?(?:{pattern}){_OF_BODY}", regex.IGNORECASE))
     for role, pattern in ROLES
@@ -154,7 +155,7 @@ _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGN
 _POST_PART = regex.compile(r"\s(?:of|for|to)\s|[,(]|\s[-–]\s")  # "Assistant to the Mayor", "Officer (Police Liaison)"
 _MAX_POST_WORDS = 4  # in an entry of the list of posts
 _APOSTROPHES = ("'", "’")
-_TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
+_TITLES_ALONE = frozenset((*COMMON_HONORIFICS, "sir", "dame", "rev"))
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
 _ROLE_STEMS = "ch hair athaoir conven gad adeir presid sub reserve eilydd opt officio member voting".split()
 _POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")

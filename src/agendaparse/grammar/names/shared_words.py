@@ -6,9 +6,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import clean_title
 from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, name_shaped
 from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.grammar.names.words import CIVIL_HONORIFICS
 
 _WORD = r"\p{Lu}[\p{L}'’\-]"  # takes a quantifier
-_CIVIL = r"M(?:rs?|s|iss)\b\.?"
+_CIVIL = rf"{regex.any_title_case(CIVIL_HONORIFICS)}\b\.?"
 _COUPLE = regex.compile(
     rf"""(?xm) (?:
       \b (?P<first>Mr\.?) \s+(?:&|and)\s+

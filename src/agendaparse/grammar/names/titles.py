@@ -6,6 +6,9 @@ motions, votes and headings alike. Each part is a group without capture, and has
 
 from __future__ import annotations
 
+from agendaparse.grammar.lazy_regex import any_title_case
+from agendaparse.grammar.names.words import COMMON_HONORIFICS, NOBLE_HONORIFICS, SHORT_HONORIFICS
+
 MEMBER_TITLES: dict[str, str] = {
     "Councillor": "Councillors",
     "Cllr": "Cllrs",
@@ -32,10 +35,12 @@ CLLRS = f"(?:{_PLURAL})"
 ANY_CLLR = f"(?:{_PLURAL}|{_SINGULAR})"
 """The title of one member or several."""
 
-ANY_TITLE = f"(?:{_PLURAL}|{_SINGULAR}|Mrs|Mr|Ms|Miss|Dr)"
+COMMON_HONORIFIC = any_title_case(COMMON_HONORIFICS)
+NOBLE_HONORIFIC = any_title_case(NOBLE_HONORIFICS)
+ANY_TITLE = f"(?:{_PLURAL}|{_SINGULAR}|{COMMON_HONORIFIC})"
 """The title of one member or several, or a common honorific."""
 
-SHORT_TITLE = "(?:Cllrs|Cllr|Crs|Cr|Cyng|Gyng|Ald|Clr|Mrs|Mr|Ms|Mx|Dr|Revd|Sgt)"
+SHORT_TITLE = any_title_case((*SHORT_HONORIFICS, "cllrs", "cllr", "crs", "cr", "cyng", "gyng", "ald", "clr"))
 """An abbreviated title. A full stop after it does not end a sentence."""
 
 CIVIC_STYLE = (

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from itertools import product
 from typing import Literal
+
+from agendaparse.grammar.lazy_regex import any_title_case
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS
 
 OFFICES: dict[str, str] = {
     "cllr": "Cllr", "cllr.": "Cllr.", "clr": "Clr", "cllor": "Cllor",
@@ -43,28 +47,31 @@ OFFICE_KINDS: tuple[str, ...] = (
 PRINCIPAL_COUNCILS: tuple[str, ...] = ("county", "district", "borough", "city")
 """The kinds of principal council. The council's name may come before them."""
 
-HONORIFICS: tuple[str, ...] = (
-    "mr", "mrs", "ms", "miss", "mx", "dr", "sir", "dame", "lady", "lord", "baroness", "baron", "viscount",
-    "rev", "revd", "reverend", "the rev", "the revd", "the reverend", "prof", "professor", "canon", "father",
-    "fr", "rabbi", "imam", "hon", "the hon", "rt hon", "the rt hon", "capt", "captain", "col", "colonel",
-    "lt col", "maj", "major", "brigadier", "brig", "cdr", "commander", "sqn ldr", "wg cdr", "archdeacon",
-    "the ven", "madam", "sister", "mr.", "mrs.", "ms.", "dr.", "rev.", "revd.", "prof.", "capt.", "col.",
-    "maj.", "fr.", "hon.", "rt. hon.", "m/s", "wg cr", "pc", "pcso", "sgt", "insp", "ch insp", "chief insp", "supt",
-    "cso", "ch supt", "chief supt", "det supt", "det insp", "inspector", "chief inspector", "sergeant",
-    "constable", "police constable", "chief superintendent", "chief constable",
-    "the right honourable", "right honourable", "the right hon", "right hon", "the right reverend",
-    "very rev", "very rev.", "very revd", "very revd.", "the very rev", "the very rev.", "the very revd",
-    "the very revd.", "the very reverend", "the venerable", "pastor",
+
+CIVIL_HONORIFICS = ("mr", "mrs", "ms", "miss", "mx")  # everybody in a list has one, or nobody
+COMMON_HONORIFICS = (*CIVIL_HONORIFICS, "dr")  # a name follows them in any text, unlike "Major" or "Canon"
+SHORT_HONORIFICS = {*COMMON_HONORIFICS, *"rev revd prof capt col maj fr hon sgt".split()} - {"miss"}  # may have a stop
+NOBLE_HONORIFICS = ("sir", "dame", "lord", "lady")
+_POLICE_RANKS = (
+    "pc", "pcso", "sgt", "insp", "ch insp", "chief insp", "supt", "cso", "ch supt", "chief supt", "det supt",
+    "det insp", "inspector", "chief inspector", "sergeant", "constable", "police constable", "chief superintendent",
+    "chief constable",
+)  # fmt: skip
+HONORIFICS: frozenset[str] = frozenset((
+    *COMMON_HONORIFICS, *SHORT_HONORIFICS, *(f"{one}." for one in SHORT_HONORIFICS), *NOBLE_HONORIFICS, *_POLICE_RANKS,
+    "baroness", "baron", "viscount", "madam", "m/s", "professor", "the hon", "rt hon", "the rt hon", "rt. hon.",
+    "the right honourable", "right honourable", "the right hon", "right hon", "canon", "father", "rabbi", "imam",
+    "sister", "pastor", "archdeacon", "the ven", "the venerable", "reverend", "the right reverend",
+    *map(" ".join, product(("the", "very", "the very"), ("rev", "rev.", "revd", "revd.", "reverend"))),
+    "captain", "colonel", "lt col", "major", "brigadier", "brig", "cdr", "commander", "sqn ldr", "wg cdr", "wg cr",
     "flt lt", "flt sgt", "fg off", "gp capt", "air cdre", "lt cdr", "ssgt", "cpl", "wo", "wo1", "wo2",
     "admiral", "rear admiral", "lieutenant", "wing commander", "group captain", "squadron leader", "sqn. ldr.",
-)  # fmt: skip
-"""Titles that belong to the name."""
+))  # fmt: skip
+"""The one list of titles that belong to a name."""
 
-POLICE: frozenset[str] = frozenset("pc pcso cso sgt insp inspector sergeant constable chief supt ch det police".split())
+POLICE: frozenset[str] = frozenset(rank.split()[0] for rank in _POLICE_RANKS)
 """First words of the ranks of police officers, in lower case."""
 
-CIVIL_HONORIFICS: tuple[str, ...] = ("mr", "mrs", "ms", "miss", "mx")
-"""Titles that everybody in a list has, or nobody."""
 
 GENDERED: dict[str, str] = {
     "mr": "m", "sir": "m", "lord": "m", "baron": "m", "father": "m", "fr": "m",
@@ -136,6 +143,14 @@ JOB_WORDS: frozenset[str] = frozenset(
 )
 """Words of which a job title contains at least one, in lower case."""
 
+_OTHER_SENSES = frozenset("commissioner executive head lead principal specialist warden".split())  # "Lead Member"
+STAFF_POSTS = frozenset(post for post in JOB_WORDS - _OTHER_SENSES if POST_KINDS.get(post) == "paid")
+STAFF_POST = any_title_case(STAFF_POSTS)  # the word alone shows an employee
+HONORARY = any_title_case(("secretary", "treasurer"))  # a member may hold these
+CONTACT_POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")  # take enquiries
+PROPER_OFFICER = r"(?:clerk|(?:proper|monitoring)\s+officer|chief\s+executive|director|head\s+of|general\s+counsel)"
+"""The posts that may sign a summons, as a pattern."""
+
 ORGANISATIONS: frozenset[str] = frozenset(
     """academy advertiser advice agency alliance ambulance association bbc charity citizens club college company
     constabulary courier gazette herald examiner tribune council diocese federation foundation gmb gmbh healthwatch
@@ -152,50 +167,46 @@ FIRMS: frozenset[str] = frozenset(
 )  # fmt: skip
 """Auditors, actuaries and solicitors that serve councils nationwide and are named like a person, in lower case."""
 
-NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
-    """a absent accounts act at filming action actions active activity adult advisory affairs agencies agency agenda
-    aid all also amendment an and announcement announcements annual any apologies appendix appointment
-    area arts assembly assets
-    association attendance audit authorities authority background bank body borough budget building business by cabinet
-    campaign capital care carers cemetery centre chair chairman chairperson charity child children children's
-    children’s cinema city civic close club co-operative code college commission committee commons
-    communities community company conduct confidential constituency constituent consultation corporate corporation
-    correspondence council councillor councillors councils county
-    cynghorydd gynghorydd cynghorwyr court crime culture customer cyngor data date decision decisions
-    declaration declarations democratic department deputations development devolution digital directorate
-    disability district documents downs draft early economic economy education elections employment england
-    engagement enterprise environment environmental equality estate estates european events exempt families
-    family finance financial fire first following for forum full fund further gallery general gmbh governance
-    government group groups guest guests health heritage highways history home homes hospital housing human
-    in information integrated interest interests interim international invitation ireland item items joint key
-    land legal leisure libraries library licensing limited local ltd maintenance management media meeting
-    meetings member members memorial minerals minute minutes monitoring motion museum name national nations
-    natural networks next nhs no none north northern note notes notice observers of office officers on open operations
-    opposition organisation organisations other others pact panel pack paper papers part participation partners
-    partnership party pay pensions people performance petition petitions places plan planning plans plc police policy
-    pool portfolio position practice present presentation press procedure procurement professional programme project
-    projects property protection provision public pwyllgor quality questions recommendations records recreation
-    regeneration register regulation regulatory report reports resident residents resolution resources
-    response revenue review road roads rural safeguarding safer safety scheme school schools scotland scrutiny
-    section sector senior service services social societies society south southern special sports staff
-    standards standing state statement station stations strategic strategy street sub-committee subgroup
-    substitute substitutes summary sundays support surgery systems team teams technology tenants the their
-    there theatre they to together town townships trading traffic transformation transport treasury trust
-    tourism union unit united university unrestricted update updates urban vacancies vacancy vacant various venue
-    vice vice-chair vice-chairman village villages virtual visitors volunteers voluntary vote wales was waste
-    formal matter matters application applications consideration considerations
-    welcome welfare well-being wellbeing were west western with work workers working works young youth
-    cathaoirleach chathaoirleach leas leas-chathaoirleach leas-cathaoirleach príomh chomhairleoir comhairleoir
-    these those this that arrangements recording voting webcast webcasting worship worshipful
-    abstained agreed carried declared moved noted nominated proposed proposer resolved seconded seconder voted
-    monday tuesday wednesday thursday friday saturday sunday january february april june july august
-    september october november december""".split()
+_BODY_NOUNS = set(BODY_NOUNS) - {"board", "executive"}  # a surname and a post
+NEVER_NAMES: frozenset[str] = (ORGANISATIONS | _BODY_NOUNS).union(
+    """a absent accounts act at filming action actions active activity adult advisory affairs agencies agency agenda aid
+    all also amendment an and announcement announcements annual any apologies appendix appointment area arts assembly
+    assets association attendance audit authorities authority background bank body borough budget building business by
+    campaign capital care carers cemetery centre chair chairman chairperson charity child children children's children’s
+    cinema city civic close club co-operative code college commons communities community company conduct confidential
+    constituency constituent consultation corporate corporation correspondence councillor councillors councils county
+    cynghorydd gynghorydd cynghorwyr court crime culture customer cyngor data date decision decisions declaration
+    declarations democratic department deputations development devolution digital directorate disability district
+    documents downs draft early economic economy education elections employment england engagement enterprise
+    environment environmental equality estate estates european events exempt families family finance financial fire
+    first following for full fund further gallery general gmbh governance government group groups guest guests health
+    heritage highways history home homes hospital housing human in information integrated interest interests interim
+    international invitation ireland item items joint key land legal leisure libraries library licensing limited local
+    ltd maintenance management media meeting meetings member members memorial minerals minute minutes monitoring motion
+    museum name national nations natural networks next nhs no none north northern note notes notice observers of office
+    officers on open operations opposition organisation organisations other others pact pack paper papers part
+    participation partners partnership party pay pensions people performance petition petitions places plan planning
+    plans plc police policy pool portfolio position practice present presentation press procedure procurement
+    professional programme project projects property protection provision public pwyllgor quality questions
+    recommendations records recreation regeneration register regulation regulatory report reports resident residents
+    resolution resources response revenue review road roads rural safeguarding safer safety scheme school schools
+    scotland scrutiny section sector senior service services social societies society south southern special sports
+    staff standards standing state statement station stations strategic strategy street subgroup substitute substitutes
+    summary sundays support surgery systems team teams technology tenants the their there theatre they to together town
+    townships trading traffic transformation transport treasury trust tourism union unit united university unrestricted
+    update updates urban vacancies vacancy vacant various venue vice vice-chair vice-chairman village villages virtual
+    visitors volunteers voluntary vote wales was waste formal matter matters application applications consideration
+    considerations welcome welfare well-being wellbeing were west western with work workers working works young youth
+    cathaoirleach chathaoirleach leas leas-chathaoirleach leas-cathaoirleach príomh chomhairleoir comhairleoir these
+    those this that arrangements recording voting webcast webcasting worship worshipful abstained agreed carried
+    declared moved noted nominated proposed proposer resolved seconded seconder voted monday tuesday wednesday thursday
+    friday saturday sunday january february april june july august september october november december""".split()
 )
 """Words that are not part of names, in lower case."""
 
-SHORTENED_NAMES: frozenset[str] = frozenset(
-    """st ste wm geo chas thos jas jos jno robt alex fred benj edw saml danl jnr snr mr mrs ms dr rev revd prof hon
-    rt lt col maj capt cdr brig sgt sqn ldr wg gp cllr ll rh ch th""".split()
+SHORTENED_NAMES: frozenset[str] = frozenset(SHORT_HONORIFICS).union(
+    """st ste wm geo chas thos jas jos jno robt alex fred benj edw saml danl jnr snr
+    rt lt cdr brig sqn ldr wg gp cllr ll rh ch th""".split()
 )
 """Parts of names written with a stop, in lower case; after any other word a stop ends the sentence."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.words import CONTACT_POSTS
 from agendaparse.grammar.reports.contacts import EMAIL_LABELS, TELEPHONE_LABELS, find_details
 from agendaparse.grammar.reports.labels import label_field
 
@@ -79,7 +80,6 @@ _TEAM = regex.compile(r"(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)(?:\s+(?:\p{Lu
 _TEAM_WORDS = regex.compile(
     r"\b(?:services?|team|support|office|section|department|unit|desk|administration)\b", regex.IGNORECASE
 )
-_POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")
 _MAX_TEAM_CHARS = 60
 _OTHER_PEOPLE = regex.compile(
     r"""
@@ -117,7 +117,7 @@ def officer_label_end(text: str) -> int:
     label, colon, value = text.partition(":")
     if not value or len(label) > _MAX_TEAM_CHARS or LABEL.search(label + colon) or names_other_people(text):
         return 0
-    is_officer = label_field(label) in ("contact", "report_author") or not set(_POSTS).isdisjoint(label.lower().split())
+    is_officer = label_field(label) in ("contact", "report_author") or bool({*CONTACT_POSTS} & {*label.lower().split()})
     return len(label) + 1 if is_officer else 0
 
 
@@ -147,11 +147,11 @@ def kind_of_label(label: str) -> str:
         for kind, pattern in _PATTERN_OF_KIND.items():
             if pattern.fullmatch(part):
                 return kind
-    return "role" if label.lower().endswith(_POSTS) else "other"
+    return "role" if label.lower().endswith(CONTACT_POSTS) else "other"
 
 
 def is_team(text: str) -> bool:
     """Whether a short text is the name of a team ("Democratic Services"), and not a job title."""
-    if len(text) > _MAX_TEAM_CHARS or text.lower().endswith(_POSTS):
+    if len(text) > _MAX_TEAM_CHARS or text.lower().endswith(CONTACT_POSTS):
         return False
     return _TEAM.fullmatch(text) is not None and _TEAM_WORDS.search(text) is not None

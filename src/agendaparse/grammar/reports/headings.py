@@ -12,6 +12,8 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, BODY_NOUNS
+from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.numbers.heading_numbers import MAX_NUMBER_CHARS
 from agendaparse.grammar.numbers.labels import read_number
 from agendaparse.grammar.phrases import Phrases, words_of
@@ -51,6 +53,7 @@ WIDER_TOPICS = (
 ADVICE = "impact advice comment commentary consideration assessment statement consequence observation"
 """Words for the advice on a topic."""
 
+_BODIES = " ".join(BODY_NOUNS)
 COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("contents", "content index cynnwys", "table of page", ""),
     ("reason", "reason rationale justification", "summary conclusion evidence and for of behind the this officer"
@@ -60,14 +63,14 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("recommendations", "recommendation recommended recommend argymhelliad argymhellion", "officer proposed draft"
      " summary of the key overall formal report detailed director s head service chief executive planning reason"
      " decision resolution action and required sought that it is we therefore further also following this make to"
-     " cabinet committee council member board panel are staff", "for"),
+     f" {_BODIES} member are staff", "for"),
     ("recommendations", "required requested sought proposed suggested|decision resolution action motion", "the", ""),
-    ("recommendations", "required requested sought|decision action", "the of by from committee cabinet council board"
-     " panel member what is are", ""),
+    ("recommendations", "required requested sought|decision action", f"the of by from {_BODIES} member what is are",
+     ""),
     ("recommendations", "recommendation|conclusion consideration option what", "and matter for are is the", ""),
     ("recommendations", "geisir", "y penderfyniad a", ""),
     ("recommendations", "taken made", "decision action to be", ""),
-    ("recommendations", "asked invited requested", "the cabinet council committee executive member board panel is"
+    ("recommendations", "asked invited requested", f"the {_BODIES} member is"
      " are to what being do decide approve", ""),
     ("recommendations", "that", "the cabinet council committee executive", ""),
     ("summary", "summary synopsis precis abstract crynodeb", "executive management brief report short overall"
@@ -128,13 +131,12 @@ ONE_WORD_HEADINGS = (
 )
 """Words that are a heading by themselves."""
 
-IMPLICATIONS = r"""
+IMPLICATIONS = rf"""
     (?! .* \b (?: options? | (?:is|are) \s+ (?:in|set|given|shown|contained) ) \b )    # not "Implications are set out"
-    (?:[^:]{0,110}\s)? implications?                                                  # Legal Implications
-    (?: \s+ (?:of|for|on|or|and|&|/|\(|from|in|arising|with) \b? [^:]{0,90}           # ... of the Decision
-      | /[^:]{2,90} | ,\s+including\s+[^:]{0,90}                                      # ..., including Equality
-      | \s*[-–—]\s+ (?:monitoring|legal|finance|section|s\.?151|chief|head|director   # ... - Monitoring Officer
-                      |treasurer|solicitor)\b [^:]{0,60}
+    (?:[^:]{{0,110}}\s)? implications?                                                # Legal Implications
+    (?: \s+ (?:of|for|on|or|and|&|/|\(|from|in|arising|with) \b? [^:]{{0,90}}         # ... of the Decision
+      | /[^:]{{2,90}} | ,\s+including\s+[^:]{{0,90}}                                  # ..., including Equality
+      | \s*[-–—]\s+ (?:monitoring|legal|finance|section|s\.?151|chief|head|{STAFF_POST})\b [^:]{{0,60}}  # ... - Legal
     )?
 """
 """Headings that contain the word "implications" and head only one."""
@@ -159,12 +161,11 @@ _ANY_TOPIC = Phrases([(True, f"{TOPICS} {WIDER_TOPICS}", f"{TOPIC_MODIFIERS} and
 _GROUP_HEADING = regex.compile(GROUPS, regex.IGNORECASE)
 _IMPLICATION_HEADING = regex.compile(IMPLICATIONS, regex.IGNORECASE | regex.VERBOSE)
 _ADDRESSED = regex.compile(
-    r"""
+    rf"""
     (?P<head> .*? \brecommend\w* ) \s+
-    (?: (?:to|for) \s+ (?:the\s+)? (?P<to> (?!be\b|this\b) [^:]{3,120}? ) (?:\s+to)?    # Recommendation to Cabinet
+    (?: (?:to|for) \s+ (?:the\s+)? (?P<to> (?!be\b|this\b) [^:]{{3,120}}? ) (?:\s+to)?  # Recommendation to Cabinet
       | that \s+ (?:the\s+)?                                                            # Recommended that the Panel
-        (?P<to> (?:\S+\s+){0,5} (?: \w*(?:committee|council|cabinet) | executive | panel | board | authority | leader
-                                  | portfolio\s+holder | cabinet\s+member ) )
+        (?P<to> (?:\S+\s+){{0,5}} (?: {BODY_NOUN} | authority | leader | portfolio\s+holder | cabinet\s+member ) )
     )
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -194,9 +195,9 @@ _MAX_HEADING_WORDS, _MAX_HEADING_CHARS = 18, 150
 _MAX_KIND_CHARS = 100  # of the name of a kind of implication
 _MAX_CASE_PART_CHARS = 70
 _PROPOSAL = regex.compile(
-    r"""
+    rf"""
       (?:the\s+|description\s+of\s+(?:the\s+)?)?(?:proposal|decision|conclusion|action|request)s?    # The Proposal
-    | (?:the\s+)?(?:cabinet|executive|committee)\s+resolves
+    | (?:the\s+)?{BODY_NOUN}\s+resolves
     | recommendations?\s+(?:of|from)\s+(?:councillor|cllr|the\s+(?:leader|portfolio|cabinet\s+member))\b.*
     """,
     regex.IGNORECASE | regex.VERBOSE,

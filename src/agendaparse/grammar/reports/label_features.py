@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.reports.appendices import APPENDICES
 
 # Each pattern is one label, which counts once on a page.
@@ -18,7 +19,7 @@ TITLE_LABELS = tuple(
         r"^(?:joint )?report (?:of|by|author|title|subject)\b",
         r"^report to\b",
         r"^from\s*:|^by\s*(?::|$)",
-        r"^to\s*(?::|$)|^to (?:the )?(?:cabinet|council|committee|executive)\b",
+        rf"^to\s*(?::|$)|^to (?:the )?(?!commission|board){BODY_NOUN}\b",  # not as verbs
         r"^subject\b|^pwnc\b",
         r"^status\b",
         r"^(?:is this a )?key (?:or non-key )?decision\b",

@@ -9,6 +9,8 @@ from __future__ import annotations
 
 from typing import Literal
 
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS
+
 Field = Literal[
     "author", "report_author", "committee", "date", "title", "reference", "agenda_item", "status", "purpose",
     "classification", "key_decision", "also_considered_by", "portfolio_holder", "contact", "email", "telephone",
@@ -41,7 +43,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name of area"
      " arweiniol portffolio", ""),
     ("job_title", "job post role", "title contact officer", ""),
-    ("date", "date dyddiad", "meeting committee cabinet council decision board panel executive authority hearing"
+    ("date", "date dyddiad", f"meeting {' '.join(BODY_NOUNS)} decision authority hearing"
      " report of the time y cyfarfod to be considered", ""),
     ("title", "title subject teitl heading", "report paper item decision agenda name matter of the yr adroddiad", ""),
     ("classification", "classification", "report document security information", ""),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _MAX_LEAD_IN_CHARS = 400
@@ -54,10 +55,9 @@ _LEAD_INS = (
         _FLAGS,
     ),
     regex.compile(
-        r"""
+        rf"""
         (?i:that)\s+(?P<body>(?:the\s+)?                  # That the Committee for Transport:
-          (?:(?i:cabinet|committee|council|executive|panel|board|sub-?committee|commission|leader|full|audit|planning
-                |policy|overview|members|mayor)|\p{Lu})[^:;.]{0,100}?)
+          (?:(?i:{BODY_NOUN}|leader|full|audit|planning|policy|overview|members|mayor)|\p{{Lu}})[^:;.]{{0,100}}?)
         (?:\s+(?:resolves?|agrees?))?(?:\s+(?:to|that))?\s*[:\-–—]*
         """,
         regex.VERBOSE,
@@ -100,10 +100,10 @@ _RUN_IN_LEADS = (
     ),  # Council is recommended that ...
     regex.compile(r"it\s+is\s+(?:therefore\s+)?recommended\s*(?:that\s*:|:)\s*(?=\S)", _FLAGS),
     regex.compile(
-        r"""
+        rf"""
         [Ii]t\s+is\s+(?:therefore\s+)?recommended\s+that\s+(?:the\s+)?       # It is recommended that Cabinet notes ...
-        (?P<body>(?:\p{Lu}[\p{L}&,'’-]*\s+)*(?:Cabinet|Committee|Council|Executive|Panel|Board|Authority|Sub-Committee))
-        \s*[:\-–]?\s*(?=\p{Ll}|\()
+        (?P<body>(?:\p{{Lu}}[\p{{L}}&,'’-]*\s+)*(?:{BODY_NOUN}|Authority))
+        \s*[:\-–]?\s*(?=\p{{Ll}}|\()
         """,
         regex.VERBOSE,
     ),
@@ -134,11 +134,8 @@ _QUALIFIER = regex.compile(r",\s+(?:having|taking|subject|in\s+accordance)\b.*",
 _AROUND_NAME = regex.compile(  # "In view of this, Cabinet", "to Council that", "Cabinet to note"
     rf"^(?:in|for|having|after|(?:subject|further|pursuant)\sto)\s[^,]*,\s | ^to\s | \s(?:that|to\s{_DECIDE})$", _FLAGS
 )
-_BODY_WORDS = regex.compile(
-    r"""\b(?:cabinet|committee|council|executive|panel|board|authority|leader|mayor|assembly|commission|forum
-    |portfolio\s+holder|sub-?committee|partnership|trustees|governors|group|cyngor|pwyllgor|director|officer
-    |governing\s+body)s?\b""",
-    _FLAGS,
+_BODY_WORDS = regex.compile(  # or a person who takes decisions
+    rf"\b(?:{ANY_BODY_NOUN}|governors|governing\s+body|leader|mayor|portfolio\s+holder|director|officer)s?\b", _FLAGS
 )
 
 

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CLLR, CLLRS
@@ -38,7 +39,7 @@ post; "person" only has the shape of a name. "subject" is anything else.
 """
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
-_NAMELESS_BODIES = ("committee", "committees", "sub-committee", "board", "panel", "forum", "authority", "pwyllgor")
+_NAMELESS_BODIES = (*COMMITTEE_NOUNS, "committees", "authority", "pwyllgor")
 _MAX_LINE_CHARS = 300
 _MAX_BODY_WORDS = 10
 _MAX_SHORT_NAME_WORDS = 5  # of a body whose name has no word such as "Committee"
@@ -130,10 +131,8 @@ _ABOUT_A_BODY = regex.compile(  # "Review of the Pension Board", but not "Policy
     _FLAGS,
 )
 _DECIDES = regex.compile(
-    r"""\b(?:\w*committee|cabinet|council|executive|panel|board|commission|forum|group|party|partnership|authority
-    |assembly|body|meeting|scrutiny|planning|leader|mayor|member|councillor|holder|director|officer|head|trust\w*
-    |pwyllgor|cyngor|bwrdd)s?\b""",
-    _FLAGS,
+    rf"""(?ix) \b(?: {ANY_BODY_NOUN}|\w+committee|party|body|meeting|scrutiny|planning|trust\w*
+                   | leader|mayor|member|councillor|holder|director|officer|head )s?\b"""
 )
 _DECIDING_MEMBER = regex.compile(
     r"""
@@ -156,11 +155,11 @@ _ITEM_PREFIX = regex.compile(
     regex.IGNORECASE | regex.DOTALL,
 )
 _STARTS_WITH_BODY = regex.compile(
-    r"(?P<body>(?:\p{Lu}[\p{L}’']*,?\s+(?:(?:and|&|of)\s+)?){1,5}?(?:Committee|Panel|Board|Forum))\s+\p{L}"
+    rf"(?P<body>(?:\p{{Lu}}[\p{{L}}’']*,?\s+(?:(?:and|&|of)\s+)?){{1,5}}?{COMMITTEE})\s+\p{{L}}"
 )
 _FORM_PREFIX = regex.compile(r"(?:decision|cabinet|committee)\s+report\s*:\s+(?=\S+\s+\S)", regex.IGNORECASE)
 _ITEM_BEFORE_DATE = regex.compile(r"(?:agenda\s+)?item\s+(?:no\.?\s*)?\d{1,2}[a-z]?\s+", regex.IGNORECASE)
-_NEXT_LINE = regex.compile(r"(?<=(?i:council|committee|cabinet|executive|board|panel)|20\d\d) (?=\p{Lu})")
+_NEXT_LINE = regex.compile(rf"(?<=(?i:{BODY_NOUN})|20\d\d) (?=\p{{Lu}})")
 _ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
 
 

@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.names.titles import COMMON_HONORIFIC
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.text import contains_any
@@ -88,9 +89,9 @@ _INCOME = regex.compile(
 )
 _MAY_BE_INCOME = regex.compile(r"(?i)\b(?:refund|grant|donation|contribution|share|plot|sale|from)s?\b")
 _PAYEE = regex.compile(
-    r"""(?x) \b(?: Ltd | Limited | (?i:plc) | LLP | HMRC | (?: Mrs? | Ms | Miss | Cllr ) \.?\ \p{Lu} )
-    | (?: ^ | \t ) (?: \p{Lu} \.?\ ){1,3} \p{Lu}\p{Ll}                              # "J Ash"
-    | \p{L} (?: \t | \ [-–]\  | ,\  | \ \( ) \p{L}{3}                               # a name, then a purpose
+    rf"""(?x) \b(?: Ltd | Limited | (?i:plc) | LLP | HMRC | (?: {COMMON_HONORIFIC} | Cllr ) \.?\ \p{{Lu}} )
+    | (?: ^ | \t ) (?: \p{{Lu}} \.?\ ){{1,3}} \p{{Lu}}\p{{Ll}}                      # "J Ash"
+    | \p{{L}} (?: \t | \ [-–]\  | ,\  | \ \( ) \p{{L}}{{3}}                         # a name, then a purpose
     """
 )
 _REFERENCE = regex.compile(  # the number of a cheque or an invoice; a short one before a single cell may be a code

@@ -8,6 +8,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.periods import quarter_of
 from agendaparse.grammar.text import contains_any, fold
@@ -51,7 +52,7 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
         r"\b(?:date|month) (?:of|for|when|on which)\b|^date\b|\bdates?$|^dyddiad\b",  # Date of meeting
         r"\bwhen\b.*\bdecision\b|\bdecision (?:due|expected|period|to be taken on)\b",  # Decision due
         r"^(?:meeting|month|cycle|when|timescale)s?$|^(?:next )?due$",  # Month
-        r"^(?:committee|scrutiny|panel|board|commission) meeting$",  # Panel meeting
+        rf"^(?:{COMMITTEE.lower()}|scrutiny) meeting$",  # Panel meeting
     )),
     ("lead_officer", (
         r"\b(?:lead|responsible|accountable|originating|report(?:ing)?) (?:officer|author|director)",  # Lead officer

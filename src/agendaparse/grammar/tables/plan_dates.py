@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, MONTHS, WEEKDAYS, find_dates
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, single_date
 from agendaparse.grammar.text import folded_words
@@ -28,7 +29,7 @@ _TIME = regex.compile(r"\b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\b|\b\d\d:\d\d\b", rege
 _MONTH_NAME = regex.compile(rf"\b(?:{'|'.join(MONTHS)})\b", regex.IGNORECASE)
 _VENUE = regex.compile(r"\b(?:Hall|Chamber|Room|Centre|Offices|Suite|Virtual|Remote|Hybrid|Teams)\b")
 _MEETING_WORDS = regex.compile(
-    r"\b(?:meetings?|dates?|committee|commission|panel|board|cabinet|scrutiny|overview|sub|select|special|joint"
+    rf"\b(?:meetings?|dates?|{COMMITTEE_OR_CABINET}|scrutiny|overview|sub|select|special|joint"
     r"|additional|session|agenda|items?|for|of|the|on|at|and|provisional|one|two|three|four|five|six)\b",
     regex.IGNORECASE,
 )

@@ -117,7 +117,7 @@ class Grounder:
 def _is_titled(person: PersonText, chosen: PersonText | str) -> bool:
     """Whether a person's name is the chosen one, after no more than honorifics."""
     name = chosen if isinstance(chosen, str) else chosen.name
-    return person.name.endswith(name) and set(words_of(person.name.removesuffix(name))) <= set(HONORIFICS)
+    return person.name.endswith(name) and set(words_of(person.name.removesuffix(name))) <= HONORIFICS
 
 
 def title(span: Span) -> str | None:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.readers.html.tables import cell_text, rows_of
 
 if TYPE_CHECKING:
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
 _NAME_HEADER = regex.compile(r"(?:name|attendee|member|councillor|officer|person)s?", regex.IGNORECASE)
 _STATUS_HEADER = regex.compile(r"attendance|status|expected|present\??", regex.IGNORECASE)
 _ROLE_HEADER = regex.compile(r"role|position|office|capacity|title", regex.IGNORECASE)
-_ORDINARY_MEMBER = regex.compile(r"(?:committee|council|board|panel)?\s*members?", regex.IGNORECASE)
+_ORDINARY_MEMBER = regex.compile(rf"(?:{COMMITTEE}|council)?\s*members?", regex.IGNORECASE)
 # How headings and cells word each status. The first match counts.
 _STATUSES = {
     "Apologies": regex.compile(r"(?i)apolog|ymddiheur"),

@@ -12,6 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import is_job_title
+from agendaparse.grammar.names.titles import ANY_TITLE, NOBLE_HONORIFIC
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
 from agendaparse.grammar.reports.headings import read_heading
@@ -30,13 +31,13 @@ _COLUMN_GAP = regex.compile(r" {3,}")
 _AMOUNT = regex.compile(r"£ ?\d|\d\.\d\d\)?$")  # "£45", or "45.50" at the end of a line
 _ITEM_NOTE = regex.compile(r"\((?:Agenda\s+)?Items?\s+[\w. ]+\)", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
-    r"""[^@]*@\S+ | https?: | www\.                                               # an address
+    rf"""[^@]*@\S+ | https?: | www\.                                               # an address
       | (?:Page\s*\|?\s*)?\d+(?:\s+of\s+\d+)?$                                    # "Page 2 of 5"
-      | .*\b\d{1,2}(?:st|nd|rd|th)?\s+(?:of\s+)?\p{Lu}\p{L}+,?\s+\d{4}$           # "held on 4 May 2031"
-      | .*\d{1,2}[.:]\d\d\s*[ap]\.?m                                              # "Closed at 8.30 pm"
-      | (?:Cllrs?|Councillors?|Mr|Mrs|Ms|Miss|Dr|Sir|Dame|Lord|Lady|Prof|Alderman|The\s+Mayor)\b | .*\bCllrs?\b
+      | .*\b\d{{1,2}}(?:st|nd|rd|th)?\s+(?:of\s+)?\p{{Lu}}\p{{L}}+,?\s+\d{{4}}$   # "held on 4 May 2031"
+      | .*\d{{1,2}}[.:]\d\d\s*[ap]\.?m                                            # "Closed at 8.30 pm"
+      | (?:{ANY_TITLE}|{NOBLE_HONORIFIC}|Prof|The\s+Mayor)\b | .*\bCllrs?\b
       | There\s+(?:is|are|was|were)\b                                             # "There were none"
-      | \(.*\)$ | .*\.{4} | .*; | .*:[ ]                                          # a note, dot leaders, a list, a label
+      | \(.*\)$ | .*\.{{4}} | .*; | .*:[ ]                                        # a note, dot leaders, a list, a label
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -20,6 +20,7 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_standing_title,
     is_supplement_heading,
 )
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.split.pages.first_pages import (
@@ -38,9 +39,7 @@ OPENING_ITEM_BLOCKS = 4  # after a title, in which minutes would say what happen
 COVER_HEAD = 12  # blocks in which a cover says what it is
 DATE_CHARS = 30  # in which a date that a line starts with has ended
 
-_AGENDA_TITLE = regex.compile(
-    r"(?:\p{L}[^.:]{0,80}\s)?(?:meeting|council|committee|board|open)\s+agenda", regex.IGNORECASE
-)
+_AGENDA_TITLE = regex.compile(rf"(?:\p{{L}}[^.:]{{0,80}}\s)?(?:meeting|{MEETING_NOUN}|open)\s+agenda", regex.IGNORECASE)
 _NUMBER = regex.compile(r"\d{1,3}(?:\s?\.\d{1,2})?[a-z]?[.)]?(?:\s+|$)")
 
 

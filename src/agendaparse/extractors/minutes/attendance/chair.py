@@ -11,6 +11,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people
@@ -69,7 +70,7 @@ _MAYOR = regex.compile(
 )
 _COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|president|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
-_COMMITTEE = regex.compile(r"(?:committee|panel|board|cabinet|executive|working|forum)(?!\s+room)", regex.IGNORECASE)
+_COMMITTEE = regex.compile(rf"(?:{COMMITTEE_OR_CABINET}|executive|working)(?!\s+room)", regex.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)

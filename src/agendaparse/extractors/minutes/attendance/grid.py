@@ -28,7 +28,7 @@ from agendaparse.grammar.names.cells import (
 )
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, name_shaped, parse_role, post_kind
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
@@ -44,7 +44,7 @@ _MORE_PEOPLE = regex.compile(rf"[;(]|\b{ANY_TITLE}\b|,$")
 _BUSINESS_HEADER = regex.compile(  # of the table that holds the minutes themselves
     r"(?:(?:item|action|point|what|who|when|minute|subject|no\.)s?[\s/]*){2,}", regex.IGNORECASE
 )
-_OFFICE_CELL = regex.compile(rf"{CLLR}\.?|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
+_OFFICE_CELL = regex.compile(rf"(?:{CLLR}|{COMMON_HONORIFIC})\.?", regex.IGNORECASE)
 
 
 @dataclass(slots=True)

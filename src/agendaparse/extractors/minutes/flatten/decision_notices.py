@@ -14,6 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.votes import outcome_of
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import is_nil_value
@@ -38,9 +39,9 @@ _NUMBER = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _DECISION = regex.compile(
-    r"""
+    rf"""
     (?: (?:the\s+|summary\s+of\s+)?(?:decision|resolution)(?:s|\(s\))?(?:\s+(?:taken|made|reached))?
-        (?: \s*/\s*resolutions? | \s+of\s+(?:the\s+)?(?:cabinet|executive|committee) )?
+        (?: \s*/\s*resolutions? | \s+of\s+(?:the\s+)?{BODY_NOUN} )?
       | resolved | disposition
     ) \s*:?""",
     regex.IGNORECASE | regex.VERBOSE,

@@ -12,10 +12,10 @@ from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
-from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
+from agendaparse.grammar.names.titles import ANY_CLLR, NOBLE_HONORIFIC, SHORT_TITLE
 
 TITLE_WINDOW = 32  # characters at the end of a block in which ", Councillor" is looked for
-_ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
+_ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:{NOBLE_HONORIFIC}|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
 
 

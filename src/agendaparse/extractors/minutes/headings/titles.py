@@ -16,6 +16,7 @@ from agendaparse.grammar.meetings.minutes_words import (
     item_reference,
 )
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import next_word_fitted
@@ -58,9 +59,9 @@ _UPPER_CASE_TITLE = regex.compile(
 )
 _FIRST_STOP = regex.compile(r"[.:](?<=\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
-    r"""
-    (?=\s[\p{Lu}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
-    \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?P<member>Cllrs?|Councillors?|Mrs?|Ms) )\b
+    rf"""
+    (?=\s[\p{{Lu}}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
+    \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?!Dr|Miss)(?P<member>{ANY_TITLE}) )\b  # "Near Miss"
          | (?P<list> • | i\. | \(?[ai]\) )\s )""",
     regex.VERBOSE,
 )

@@ -17,6 +17,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.listed import COMMITTEES, REPORT_LABELS
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.reports.labels import is_generic_title, label_field
@@ -34,8 +35,7 @@ from agendaparse.grammar.text import fold
 
 _DOTTED_DATE = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31" is a date only after a date's label
 _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
-    r".+?(?:committee|cabinet|council|board|panel|executive|forum)\s+(?:meeting\s+)?date(?:\s+\d{4}/\d\d(?:\d\d)?)?",
-    regex.IGNORECASE,
+    rf".+?{BODY_NOUN}\s+(?:meeting\s+)?date(?:\s+\d{{4}}/\d\d(?:\d\d)?)?", regex.IGNORECASE
 )
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
 _SIGNATURE_LINES = 6

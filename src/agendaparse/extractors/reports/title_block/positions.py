@@ -19,6 +19,7 @@ from agendaparse.document import Block, Position
 from agendaparse.extractors.reports.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
@@ -320,7 +321,7 @@ def _continues(above: Fragment, below: Fragment, width: float) -> bool:
         return True
     one_paragraph = below.blocks[0] is above.blocks[-1]
     if line_kind(above.text) in _SELF_CONTAINED:
-        return one_paragraph and fold(below.text) in ("committee", "sub-committee", "board", "panel")
+        return one_paragraph and fold(below.text) in COMMITTEE_NOUNS
     full = above.lines[-1].box.width > _FULL_LINE * width
     if line_kind(below.text) not in _SELF_CONTAINED:
         return one_paragraph or full

@@ -1,0 +1,95 @@
+"""A word in one of the shared lists works wherever such a word can be printed."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+import agendaparse
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE_NOUNS
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.person import find_people, post_kind
+from agendaparse.grammar.names.words import COMMON_HONORIFICS, HONORIFICS, SHORT_HONORIFICS, STAFF_POSTS
+from agendaparse.grammar.sentences import first_sentence
+
+MINUTES = """# Elmbury District Council
+Minutes of a meeting of the Harbour {noun} held on 4 June 2030
+{noun} Members present: {title} Ann Ash (Chair), {title} Bo Elm and {title} Cy Fir
+## 1. Declarations of Interest
+{title} Fir declared a personal interest in item 2.
+## 2. Pier
+{title} Ash moved, seconded by {title} Elm, that the pier be let.
+The {noun} RESOLVED that the pier be let.
+## 3. Budget
+The {noun} approved the budget.
+## 4. Moorings
+RECOMMENDED to the Finance {noun} that the fees be raised.
+The {noun} rose at 8.15 pm.
+"""
+AGENDA = """# Elmbury District Council
+A meeting of the Harbour {noun} will be held on 4 June 2030 at 7 pm.
+Harbour {noun} Members: Councillors Ann Ash, Bo Elm and Cy Fir
+## Agenda
+1. Apologies for Absence
+2. Declarations of Interest
+3. Pier
+"""
+REPORT = """# Harbour {noun}
+Date: 4 June 2030
+Subject: Letting of the Pier
+Report of: Director of Place
+## Recommendation
+The {noun} is asked to let the pier.
+"""
+
+
+def parse(template, noun="committee", title="cllr"):
+    return agendaparse.parse_text(template.format(noun=noun.title(), title=title.title()).replace("\n", "\n\n"))
+
+
+@pytest.mark.parametrize("noun", COMMITTEE_NOUNS)
+def test_committee_noun(noun):
+    (minutes,), agenda, (report,) = parse(MINUTES, noun).minutes, parse(AGENDA, noun), parse(REPORT, noun).reports
+    assert minutes.committee == agenda.meeting.committee == report.committee == f"Harbour {noun.title()}"
+    assert len(minutes.attendance) == len(agenda.membership) == 3
+    decisions = [(one.basis, one.to) for item in minutes.items for one in item.resolutions]
+    assert decisions == [("cue", None), ("narrative", None), ("cue", f"Finance {noun.title()}")]
+    assert str(minutes.concluded) == "20:15:00"
+    assert len(report.recommendations) == 1
+    assert find_results(f"The {noun} voted against the motion.")[0].outcome == "lost"
+
+
+@pytest.mark.parametrize("title", COMMON_HONORIFICS)
+def test_common_honorific(title):
+    (minutes,) = parse(MINUTES, title=title).minutes
+    (declaration,), (motion,) = minutes.items[0].declarations, minutes.items[1].motions
+    assert len(minutes.attendance) == 3
+    names = [one.name for one in (declaration.person, motion.proposer, motion.seconder)]
+    assert names == [f"{title.title()} {surname}" for surname in ("Fir", "Ash", "Elm")]
+
+
+def test_every_honorific_starts_a_name():
+    for title in map(str.title, HONORIFICS):
+        assert [one.name for one in find_people(f"a talk by {title} Ann Ash followed")] == [f"{title} Ann Ash"]
+
+
+def test_a_short_honorific_does_not_end_a_sentence():
+    for title in map(str.title, SHORT_HONORIFICS):
+        assert first_sentence(f"We heard {title}. Ash. She left.") == f"We heard {title}. Ash."
+
+
+def test_every_staff_post():
+    for post in map(str.title, STAFF_POSTS):
+        assert post_kind(f"Harbour {post}") == "paid"
+        assert [one.position for one in people_listed(f"Ann Ash (Senior {post})")] == [f"Senior {post}"]
+        assert not is_committee(f"{post} to the Harbour Board")
+
+
+def test_no_pattern_has_its_own_copy_of_a_list():
+    lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS))
+    copy = re.compile("|".join(rf"\b(?:(?:{one})s?\?? ?\| ?){{3}}(?:{one})\b" for one in lists), re.IGNORECASE)
+    sources = Path(agendaparse.__file__).parent.rglob("*.py")
+    lines = [line for path in sources for line in path.read_text("utf8").splitlines() if line.count("|") >= 3]
+    assert list(filter(copy.search, lines)) == []
