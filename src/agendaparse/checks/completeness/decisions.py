@@ -116,7 +116,8 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
     if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
         sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
         lost = [text for text in sentences if not is_conduct_of_debate(text)]
-    if lost and not any(IGNORED_DECISIONS.find_added(text) for text in (item.title or "", *texts)):
+    lead_ins = {above for above, text in pairwise(texts) if IGNORED_DECISIONS.starts(text) and above in cued}
+    if lost := [text for text in lost if text not in lead_ins and not IGNORED_DECISIONS.find_added(text)]:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
         diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
         yield diagnostic.model_copy(update={"where": next(one.where for one in item.paragraphs if lost[0] in one.text)})

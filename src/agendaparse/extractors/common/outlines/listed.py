@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Role, RoleName
@@ -60,38 +60,36 @@ def mark_listed_headings(
 ) -> list[int]:
     """Make an item of each block that starts with a listed heading, and return their positions.
 
-    Where a title is printed in several styles, those unlike an item only refer to it, or head a part of another.
-
     Args:
         blocks: The blocks in reading order.
         titles: The titles of the items so far, by position.
         can_head: Whether an item can start at a position.
     """
-    readings = (
-        (at, _as_listed(block, is_item=at in titles)) for at, block in enumerate(blocks if HEADINGS.added else ())
-    )
-    headings = {at: one for at, one in readings if one and (at in titles or can_head(at))}
-    by_title = defaultdict(list)
-    for at, one in headings.items():
-        by_title[HEADINGS.key(titles[at] if titles.get(at) in HEADINGS else one.text[: listed_title_end(one)])].append(
-            at
-        )
+    by_title: dict[object, dict[int, Block]] = defaultdict(dict)
+    for at, block in enumerate(blocks if HEADINGS.added else ()):
+        if (at in titles or can_head(at)) and (heading := _as_listed(block, is_item=at in titles)):
+            title = titles[at] if titles.get(at) in HEADINGS else heading.text[: listed_title_end(heading)]
+            by_title[HEADINGS.key(title)][at] = heading
     usual = {_style(blocks[at]) for at in titles}
-    found: list[int] = []
-    for printed in by_title.values():
-        items = [headings[at] for at in printed if at in titles]
-        styles = set(map(_style, items)) or usual.intersection(_style(headings[at]) for at in printed)
-        numbers = {one.numeral for one in items} - {None}
-        new = {
-            at
-            for at in printed
-            if (not styles or _style(headings[at]) in styles) and headings[at].numeral not in numbers
-        }
-        found += (at for at in printed if (titles[at] not in HEADINGS if at in titles else at in new))
-    _set_numbers(blocks, {at: headings[at].number for at in found}, titles)
-    for at in found:
+    numbers = {at: printed[at].number for printed in by_title.values() for at in _to_mark(printed, titles, usual)}
+    _set_numbers(blocks, numbers, titles)
+    for at in numbers:
         blocks[at].set_role(LISTED)
-    return found
+    return list(numbers)
+
+
+def _to_mark(printed: Mapping[int, Block], titles: Mapping[int, str], usual: set[tuple[object, ...]]) -> Iterator[int]:
+    """Of the blocks with one listed title, the items that had another title, and the new items.
+
+    If some are items, or have the `usual` styles of items, those in other styles are references or subheadings.
+    """
+    items = [one for at, one in printed.items() if at in titles]
+    styles = set(map(_style, items)) or usual.intersection(map(_style, printed.values()))
+    taken = {one.numeral for one in items} - {None}
+    for at, one in printed.items():
+        is_new = at not in titles and one.numeral not in taken and (not styles or _style(one) in styles)
+        if is_new or (at in titles and titles[at] not in HEADINGS):
+            yield at
 
 
 def _as_listed(block: Block, *, is_item: bool) -> Block | None:
