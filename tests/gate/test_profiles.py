@@ -7,11 +7,14 @@ import pytest
 
 from tests.folders import REAL_PAPERS
 
+# The gold facts of these agendas give some items no title, so the scorer would tell the profile to ignore real items.
+WITHOUT_TITLES = "agenda-(?:2013-03-11|2018-11-12|2020-05-04)"
+
 
 @pytest.mark.real_papers
 def test_a_true_profile_does_no_harm():
     suites = [REAL_PAPERS / name for name in ("bodies", "wider", "councils", "survey")]
-    options = ["--cases", "^(?!.*pack)", "--max-harmed", "0.02", "--show"]
+    options = ["--cases", f"^(?!.*(?:pack|{WITHOUT_TITLES}))", "--max-harmed", "0.02", "--show"]
     done = subprocess.run(
         [sys.executable, REAL_PAPERS / "score/taught.py", *suites, *options], capture_output=True, text=True
     )

@@ -22,7 +22,10 @@ from agendaparse.grammar.meetings.agenda_words import (
 )
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.paper_words import has_cue
+from agendaparse.grammar.numbers.examples import match_unusual_number
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.vocabulary import BUILT_IN, using
 from agendaparse.split.pages.first_pages import (
     SHORT_WORDS,
     has_report_title_block,
@@ -91,6 +94,10 @@ def _follows_summons(blocks: Sequence[Block], heading: int) -> bool:
 
 
 def _is_standing_item(block: Block) -> bool:
+    if match_unusual_number(block.full_text):  # a profile's example does not say which kind of paper it numbers
+        with using(BUILT_IN):
+            if parse_label(block.full_text) is None:
+                return False
     return block.numeral is not None and block.word_count <= SHORT_WORDS and is_standing_title(block.text)
 
 
