@@ -18,12 +18,15 @@ def check_votes(minutes: Minutes) -> Iterator[Diagnostic]:
     for item in minutes.items:
         minute = f"Minute {item.number or item.title or '?'}"
         for motion in item.motions:
-            if motion.vote is not None:
-                if motion.vote.ayes.people or not any(any(find_dissent(one.text)) for one in item.paragraphs):
-                    yield from _count_mismatches(motion.vote, minute)  # not if only those who asked are named
-                yield from _voters_on_two_sides(motion.vote, [one.person.name for one in minutes.attendance], minute)
+            if (vote := motion.vote) is None:
+                continue
+            for mismatch in _count_mismatches(vote, minute):
+                if vote.ayes.people or not any(any(find_dissent(one.text)) for one in item.paragraphs):
+                    yield mismatch  # not if only those who asked are named
+            yield from _voters_on_two_sides(vote, [one.person.name for one in minutes.attendance], minute)
+            for mismatch in _outcome_mismatch(motion, vote, minute):
                 if motion.outcome != "lost" or not any(names_special_majority(one.text) for one in item.paragraphs):
-                    yield from _outcome_mismatch(motion, motion.vote, minute)
+                    yield mismatch
 
 
 def _sides(vote: Vote) -> dict[Side, VoteSide]:

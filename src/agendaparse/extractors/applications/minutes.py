@@ -169,10 +169,8 @@ def _starts_another(line: FieldLine, references: Sequence[ApplicationNumber], dr
             return _is_decided(draft) or (len(draft.remarks) > 1 and not has_address)
         site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
         return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
-    if line.decision is not None or not _is_decided(draft):
-        return False
     is_address = line.emphasised and line.field is None and address_score(line.text) > 1
-    return is_address or line.field in ("site", "proposal", "other")
+    return line.decision is None and (is_address or line.field in ("site", "proposal", "other")) and _is_decided(draft)
 
 
 def _is_decided(draft: Draft) -> bool:

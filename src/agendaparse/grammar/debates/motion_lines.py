@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from enum import Enum, auto
+from enum import StrEnum, auto
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -28,7 +28,7 @@ MAX_SERIAL_WORDS = 3  # "Minute No. 31/12"
 MAX_TOKENS = 12
 
 
-class Part(Enum):
+class Part(StrEnum):
     """What a token of a motion's line is."""
 
     CUE = auto()  # "COUNCIL RESOLUTION", which makes the wording a resolution
@@ -141,6 +141,7 @@ def _may_be_serial(text: str) -> bool:
     return text.count(" ") < MAX_SERIAL_WORDS and has_digits(text)
 
 
+@lru_cache(maxsize=2048)
 def parts_of(text: str) -> frozenset[Part]:
     """Return the kinds of token in a text that is a line of a motion and nothing else; empty for any other text."""
     line = parse_motion_line(text) if len(text) <= MAX_LINE_CHARS else None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -216,6 +217,7 @@ def parse_vote(text: str, *, min_sides: int = 1) -> VoteText | None:
     return VoteText({side: counts[side] for side in SIDES if side in counts}, unanimous)
 
 
+@lru_cache(maxsize=2048)
 def outcome_of(text: str) -> Outcome | None:
     """Return the outcome that a clause states, if any. "Not carried" is lost, but "not withdrawn" is none."""
     if misses_majority(text):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEETING_NOUN
@@ -167,6 +168,7 @@ def has_standing_words(title: str) -> bool:
     return _STANDING_ITEMS.search(title.lower()) is not None
 
 
+@lru_cache(maxsize=2048)
 def item_reference(text: str) -> str | None:
     """Return the number of the agenda item that a text refers to, or None."""
     match = ITEM_REFERENCE.search(text) if contains_any(text.lower(), ("item", "agenda")) else None

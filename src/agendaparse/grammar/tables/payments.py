@@ -203,6 +203,7 @@ class Entry(NamedTuple):
         return pounds_of(self.amounts[self.paid]) if self.amounts else 0.0
 
 
+@lru_cache(maxsize=2048)
 def may_mention_payments(text: str) -> bool:
     """A quick test, which every heading and column header of a list of payments passes."""
     return contains_any(text.lower(), _PAYING_STEMS)
