@@ -9,7 +9,7 @@ import agendaparse
 from agendaparse.archive.inputs.sources import decode_list, find, listed_sources
 from agendaparse.corrections import load_corrections
 from tests.corrections.test_corrections import PAPER
-from tests.systems import symlink
+from tests.systems import needs_any_file_name, symlink
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
@@ -22,6 +22,7 @@ def test_lists_profiles_and_corrections_are_decoded(tmp_path, encoding):
     assert load_corrections(file)["0" * 64].name == "Môn"
 
 
+@needs_any_file_name
 def test_a_listed_name_that_is_not_utf8_still_finds_its_file(tmp_path):
     paper = tmp_path / os.fsdecode(b"M\xf4n.txt")
     paper.touch()

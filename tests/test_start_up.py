@@ -23,7 +23,9 @@ print(*sys.modules, file=sys.stderr)
 
 
 def modules_after(*arguments: str) -> set[str]:
-    done = subprocess.run([sys.executable, "-c", RUN_COMMAND, *arguments], capture_output=True, text=True, check=True)
+    done = subprocess.run(
+        [sys.executable, "-c", RUN_COMMAND, *arguments], capture_output=True, encoding="utf8", check=True
+    )
     return set(done.stderr.split())
 
 

@@ -26,6 +26,7 @@ from tests.batch.calls import (
     print_noise,
     start_subprocess,
 )
+from tests.systems import not_on_windows
 from tests.waiting import wait_for
 
 LIMITS = FileLimits(seconds=120, memory_mb=300)
@@ -96,7 +97,7 @@ def test_a_child_builds_tables_without_importing_pandas():
         (hang, FileLimits(0.1, 300), "timeout", "not finished after 0.1 seconds"),
         (hang_in_c, FileLimits(0.1, 300), "timeout", "not finished"),
         (exhaust_memory, FileLimits(120, 200), "memory", "the limit is 200 MB"),
-        (abort, FileLimits(120, 300), "crashed", "SIGABRT"),
+        (abort, FileLimits(120, 300), "crashed", "Aborted" if os.name == "nt" else "SIGABRT"),
     ],
     ids=["hangs", "hangs in C", "exhausts memory", "crashes"],
 )
@@ -118,10 +119,13 @@ def test_exceptions_come_back_with_their_trace(supervisor):
     assert "in fail" in caught.value.__notes__[0]
 
 
-def test_subprocesses_are_killed_with_the_child(supervisor):
+@pytest.mark.parametrize(
+    "function", [hang, pytest.param(abort, marks=not_on_windows("has no process group that outlives a crash"))]
+)
+def test_subprocesses_are_killed_with_the_child(supervisor, function):
     grandchild = supervisor.call(start_subprocess, None, budget=LIMITS)
     with pytest.raises(Killed):
-        supervisor.call(abort, None, budget=LIMITS)
+        supervisor.call(function, None, budget=FileLimits(0.1, 300) if function is hang else LIMITS)
     with contextlib.suppress(psutil.NoSuchProcess):
         wait_for(lambda: psutil.Process(grandchild).status() == psutil.STATUS_ZOMBIE)
 

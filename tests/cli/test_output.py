@@ -22,6 +22,7 @@ from agendaparse.cli import app
 from agendaparse.display.console import escape_controls, render_text
 from tests.archive import small
 from tests.cli.commands import run
+from tests.systems import needs_any_file_name
 
 MINUTES = """# {name} Parish Council
 
@@ -148,6 +149,7 @@ def test_a_wide_query_result_fits_in_80_columns(archive: Path) -> None:
     assert "│" in narrow
 
 
+@needs_any_file_name
 def test_no_control_character_reaches_a_terminal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     class Terminal(io.TextIOWrapper):
         def isatty(self) -> bool:

@@ -19,10 +19,12 @@ from agendaparse.archive.inputs import sources, zips
 from agendaparse.archive.inputs.sources import digest, fetch, find
 from agendaparse.errors import SourceError
 
+ODD_NAME = "[odd] name.pdf" if os.name == "nt" else "[odd] name*.pdf"
+
 
 @pytest.fixture
 def folder(tmp_path):
-    for name in ("b.pdf", "a.PDF", "notes.txt", "deep/er/c.pdf", "[odd] name*.pdf"):
+    for name in ("b.pdf", "a.PDF", "notes.txt", "deep/er/c.pdf", ODD_NAME):
         path = tmp_path / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(name.encode())
@@ -41,7 +43,7 @@ def names(*given, lines=()):
 
 
 def test_a_folder_is_listed_in_a_deterministic_order(folder):
-    assert names(folder) == ["[odd] name*.pdf", "a.PDF", "b.pdf", "notes.txt", "c.pdf"]
+    assert names(folder) == [ODD_NAME, "a.PDF", "b.pdf", "notes.txt", "c.pdf"]
 
 
 def test_hidden_files_and_archives_in_a_folder_are_skipped(folder):
@@ -51,12 +53,12 @@ def test_hidden_files_and_archives_in_a_folder_are_skipped(folder):
         path.write_bytes(b"x")
     (folder / "out" / "archive.json").write_text('{"format": "agendaparse-archive"}')
     (folder / ".kept.pdf").write_bytes(b"x")
-    assert names(folder) == [".kept.pdf", "[odd] name*.pdf", "a.PDF", "b.pdf", "notes.txt", "c.pdf"]
+    assert names(folder) == [".kept.pdf", ODD_NAME, "a.PDF", "b.pdf", "notes.txt", "c.pdf"]
     assert sorted(names(f"file://{folder}/")) == sorted(names(folder))
 
 
 def test_a_named_file_is_found_whatever_its_extension(folder):
-    assert names(folder / "notes.txt", folder / "[odd] name*.pdf") == ["notes.txt", "[odd] name*.pdf"]
+    assert names(folder / "notes.txt", folder / ODD_NAME) == ["notes.txt", ODD_NAME]
 
 
 @pytest.mark.parametrize("prefix", ["", "file://"])
@@ -95,7 +97,7 @@ def test_a_pipe_is_not_opened(folder):
 
 
 def test_urls_of_any_filesystem(folder):
-    assert names(f"file://{folder}/") == ["[odd] name*.pdf", "a.PDF", "b.pdf", "c.pdf", "notes.txt"]
+    assert names(f"file://{folder}/") == [ODD_NAME, "a.PDF", "b.pdf", "c.pdf", "notes.txt"]
     assert names(f"file://{folder}/?.pdf") == ["b.pdf"]
     (found,) = find([f"file://{folder}/b.pdf"])
     assert digest(found) == hashlib.sha256(b"b.pdf").hexdigest()
