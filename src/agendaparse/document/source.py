@@ -67,10 +67,12 @@ class Page:
 
     @property
     def stamps(self) -> list[Run]:
-        """The visible text of a scanned page, if it is no more than a few words in the margins ("Page 7")."""
+        """The visible text of a scanned or outlined page, if it is only a few words in the margins ("Page 7")."""
         area = self.width * self.height
-        if sum(image.box.width * image.box.height for image in self.images) <= MIN_SCAN_SHARE * area:
-            return []
+        is_scan = sum(image.box.width * image.box.height for image in self.images) > MIN_SCAN_SHARE * area
+        return self._marginal_words() if is_scan or self.has_outlined_text else []
+
+    def _marginal_words(self) -> list[Run]:
         visible = [run for run in self.runs if not run.hidden]
         side, end = STAMP_MARGIN * self.width, STAMP_MARGIN * self.height
         body = Box(side, end, self.width - side, self.height - end)
@@ -88,9 +90,10 @@ class Page:
 
     @property
     def has_outlined_text(self) -> bool:
-        """Whether the page's letters are drawn as shapes, so that it has visible words but no text."""
+        """Whether the page's letters are drawn as shapes, so that it has visible words but no text beyond stamps."""
         glyphs = (shape for shape in self.shapes if shape.kind == "drawing" and shape.box.height <= MAX_GLYPH_HEIGHT)
-        return not self.runs and sum(1 for _ in glyphs) >= MIN_OUTLINED_GLYPHS
+        has_text = len(self.runs) > STAMP_WORDS or len(self.runs) > len(self._marginal_words())
+        return not has_text and sum(1 for _ in glyphs) >= MIN_OUTLINED_GLYPHS
 
 
 @dataclass(frozen=True, slots=True)

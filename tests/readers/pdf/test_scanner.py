@@ -151,6 +151,13 @@ def test_objects_beyond_the_limit_are_skipped_and_reported(monkeypatch: pytest.M
     assert "more than 10 objects" in (page.problem or "")
 
 
+def test_the_limit_is_reported_although_the_second_engine_finds_the_text(monkeypatch):
+    monkeypatch.setattr("agendaparse.limits.MAX_PAGE_OBJECTS", 10)
+    page = page_of("".join(small_objects(20, words=False)) + text("Osier Walk"))
+    assert page.runs
+    assert "more than 10 objects" in page.problem
+
+
 def test_words_drawn_twice_with_a_small_offset_are_bold() -> None:
     content = text("Budget") + text("Budget", 100.3) + text("Hall", y=600) + text("Hall", y=600) + text("Roof", y=500)
     assert [(run.text, run.style.bold) for run in page_of(content).runs] == [

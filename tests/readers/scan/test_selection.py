@@ -1,9 +1,11 @@
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from agendaparse.document import Box, Image, Page, Run, Shape, Style
-from agendaparse.readers.scan.selection import is_garbled, needs_ocr, reads_better
+from agendaparse.readers.scan.selection import copier_notices, is_garbled, needs_ocr, reads_better
 from tests.readers.scan.draw import GOOD, POOR
 
 MOJIBAKE = "7KH&RXQFLO UHVROYHG WKDW W#H UHS%RUW EH QR$WHG DQG WK*H EX+GJHW DS)SURYHG " * 6
@@ -75,3 +77,28 @@ def test_a_damaged_page_gets_no_ocr() -> None:
     damaged = page()
     damaged.problem = "cannot be read"
     assert not needs_ocr(damaged)
+
+
+@pytest.mark.parametrize(
+    ("word", "is_misread"),
+    [("RES0LVED", True), ("Counci1", True), ("£48,5OO", True), ("f48,500", True), ("HW1 2AB", False), ("S106", False)],
+)
+def test_a_copiers_misreading_needs_ocr_or_a_warning(word, is_misread):
+    scan = page(f"{GOOD} {word}", hidden=True)
+    assert needs_ocr(scan) is is_misread
+    assert ["--ocr" in one.message for one in copier_notices([scan])] == [True] * is_misread
+
+
+@pytest.mark.parametrize(("lefts", "is_table"), [((50, 150, 250, 350), True), ((50, 150), False)])
+def test_a_copiers_text_does_not_replace_a_table(lefts, is_table):
+    scan = page("the rent", hidden=True)
+    scan.runs = [replace(scan.runs[0], box=Box(x, y, x + 40, y + 12)) for y in range(100, 300, 20) for x in lefts]
+    assert needs_ocr(scan) is is_table
+
+
+@pytest.mark.parametrize(("top", "is_stamp"), [(810, True), (400, False)])
+def test_a_stamp_does_not_hide_letters_drawn_as_shapes(top, is_stamp):
+    drawn = page("Page 3", picture=False)
+    drawn.runs = [replace(drawn.runs[0], box=Box(280, top, 320, top + 12))]
+    drawn.shapes = [Shape("drawing", Box(x, 200, x + 4, 208)) for x in range(60, 540, 5)]
+    assert needs_ocr(drawn) is drawn.is_textless is is_stamp

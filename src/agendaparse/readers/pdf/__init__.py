@@ -34,7 +34,13 @@ from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, r
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
-from agendaparse.readers.scan.selection import is_garbled, needs_ocr, picture_not_read, runs_without_stamps
+from agendaparse.readers.scan.selection import (
+    copier_notices,
+    is_garbled,
+    needs_ocr,
+    picture_not_read,
+    runs_without_stamps,
+)
 from agendaparse.readers.source import Source
 
 __all__ = ["opened", "read_pdf"]
@@ -79,6 +85,7 @@ def read_pdf(
         if all(page.problem and not page.runs for page in read):
             raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
+        notes += copier_notices(read)
         for page in read:
             close_gaps(page)
         notes += _invisible_text(read)
@@ -233,9 +240,9 @@ def _text_layer(pages: list[Page]) -> TextLayer:
 def _page_layer(page: Page) -> TextLayer | None:
     if page.confidence is not None:
         return "ocr"
-    scanned = page.mostly_images
+    scanned = page.mostly_images or page.has_outlined_text
     if any(not run.hidden for run in (runs_without_stamps(page) if scanned else page.runs)):
         return "native"
     if any(run.hidden for run in page.runs):
         return "ocr"
-    return "none" if scanned or page.has_outlined_text else None
+    return "none" if scanned else None

@@ -47,5 +47,6 @@ def reread_with_pdfplumber(
             if all_pages:
                 pages[index] = page
             elif page.runs and not is_garbled(page):
-                pages[index] = page
+                is_cut = pages[index].shapes or pages[index].images  # PDFium loaded it, and stopped at a limit
+                pages[index] = replace(page, problem=page.problem or pages[index].problem) if is_cut else page
                 yield Notice("second-engine-used", "PDFium could not read this page; pdfplumber did.", page.number)

@@ -17,7 +17,7 @@ from agendaparse.limits import MAX_OCR_PIXELS
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
 from agendaparse.readers.scan.image import render
-from agendaparse.readers.scan.notices import with_warning
+from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
@@ -133,7 +133,8 @@ def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEn
         yield Notice("ocr-failed", f"The text of PDF page {page.number} could not be recognised: {reason}", page.number)
         return
     layer = runs_without_stamps(page)
-    if read.confidence is None or (layer and not anew and not reads_better(read.runs, layer)):
+    is_preferred = anew or (all(run.hidden for run in layer) and (read.confidence or 0) >= RELIABLE_CONFIDENCE)
+    if read.confidence is None or (layer and not is_preferred and not reads_better(read.runs, layer)):
         return
     # The publishing system's stamps are in the image too. Keep the originals, not their OCR copies.
     stamped = page.stamps or [run for run in page.runs if run.in_xobject and not run.hidden]

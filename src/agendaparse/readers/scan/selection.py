@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
@@ -21,6 +22,11 @@ MIN_IMPROVEMENT = 0.1  # how much higher that share must be for OCR to replace a
 
 MIN_CHARACTERS, GARBLED = 40, 0.3  # the fewest characters needed to judge a page, and the share that is unmapped
 
+COLUMN_GAP_EMS, MIN_COLUMN_GAPS = 1.5, 6  # the width of a gap between cells, and how many of them make a table
+
+_MISREAD = regex.compile(  # "RES0LVED", "Counci1", "48,5OO", "f48,500"
+    r"(?<!\S)(?:\p{L}{2,20}[015]\p{L}{2,20}|\p{L}\p{Ll}{4,20}[01]|£?\d[\d,.]{0,12}[OoIl][\dOo]{1,6}|[fE]\d{1,3}[,.]\d\w{1,2})\b(?![@/])"
+)
 _UNMAPPED = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
 _TOKEN = regex.compile(
     r"[(\[“\"‘']*(?:[A-Z]?[\p{Ll}]+|[\p{Lu}]+|[\p{L}]+(?:['’&/-][\p{L}]+)+|[£€$]?\d[\d,.:/%–-]*(?:st|nd|rd|th|am|pm)?)"
@@ -55,8 +61,27 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
     if not own or own[0].hidden:
         if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
-        return anew or not own or _is_poor(_text(own))
+        return anew or not own or layer_fault(own) is not None
     return garbled or _is_gibberish(own)
+
+
+def layer_fault(runs: Sequence[Run]) -> str | None:
+    """Why a copier's text will not do in place of OCR; None if no reason is apparent."""
+    if _is_poor(text := _text(runs)) or _MISREAD.search(text):
+        return "has misread words"
+    margin = min(run.box.x1 for run in runs)  # the gap after an item's number does not count
+    cells = ((a.box, b.box) for a, b in pairwise(runs) if a.box.x0 > margin)
+    gaps = sum(b.x0 - a.x1 > COLUMN_GAP_EMS * b.height for a, b in cells)
+    return "lacks the rules and colours of its table" if gaps >= MIN_COLUMN_GAPS else None
+
+
+def copier_notices(pages: Sequence[Page]) -> Iterator[Notice]:
+    """Warn of each scan whose faulty text layer OCR did not replace."""
+    for page in pages:
+        own = runs_without_stamps(page) if page.mostly_images and page.confidence is None else []
+        if own and all(run.hidden for run in own) and (fault := layer_fault(own)):
+            message = f"The copier's text on PDF page {page.number} {fault}. Try --ocr, which reads the scan again."
+            yield Notice("ocr-uncertain", message, page.number)
 
 
 def runs_without_stamps(page: Page) -> list[Run]:
