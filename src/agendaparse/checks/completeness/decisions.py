@@ -11,7 +11,15 @@ from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
 from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.debates.decision_sentences import ItemContext, find_decision_sentences
+from agendaparse.grammar.debates.decision_sentences import (
+    ItemContext,
+    Objection,
+    find_decision_sentences,
+    judge_verbs,
+    names_business,
+    statements,
+)
+from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.listed import IGNORED_DECISIONS
@@ -40,6 +48,8 @@ _DECISION_CUE = regex.compile(
     """,
     regex.VERBOSE,
 )
+_AGREED = regex.compile(r"(?i)\b(?:was|were|all) (?:\w+ly )?(?:agreed|approved)\b|\bresolved (?:that|to)\b")
+_NOT_DECIDED_HERE = set(Objection) - {Objection.NOT_A_STATEMENT, Objection.NO_OBJECT, Objection.NOT_BUSINESS}
 _DECISIONS_HEADING = regex.compile(r"(?i)decisions\W{0,3}")
 _THAT_CLAUSE = regex.compile(
     r"""
@@ -116,11 +126,24 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
     if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
         sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
         lost = [text for text in sentences if not is_conduct_of_debate(text)]
+    if not (lost or item.applications or any(one.basis == "cue" for one in item.resolutions)):
+        lost = _not_held(item, [one for text in texts for one in _agreements(text, item, context)])
     lead_ins = {above for above, text in pairwise(texts) if IGNORED_DECISIONS.starts(text) and above in cued}
     if lost := [text for text in lost if text not in lead_ins and not IGNORED_DECISIONS.find_added(text)]:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
         diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
         yield diagnostic.model_copy(update={"where": next(one.where for one in item.paragraphs if lost[0] in one.text)})
+
+
+def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[str]:
+    """The sentences in which this meeting agreed some business, and which start no resolution and are no motion."""
+    for _, sentence in statements(text) if _AGREED.search(text) else ():
+        if not _AGREED.search(sentence) or not names_business(sentence) or is_conduct_of_debate(sentence):
+            continue
+        is_held = any(key_of(one.text)[:COMPARED_CHARS] in key_of(sentence) for one in item.resolutions)
+        verdicts = {verdict for _, verdict in judge_verbs(sentence, context)}
+        if not (is_held or (item.motions and has_move(sentence))) and verdicts.isdisjoint(_NOT_DECIDED_HERE):
+            yield sentence
 
 
 def _next_entries(blocks: Blocks) -> dict[tuple[str, str], str]:
