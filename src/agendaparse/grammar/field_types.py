@@ -6,6 +6,7 @@ A test rejects what is clearly something else. The evidence for a value, such as
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Literal, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
@@ -15,16 +16,17 @@ from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading, names_function
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.person import HONORIFIC, has_name_words
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.grammar.text import folded_words, words_in
+from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 
 T = TypeVar("T")
 FieldName = Literal["title", "committee", "author", "venue", "wards", "reference", "agenda_item"]
 
-MAX_NAME_WORDS = 3  # not counting initials, honorifics and particles
+USUAL_NAME_WORDS = 3  # not counting initials, honorifics and particles
 MAX_REFERENCE_WORDS = 8
 
 _INNER_LABEL = regex.compile(  # some of these words also end the first part of a title: "Castle Ward: Parking Review"
@@ -39,23 +41,13 @@ _COMMON_TITLE = regex.compile(rf"\b{ANY_TITLE}\b", regex.IGNORECASE)
 _WORD = regex.compile(r"\p{L}{3}")
 _PAPER_LETTER = regex.compile(r"(?:document|paper|enclosure|report|item)\s+(?:\p{L}|\d{1,3})", regex.IGNORECASE)
 _ADDRESSEES = regex.compile(r"(?:(?:to|all|the)\s+){0,3}(?:members|councillors)\s+of\s", regex.IGNORECASE)
-_SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|was|has)\s")  # "This meeting will be streamed"
+_SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|are|was|were|has)\s")  # "This meeting will be streamed"
 _ADDRESS_PARTS = regex.compile(r",\s|\s[-–—]\s|\s(?:at|of)\s")
-_RANK = regex.compile(r"^Chief\s(?=Insp|Sup|Constable\s)")
-_NOT_COUNTED_IN_NAMES = frozenset(
-    """
-    mr mrs ms miss mx dr sir dame rev revd reverend prof professor lord lady flt sgt lt col cdr capt insp supt
-    the de van von der la le al el ap
-    """.split()
-)
-_NOT_IN_NAMES = frozenset(
-    """
-    absence absent against agenda also and apologies attendance board business cabinet cathaoirleach chair chairman
-    chairperson chief clerk cllr cllrs committee conservative convener council councillor councillors democratic
-    department deputy development director enquiries executive finance for from governance group head independent item
-    labour leader legal liberal manager mayor meeting member members minutes monitoring officer officers planning
-    present provost public report services solicitor substitute substitutes team vacancy vice with
-    """.split()
+_NEVER_A_BUILDING = regex.compile(r"(?i)\b(?:committee|cabinet|panel|board)$")
+_HONORIFICS = regex.compile(rf"^(?:{HONORIFIC}\s){{1,3}}")
+_STRAY_WORD = regex.compile(  # of a label, a party or a post. "Head" and "Board" are surnames if they come last
+    r"""(?ix) \d | \b (?: absence | against | clerk | cllrs? | conservative | convener | enquiries | from | independent
+                       | labour | liberal | provost | (?:board|head|leader|mayor)(?=\s) ) \b"""
 )
 
 
@@ -72,8 +64,9 @@ def is_plausible_title(text: str) -> bool:
 
 
 def is_plausible_body(text: str) -> bool:
-    """Whether a text can name who meets or decides: it has no other field, date, time or addressee in it."""
-    return not (_has_label(text) or _ADDRESSEES.match(text) or find_dates(text) or find_times(text) or "@" in text)
+    """Whether a text can name who meets or decides: it is no sentence, and has no field, date, time or addressee."""
+    is_other = _has_label(text) or _SENTENCE.match(text) or _ADDRESSEES.match(text)
+    return not (is_other or find_dates(text) or find_times(text) or "@" in text)
 
 
 def _names_body(text: str) -> bool:
@@ -82,10 +75,12 @@ def _names_body(text: str) -> bool:
     return is_function or is_council_name(text) or body_in_heading(text) is not None
 
 
-def is_plausible_venue(text: str) -> bool:
+def is_plausible_venue(text: str, *, is_labelled: bool = False) -> bool:
     """Whether a text can be where a meeting is held. A body is no venue, but its room is: "Room 2, Ambry Council"."""
     if not _WORD.search(text) or _SENTENCE.match(text) or _has_label(text) or find_dates(text):
         return False
+    if is_labelled and not _NEVER_A_BUILDING.search(text):  # "Venue: The Forum"
+        return True
     parts = _ADDRESS_PARTS.split(text)
     others = [part for part in parts if not _names_body(part.partition(" (")[0])]
     return others == parts or any(map(is_place, others))
@@ -114,22 +109,19 @@ def is_plausible_reference(text: str) -> bool:
     return is_code and len(text.split()) <= MAX_REFERENCE_WORDS and not is_other
 
 
-def is_plausible_name(name: str) -> bool:
-    """Whether a text is short enough for one name, and has no number, post or label in it."""
-    words = [word.casefold() for word in name.split() if len(word.replace(".", "")) > 2]
-    if sum(word.strip(".") not in _NOT_COUNTED_IN_NAMES for word in words) > MAX_NAME_WORDS:
-        return False
-    parts = words_in(_RANK.sub("", name).casefold())
-    if parts[-1:] in (["head"], ["mayor"], ["leader"]):  # also surnames
-        parts.pop()
-    return all(part[0].isalpha() and part not in _NOT_IN_NAMES for part in parts)
+def is_plausible_name(name: str, *, is_labelled: bool = False) -> bool:
+    """`has_name_words` for a name that has been read. A long one may be two people, unless it has its own label."""
+    name = _HONORIFICS.sub("", name)
+    words = name.split()
+    is_long = sum(len(word.replace(".", "")) > 2 and not word.islower() for word in words) > USUAL_NAME_WORDS
+    return has_name_words(words, is_expected=True) and not _STRAY_WORD.search(name) and (is_labelled or not is_long)
 
 
 _TESTS: dict[FieldName, Callable[[str], object]] = {
     "title": is_plausible_title,
     "committee": is_plausible_body,
     "author": is_plausible_author,
-    "venue": is_plausible_venue,
+    "venue": partial(is_plausible_venue, is_labelled=True),
     "wards": is_plausible_ward,
     "agenda_item": is_plausible_reference,
     "reference": is_plausible_reference,
@@ -152,10 +144,11 @@ class FieldChooser:
         """Return the first candidate that passes the field's test and is not the value of another field."""
         for candidate in filter(None, candidates):
             text = text_of(candidate)
+            key = ("ward", text) if field == "wards" and has_digits(text) else tuple(folded_words(text))  # not item 7
             if is_listed := is_listed_value(field, text):
-                self._field_of[tuple(folded_words(text))] = field
+                self._field_of[key] = field
             fits = is_listed or _TESTS[field](text)
-            if fits and self._field_of.setdefault(tuple(folded_words(text)), field) == field:
+            if fits and self._field_of.setdefault(key, field) == field:
                 self.rejected.pop(field, None)
                 return candidate
             self.rejected.setdefault(field, text)

@@ -86,6 +86,7 @@ def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:
     for name, person in named:
         is_titled = isinstance(person, Person) and starts_with_person(person.raw or "")
         may_be_heading = mostly_mixed_case and name.isupper() and not (is_titled or starts_with_person(name))
-        if may_be_heading or _TWO_SURNAMES.fullmatch(name) or not is_plausible_name(name):
+        is_one_name = is_plausible_name(name, is_labelled=not isinstance(person, Person))
+        if may_be_heading or _TWO_SURNAMES.fullmatch(name) or not is_one_name:
             yield implausible("name", name, "does not look like one person's name", person.where)
             return

@@ -212,6 +212,8 @@ class EntryClassifier:
         entry = self.entries[index]
         if index < self.last and is_lettered_part(self.entries, index):
             return "has a letter where items have numbers"
+        if index < self.last and (entry.label or "").lower().startswith("item") and group_heading(entry.full_text):
+            return "names a part by its item"  # "Item 5 - In Confidence", above item 5
         if is_aside(entry.text) or (entry.label is not None and parse_lone_number(entry.label) is not None):
             return ""
         if names_part(entry) and (index < self.last or self._is_closing_part(index)):

@@ -181,7 +181,7 @@ def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list
             line = _line_with(statement.lines, date)
             is_heading = _is_meeting_heading(date, statements, index)
             weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, text, line)
-            if is_merged:
+            if is_merged and not (_TITLED.match(text) and weight > OF_MEETING and not find_dates(text[: date.start])):
                 weight = IN_MERGED_TEXT * (weight >= OF_MEETING + WITH_TIME)
             if weight > 0:
                 found.append(MeetingDate(date, line, text, statement.lines, weight))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import dropwhile
+from itertools import chain, dropwhile
 from operator import itemgetter
 
 from agendaparse.document import Block
@@ -15,7 +15,7 @@ from agendaparse.extractors.meeting.lines import FrontMatter, is_directly_below,
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.field_types import FieldChooser
+from agendaparse.grammar.field_types import FieldChooser, is_plausible_venue
 from agendaparse.grammar.listed import VENUES
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
@@ -112,7 +112,9 @@ def venue_of(
         mentions: The mentions of the meeting's date, the likeliest first.
         chooser: Tests the candidates.
     """
-    found = chooser.choose("venue", _venues(front, mentions), itemgetter(0))
+    labelled = (_labelled(front, line) for line in front.before_items)
+    guessed = (one for one in _venues(front, mentions) if is_plausible_venue(one[0]))
+    found = chooser.choose("venue", chain(labelled, guessed), itemgetter(0))
     if not VENUES.added:
         return found
     lines = front.before_items
@@ -135,8 +137,7 @@ def lines_under_label(front: FrontMatter) -> list[Block]:
 
 
 def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
-    """The candidates, best first: after a label, in the sentence with the date, near the date, in any sentence."""
-    yield from filter(None, (_labelled(front, line) for line in front.before_items))
+    """The candidates without a label, best first: in the sentence with the date, near the date, in any sentence."""
     yield from ((place, one.lines) for one in mentions for place in _in_sentence(one.text))
     yield from (
         (join_line_texts(lines).strip(" ,.;"), lines) for one in mentions for lines in _near_date(front, one) if lines

@@ -23,9 +23,11 @@ from agendaparse.grammar.attendance.membership import (
     read_list_label,
 )
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
+    chairs_only_council,
     ends_list,
     has_initials,
     is_certain_member,
@@ -119,8 +121,16 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
         members = _members(found)
         is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
         if is_long_enough and _is_plausible(found, members):
-            return members
+            return [one._replace(role="member") if _chairs_other_body(one, members, lines) else one for one in members]
     return []
+
+
+def _chairs_other_body(member: ListedMember, members: Sequence[ListedMember], lines: Sequence[Block]) -> bool:
+    """Whether the council's chair is on a committee: another member has that role, or a heading names one."""
+    return chairs_only_council(member.person) and (
+        sum(one.role == member.role for one in members) > 1
+        or any(is_before_items(line) and is_committee(line.text) and "council" not in fold(line.text) for line in lines)
+    )
 
 
 def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import reduce
 from itertools import takewhile
 
 from agendaparse.document import Cell, Table
@@ -162,11 +163,21 @@ class _BodyReader:
             self._add_comment(comment, own)
         elif self.rows and (self._in_details or self._after_comment_label):
             self.rows[-1].own = [*self.rows[-1].own, *own]
+        elif self.rows and len(own) < len(cells) and (inner := self._commentary_around(own)) is not None:
+            row = self.rows[-1]
+            row.cells[inner], row.own = reduce(join_cells, own, row.cells[inner]), [*row.own, *own]
         elif len(own) == len(cells) and _is_group_heading(own):
             self._group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
         else:
             self.rows.append(BodyRow(dict(cells), own, self._group))
             self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
+
+    def _commentary_around(self, own: Sequence[Cell]) -> int | None:
+        """The column of the last row's commentary, if these cells are a row of a small table inside it."""
+        above, last = self.rows[-1].cells.get(own[0].column), own[-1].column
+        if above is None or not above.column < last < min(above.column + above.colspan, len(self.header.columns)):
+            return None
+        return above.column if column_role(self.header.columns[above.column]) == "commentary" else None
 
     def _starts_details(self, row: Sequence[Cell]) -> bool:
         """Whether a row heads a small table under the only row since the header, such as the actions on one risk."""

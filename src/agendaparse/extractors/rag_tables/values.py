@@ -93,8 +93,8 @@ def read_rows(structure: RagStructure) -> tuple[list[RowValues], list[Finding]]:
 def _close_choice(structure: RagStructure, role: ColumnRole) -> Finding:
     chosen, rival = (structure.columns[fields[role]] for fields in (structure.fields, structure.rivals))
     first, second = (repr(c.header) if c.header else str(c.index + 1) for c in (chosen, rival))
-    doubt = "its header is unknown" if rival is chosen else f"may be in column {second}"
-    message = f"`{role}` was read from column {first}, but {doubt}. Name the right header as `{role}`"
+    reason = "its header is unknown" if rival is chosen else f"may be in column {second}"
+    message = f"`{role}` was read from column {first}, but {reason}. Name the right header as `{role}`"
     return Finding("rag-column-uncertain", f"{message} in a profile's `[rag_columns]`.", chosen.cells)
 
 

@@ -12,6 +12,7 @@ from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, w
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.structure import TextLine
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_labels import CONTACTS_LABEL, names_other_people
 from agendaparse.grammar.reports.contact_lines import ContactLine
@@ -76,10 +77,13 @@ def _names_contact(entry: LabelledValue, following: LabelledValue | None) -> boo
     value = entry.value
     if fold(value).strip(" .") in EMPTY_VALUES | {"all"}:
         return False
-    if entry.kind == "contact" or find_details(value):
+    may_be_site = fold(entry.label) == "name" and is_place(value)
+    if (entry.kind == "contact" and not may_be_site) or find_details(value):
         return True
     has_details = following is not None and following.kind in ("email", "telephone")
-    return (entry.kind == "report_author" or has_details) and name_with_role(_SEPARATOR.split(value)[0])[0] is not None
+    first = _SEPARATOR.split(value)[0]
+    is_named = name_with_role(first)[0] is not None or is_name(first, is_expected=has_details)
+    return (entry.kind != "author" or has_details) and is_named
 
 
 def _value_parts(block: Block, text: str) -> Iterator[str]:

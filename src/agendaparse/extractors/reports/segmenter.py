@@ -34,6 +34,8 @@ from agendaparse.extractors.reports.title_block.unlabelled import is_likely_titl
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.numbers.labels import integers_in, is_next_label
+from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
+from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
@@ -49,6 +51,7 @@ _SUPPORTS = regex.compile(
     """,
     regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
 )
+_SENTENCE_END = regex.compile(r"\w[.:;]$")
 _SUB_NUMBER = regex.compile(r"\d+\.\d*[1-9]")
 _MAY_HOLD_FORMS = frozenset(("body", "implications", "implication", "contacts"))
 _MAY_HAVE_SUBHEADINGS = frozenset(("body", "implications", "implication", "topic"))
@@ -175,6 +178,23 @@ class _Segmenter(LabelReader):
                 ReportSection("supports", block, title=title, run_in=True), with_text(block, match["text"])
             )
         return match is not None
+
+    def keep_in_contents(self, index: int, block: Block) -> bool:
+        """Keep a line in the list of contents until the body starts: at a heading that is listed, or that has text."""
+        if self.section is None or self.section.kind != "contents" or _is_prose(block):
+            return False
+        is_listed = block.text and _contents_entry(block) in map(_contents_entry, self.section.blocks[:_LOOKAHEAD])
+        return not (is_listed or _is_prose(self._next_item(index))) and self.add_to_section(block)
+
+    def read_further_contact(self, index: int, block: Block) -> bool:
+        """Add a name with its number or address to the contact on the line above, in the title block."""
+        entry = self.found.labels[-1] if self.found.labels and self.section is None else None
+        if entry is None or entry.kind not in ("contact", "report_author") or not (details := find_details(block.text)):
+            return False
+        is_next = any(one is self.flow[index - 1] for one in entry.blocks)
+        if is_next and starts_contact(TRAILING_LABEL.sub("", block.text[: details[0].start]).strip(PUNCTUATION)):
+            block.value_of = entry.label_block
+        return self.read_marked_label(index, block)
 
     def resume_recommendations(self, index: int, block: Block) -> bool:
         """Return to the recommendations where their next clause follows the reason for the previous one."""
@@ -359,6 +379,16 @@ def _is_emphasised_start(block: Block, heading: str) -> bool:
     return not block.lines or block.bold or (lead != "" and (words.startswith(lead) or lead.startswith(words)))
 
 
+def _contents_entry(block: Block) -> str:
+    return fold(block.text).strip(" .:…0123456789")
+
+
+def _is_prose(item: Block | Table | None) -> bool:
+    return (
+        not isinstance(item, Block) or item.word_count > _MAX_LINE_WORDS or _SENTENCE_END.search(item.text) is not None
+    )
+
+
 def _is_body_text(block: Block) -> bool:
     longest = _MAX_SENTENCE_WORDS if block.text.endswith(".") else _MAX_LINE_WORDS
     return block.word_count > longest or is_numbered(block) or block.bullet
@@ -389,10 +419,12 @@ def _starts_next_row(section: ReportSection, block: Block) -> bool:
 
 
 _STEPS: tuple[tuple[Callable[[_Segmenter, int, Block], bool], str], ...] = (
+    (_Segmenter.keep_in_contents, "is in the list of contents"),
     (_Segmenter.read_proposal, "is a label whose value is worded as a recommendation"),
     (_Segmenter.read_marked_label, "is a label or value in the title block"),
     (_Segmenter.read_release_status, "says who may read the report"),
     (_Segmenter.read_unmarked_label, "starts with a label"),
+    (_Segmenter.read_further_contact, "is a name with its details, under a contact"),
     (_Segmenter.read_supported_aim, "says which aim the report supports"),
     (_Segmenter.resume_recommendations, "is the next clause after the reason for the previous one"),
     (_Segmenter.keep_in_section, "is emphasised, but belongs to its section"),

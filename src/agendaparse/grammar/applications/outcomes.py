@@ -77,7 +77,9 @@ _OTHER_SUBJECT = regex.compile(
     _FLAGS,
 )
 _OTHER_OBJECT = regex.compile(
-    rf"\ (?:(?:the|delegated|planning|officer[s'’]*)\ ){{0,3}}{_OTHER_THING}|\ (?:collection|stor|bins?\b)", _FLAGS
+    rf"""\ (?:(?:the|their|its|his|her|all|delegated|planning|officer[s'’]*)\ ){{0,3}}{_OTHER_THING}
+       | \ (?:collection|stor|bins?\b)""",
+    _FLAGS,
 )
 _DELEGATED = regex.compile(r"\ (?:and\ (?:be\ )?)?delegat | \ (?:to\ [^.;]{0,60}\ )?for\ approval", _FLAGS)
 _AUXILIARY_BEFORE = regex.compile(r"(?r)\b(?:be|been|has|is|are|was|were|to|and)\ (?:(?:not|hereby|\w+ly)\ )?", _FLAGS)
@@ -101,7 +103,7 @@ _REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", _FLAGS)
 _TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", _FLAGS)
 _ADVISORY = regex.compile(
     r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected
-            | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
+            | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–]) | ^(?:strong\ )?objection\b(?!\ (?:from|letters?|received))
             | (?:no|without)\ (?:adverse\ )?(?:comments?|observations?) | support(?:s|ed)?\b | neutral\b
             | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w* | would\ have\ (?:been\ )?\w+ed\b
             | dim\ gwrthwynebiad )""",

@@ -83,10 +83,14 @@ _AGENT = regex.compile(
 )
 _LIKEWISE = regex.compile(r"(?r),?\sas\sdid\s")
 _OWN_ENTRY = regex.compile(  # "... and Cllr Elm - item 6", "... and Cllr Elm a personal interest"
-    r"(?i)\s?(?:[-–—:(]|re\b|as\san?\s|an?\s(?:[\w-]+\s){0,4}interest|(?:in|on|for)\s(?:agenda|item|minute|re(?:lation|spect)))"
+    r"""(?ix) \s? (?: [-–—:(] | (?:re|regarding|concerning)\b | as\s(?:an?|s?he)\s | an?\s(?:[\w-]+\s){0,4}interest
+                    | (?:in|on|for|with) \s (?:agenda|item|minute|re(?:lation|spect|gard)|connection) )"""
 )
 _OWN_SENTENCE = regex.compile(
     rf"\s{ADVERBS}(?:(?:\p{{Ll}}+ed|said)\s(?:that|s?he|they|an?|in)|left|withdrew|took|stayed|remained|would)\b"
+)
+_LINK_TO_BUSINESS = regex.compile(  # "... an interest in the rents and", with no reason that could name somebody
+    r"(?:.{0,60}\binterest)?(?P<word>\s(?:in|on|for|about|over)\s)(?:(?!\b(?:as|because|with|by|between)\b).){1,120}"
 )
 _HAD_INTEREST = regex.compile(r"\sha(?:d|s|ve)\san?\s(?:[\w-]+\s){0,4}interest\b")
 _OBJECT = regex.compile(r"(?r)\b(?:of|to|with|against|about|by|from|for|knew|knows)\s")
@@ -185,7 +189,10 @@ def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
     joined = _CONJUNCTION.match(before)
     if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
         return False
-    return bool(_OWN_ENTRY.match(sentence, one.end) or (joined["word"] and _OWN_SENTENCE.match(sentence, one.end)))
+    link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, one.start)
+    is_parallel = link is not None and sentence.startswith(link["word"], one.end)
+    has_clause = joined["word"] and (is_parallel or _OWN_SENTENCE.match(sentence, one.end))
+    return bool(has_clause or _OWN_ENTRY.match(sentence, one.end))
 
 
 def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[PersonText]) -> Iterator[Subject]:

@@ -10,6 +10,7 @@ from agendaparse.grammar.debates.votes import SIDES
 from agendaparse.grammar.names.attendees import is_confirmed, is_mostly_names, people_listed, surname
 from agendaparse.grammar.names.entries import read_as_members, read_entry, without_descriptions
 from agendaparse.grammar.names.parse import PersonText, same_person, starts_with_person
+from agendaparse.grammar.names.person import PARTICLE
 from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLES
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any, fold
@@ -37,11 +38,12 @@ _SIDE_ONLY = regex.compile(rf"(?:{'|'.join(SIDES.values())})\.?", regex.IGNORECA
 _LEADING_TITLE = regex.compile(rf"^{ANY_CLLR}\.?\s+")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
-    rf"(?<![\p{{L}}'’-])(?!(?:and|(?<=(?:Member|Holder)\s)for|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
+    rf"(?<![\p{{L}}'’-])(?!{PARTICLE}|(?:and|(?<=(?:Member|Holder)\s)for|the|of|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
 )
-_NO_VOTE = regex.compile(r"(?i)\b(?:(?:not|unable\sto|ineligible\sto)\s(?:vot|present)|non-voting|absent|apolog)")
+_NO_VOTE = regex.compile(  # the `hint` keeps a line from continuing a list, but removes nobody from one
+    r"(?i)\b(?:(?:not|unable\sto|ineligible\sto)\s(?:vot|present)|non-voting|absent|apolog|(?P<hint>abs(?:en|t)|left\b|not?\b|withdr))"
+)
 _ACTION = regex.compile(r"(?i)\baction(?:s|\sby)?\s?[:–-][^;]*")
-_NOT_VOTING = regex.compile(r"(?i)\b(?:abs(?:en|t)|apolog|left\b|not?\b|withdr)")
 
 
 def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -> list[PersonText]:
@@ -71,13 +73,18 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
 
 def casts_no_vote(entry: str) -> bool:
     """Return whether an entry names somebody who is not a voter: "Cllr Ash (absent)", "Action: Cllr Ash"."""
-    return bool(_NO_VOTE.search(entry) or _ACTION.match(entry))
+    return any(not one["hint"] for one in _NO_VOTE.finditer(entry)) or _ACTION.match(entry) is not None
 
 
 def starts_with_voter(text: str, attending: Sequence[PersonText]) -> bool:
     """Return whether a line starts with somebody who attends, whatever describes them."""
-    first = read_entry(text)[:1] if is_name_list(text) and not _NOT_VOTING.search(text) else []
-    return is_known(text.partition(",")[0], attending) or any(_attends(one, attending) for one in first)
+    if is_known(text.partition(",")[0], attending):
+        return True
+    return (
+        is_name_list(text)
+        and not _NO_VOTE.search(text)
+        and any(_attends(one, attending) for one in read_entry(text)[:1])
+    )
 
 
 def is_name_list(text: str) -> bool:
@@ -135,9 +142,8 @@ def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
         )
     people = [one for one, _ in without_descriptions(((one, text) for one in people), [text])]
     certain = [one for one in people if is_confirmed(one) or _attends(one, attending)]
-    has_ward = text.endswith(" Ward") and text.count(",") == 1 and people[:1] == certain
-    if len(certain) == 1 and (certain[0].office or has_ward) and _attends(certain[0], attending):
-        return certain  # "Cllr Ash, Hazel Moor", "Ann Ash, Alder Ward"
+    if len(certain) == 1 and certain[0].office and _attends(certain[0], attending):
+        return certain  # "Cllr Ash, Hazel Moor"
     confirmed = sum(is_confirmed(replace(one, position=None)) or is_known(one.name, attending) for one in people)
     return people if 2 * confirmed > len(people) else []
 

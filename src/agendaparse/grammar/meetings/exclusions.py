@@ -86,7 +86,7 @@ _CLOSED_TITLE = regex.compile(
     r"""
       \b (?<!non.) (?:closed|confidential|private|exempt|restricted|excluded) \s   # To sign the confidential minutes
       (?:items?|business(?!\s\w)|matters?|minutes?|report)\b
-    | (?:^|[(–—:-]\s?) (?:confidential|exempt|in\sprivate|closed\ssession|in\s?camera|public\sexcluded)
+    | (?:^|[(–—:-]\s?) (?:confidential|exempt|in\s(?:private|confidence)|closed\ssession|in\s?camera|public\sexcluded)
       \s? (?:$|[.:)–—]|-\s)
     | ^\W* (?: in\s?camera | (?:closed|private|confidential|exempt)\s(?:meeting|session) )\b
     | ^part\s(?:2|ii|two)\sminutes\b | \(closed\)$

@@ -21,6 +21,7 @@ GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
     (True, "exempt restricted confidential confidence private closed eithriedig esempt cyfrinachol heithrio"
      f"|{_BUSINESS} information section gwybodaeth", f"or and wedi i u {_TAKEN}", ""),
     (True, "exclude exclusion excluded absence|press public", f"agenda motion of and from during for {_TAKEN}", ""),
+    (True, "in|confidence private camera", _TAKEN, ""),
     (False, "key|decision", "non", ""),
     (False, "for|other matter item report|decision information discussion noting consideration monitoring", "", ""),
     (False, "for|other matter item report|recommendation", "to", "to"),
@@ -29,7 +30,7 @@ GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
 
 _CLOSED_WORD = (
     r"(?<!un|non[-\ ]?)(?:exempt\b|private|confidential|closed|restricted|exclu(?:ded|sion)"
-    r"|not\s+(?:open|for\s+publication)|in\s+camera|(?:without|absence\s+of)\s+(?:the\s+)?(?:press|public))"
+    r"|not\s+(?:open|for\s+publication)|in\s+(?:camera|confidence)|(?:without|absence\s+of)\s+(?:the\s+)?(?:press|public))"
 )
 _PART_OF = regex.compile(
     rf"""

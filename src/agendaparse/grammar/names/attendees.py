@@ -9,13 +9,13 @@ from itertools import islice, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import SURNAMES
-from agendaparse.grammar.names.boundaries import tokenise
+from agendaparse.grammar.names.boundaries import is_one_long_name, tokenise
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import MEMBERS, is_job_title, name_shaped
 from agendaparse.grammar.names.shared_words import write_out
 from agendaparse.grammar.names.split import is_run_on
-from agendaparse.grammar.names.words import CAPITALISED_PARTICLES, HONORARY, SECOND_SURNAMES
+from agendaparse.grammar.names.words import HONORARY, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -58,6 +58,8 @@ def people_listed(text: str) -> list[PersonText]:
 @cached(maxsize=1024)  # competing readings share most of their lines
 def _people_listed(text: str) -> list[PersonText]:
     text = write_out(text.translate(_FOOTNOTE_MARKS))
+    if text.count(")") > text.count("("):  # the bracket opened before the label
+        text = text.removesuffix(").").removesuffix(")")
     if "-" in text:
         text = _MISPLACED_HYPHEN.sub(_with_hyphen_fixed, text)
     people = parse_people("\n".join(map(_with_post_apart, text.split("\n"))), listed=True)
@@ -199,9 +201,12 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
 def split_long_name(person: PersonText) -> list[PersonText]:
     """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
     names = _TWO_WORDS.findall(person.name) if person.honorific is None else []
-    if len(names) < 2 or " ".join(names) != person.name or names[1] not in person.raw:
-        return [person]
-    if names[1].partition(" ")[0] in CAPITALISED_PARTICLES:  # "Ann Ash Uí Bhriain"
+    if (
+        len(names) < 2
+        or " ".join(names) != person.name
+        or names[1] not in person.raw
+        or is_one_long_name(person.name.split())
+    ):
         return [person]
     at = person.raw.index(names[1])
     first = PersonText(names[0], person.office, raw=person.raw[:at].rstrip(), start=person.start)

@@ -35,6 +35,7 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.words import (
     CAPITALISED_PARTICLES,
     JOB_WORDS,
+    NAME_PREFIXES,
     NEVER_NAMES,
     PARTIES,
     PRINCIPAL_COUNCILS,
@@ -73,9 +74,9 @@ _OFFICER = regex.compile(r"\b(?:clerk|officer)\b", regex.IGNORECASE)
 class ListStyle:
     """What the other entries of a list show about an entry. Most lists need none of it, so it is found on demand."""
 
-    def __init__(self, parts: list[str]) -> None:
-        """Store the texts between the list's separators."""
-        self._parts = parts
+    def __init__(self, parts: list[str], *, in_lines: bool) -> None:
+        """Store the texts between the list's separators, and whether all of those are line breaks."""
+        self._parts, self._in_lines = parts, in_lines
         self.has_commas = len(parts) > 1
 
     @cached_property
@@ -98,7 +99,11 @@ class ListStyle:
 
     @cached_property
     def has_full_names(self) -> bool:
-        """Whether its names are mostly a first name and a surname, without a middle name."""
+        """Whether its names are mostly a first name and a surname, and have no line, title or bracket each."""
+        classes = [tokenise(part).classes for part in self._parts]
+        is_marked = all(one[:1] == "T" for one in classes) or all(one[-1:] == "B" for one in classes)
+        if self.has_commas and (is_marked or self._in_lines):
+            return False
         shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, self._parts) for start, end in one.names]
         lengths = [len(shape) for shape in shapes if "I" not in shape]
         return lengths.count(2) > 2 * lengths.count(3)
@@ -210,6 +215,11 @@ def _ends_earlier_entry(text: str, tokens: Tokens, name: int) -> bool:
     return lead.startswith("K") and not lead.strip("KB") and is_post_nominal(text[slice(*tokens.spans[0])])
 
 
+def is_one_long_name(words: list[str]) -> bool:
+    """Whether words cannot be split into names of two: "Ann Ash Uí Bhriain", "Amir Abdul Karim Ash"."""
+    return not (CAPITALISED_PARTICLES.isdisjoint(words[2::2]) and NAME_PREFIXES.isdisjoint(words[1:-1:2]))
+
+
 def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle) -> list[tuple[int, int]]:
     """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
     pairs = _PAIRS.fullmatch(tokens.classes, *name)
@@ -217,7 +227,7 @@ def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle
     if pairs is None or is_in_post or not (style.has_full_names or len(pairs["words"]) > 4):
         return [name]
     starts = range(pairs.start("words") + 2, name[1], 2)
-    if any(text[slice(*tokens.spans[at])] in CAPITALISED_PARTICLES for at in starts):  # "Ann Ash Uí Bhriain"
+    if is_one_long_name(text[tokens.spans[pairs.start("words")][0] : tokens.spans[name[1] - 1][1]].split()):
         return [name]
     return list(pairwise([name[0], *starts, name[1]]))
 

@@ -16,17 +16,17 @@ from agendaparse.grammar.names.person import (
     TITLED_NAME,
     build_person,
     ends_with_member,
+    has_name_words,
     is_post_nominal,
     name_shaped,
 )
 from agendaparse.grammar.names.split import is_run_on
 from agendaparse.grammar.names.titles import SHORT_TITLE
-from agendaparse.grammar.names.words import CHAIR, FIRMS, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
+from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
-MAX_NAME_WORDS = 5
 MAX_ACRONYM = 4  # letters
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
 _BRACKETS = regex.compile(r"\s*\([^()]*\)")
@@ -93,7 +93,7 @@ def is_name_cell(text: str) -> bool:
         return True
     name = _NAME_END.split(text, maxsplit=1)[0].strip(" .*")
     words = [word for word in name.split() if not is_post_nominal(word)]
-    if not 0 < len(words) <= MAX_NAME_WORDS or (name.lower() in PARTIES and " " in name) or name.lower() in FIRMS:
+    if not has_name_words(words, is_expected=True) or (name.lower() in PARTIES and " " in name):
         return False
     if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) <= MAX_ACRONYM)):  # "RFO"
         return False
@@ -101,7 +101,7 @@ def is_name_cell(text: str) -> bool:
 
 
 def _has_common_word(text: str, name: str, words: list[str]) -> bool:
-    """Whether the words of a supposed name at the start of a text show it to be a post or an ordinary phrase."""
+    """Whether a supposed name is a post or a phrase. A cell has no label, so "Sport England" is not a person."""
     lower = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
     if lower and lower[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
         lower.pop()  # "Ann England, Solicitor"

@@ -73,18 +73,26 @@ def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[
         lines: The lines of the list.
     """
     entries = _ENTRY_BREAK.split("\n".join(lines))
-    descriptions = [match["words"] for match in map(_DESCRIBED.fullmatch, entries) if match]
-    all_titled = len(entries) > 2 and all(map(_OWN_TITLE.fullmatch, entries))
-    if not all_titled and len(descriptions) < max(2, len(entries) / 2):
+    described = [match for match in map(_DESCRIBED.fullmatch, entries) if match]
+    if len(described) < max(2, len(entries) / 2):
+        all_titled = len(entries) > 2 and all(map(_OWN_TITLE.fullmatch, entries))
+        described = [match for match in described if all_titled and not _is_list(match.group())]
+    if not described:
         return list(found)
     kept: list[tuple[PersonText, T]] = []
     for person, source in found:
         is_bare = not (starts_with_person(person.raw) or is_confirmed(replace(person, office=None)))
-        if kept and is_bare and any(person.name in words for words in descriptions):
-            described, source = kept.pop()
-            person = replace(described, notes=(*described.notes, person.name))
+        if kept and is_bare and any(person.name in match["words"] for match in described):
+            holder, source = kept.pop()
+            person = replace(holder, notes=(*holder.notes, person.name))
         kept.append((person, source))
     return kept
+
+
+def _is_list(entry: str) -> bool:
+    """Whether three or more names of one length share a title: "Cllr Oak, Fir and Yew"."""
+    lengths = [person.name.count(" ") for person in people_listed(entry)]
+    return len(lengths) > 2 and len(set(lengths)) == 1
 
 
 def surname_first(text: str) -> regex.Match[str] | None:

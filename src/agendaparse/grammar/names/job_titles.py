@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.meetings.names import names_function
 from agendaparse.grammar.names.person import (
     COUNCIL_LETTERS,
     TITLED_NAME,
@@ -105,6 +107,11 @@ def without_note(title: str) -> str:
     """A post without a note on how or how long its holder attended."""
     note = _NOTE_LAST.search(title)
     return title[: note.start()] if note is not None and ATTENDING.fullmatch(note["note"]) else title
+
+
+def names_other_body(text: str) -> bool:
+    """Whether the words after "Chair," say what is chaired: "Housing Panel", "Planning", "Hazelmoor Trust"."""
+    return not is_job_title(text) and (is_committee(text) or names_organisation(text) or names_function(text))
 
 
 def names_organisation(text: str) -> bool:

@@ -269,7 +269,9 @@ class _ListParser:
         neighbours = (*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3])
         among_names = sum(one.person is not None or starts_with_name(one.value) for one in neighbours)
         among_people = sum(one.person is not None for one in neighbours) > 1
-        if among_people and _is_everyday_name(segment.value) and not (self.found and self.found[-1].position):
+        has_post = segment.position or is_job_title(segment.value.partition(" (")[2].rstrip(")"))
+        is_expected = has_post or (among_people and not (self.found and self.found[-1].position))
+        if is_expected and _is_everyday_name(segment.value):
             return _as_person(self.text, segment)
         found = read_among_words(self.text, segment)
         if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):

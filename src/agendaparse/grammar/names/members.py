@@ -31,7 +31,10 @@ _SEVERAL = regex.compile(rf"{CLLRS}\b")
 _TELEPHONE = regex.compile(r"\d{5}")
 _INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
-_AND_VACANCIES = regex.compile(r"(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$", regex.IGNORECASE)
+_AFTER_NAMES = regex.compile(  # "... and one vacancy", "... Quorum: 3"
+    r"(?i)(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$|\squorum\s?[:=–-].{1,30}$"
+)
+_CHAIRS = regex.compile(rf"(?i){CHAIR}(\s+of\s+(?:the\s+)?council)?")
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
     rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
 )
@@ -69,7 +72,7 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     """
     if _SALUTATION.match(text):
         return []
-    text = _AND_VACANCIES.sub("", _FOOTNOTE_MARK.sub("", text))
+    text = _AFTER_NAMES.sub("", _FOOTNOTE_MARK.sub("", text))
     if text.count(":") > 1:
         text = _COLON_BETWEEN_NAMES.sub(";", text)
     people = _if_line_is_list(text, read_entry(text, is_certain=False) if trusted or office else parse_people(text))
@@ -111,6 +114,11 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
     if person.office is None and section != "co_opted" and not co_opted and _only_attends(person.position or ""):
         return None
     return "co_opted" if section == "member" and co_opted else section
+
+
+def chairs_only_council(person: PersonText) -> bool:
+    """Whether a person is "(Vice-)Chair of the Council" and no other chair, which is no role on a committee."""
+    return person.role is not None and all(_CHAIRS.findall(person.raw) or [""])
 
 
 def _only_attends(post: str) -> bool:

@@ -49,10 +49,8 @@ def is_person_name(text: str) -> bool:
 
 
 def names_somebody(text: str) -> bool:
-    """Whether a text has the form of a name of two or three words. Use it only where people are expected."""
-    plain = _BRACKETS.sub("", text).strip()
-    people = parse_people(f"Councillor {plain}") if len(plain.split()) in (2, 3) else []
-    return len(people) == 1 and len(people[0].name) >= len(plain) - 1
+    """Whether a text starts with a titled name, or is a full name with any notes. Use it where people are expected."""
+    return starts_with_person(text) or name_shaped(_BRACKETS.sub("", text).strip(" .,;-–"), is_expected=True)
 
 
 @lru_cache(maxsize=1024)  # the roles, the attendance and the declarations test each paragraph

@@ -21,10 +21,12 @@ from agendaparse.grammar.names.words import (
     NON_NAME_WORDS,
     OFFICE_KINDS,
     OFFICES,
+    PARTICLES,
     PLURAL_OFFICES,
     POST_KINDS,
     POST_NOMINALS,
     PRINCIPAL_COUNCILS,
+    RARE_GIVEN_NAMES,
     RARE_SURNAMES,
     SHORTENED_NAMES,
     SURNAMES_TOO,
@@ -119,8 +121,7 @@ _PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  #
 _DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
 _INITIALS = rf"(?:{INITIAL}){{1,4}}(?:\p{{Lu}}\b(?!['’]))?(?!\p{{Ll}})"  # "A.B", but only "A." of "A.O'Dwyer"
 _TOKEN = rf"(?:{_INITIALS}|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
-_SMALL = "de del della van der den ter von da di du dos das la le ap ab ferch bin bint binti ibn al el ul".split()
-PARTICLE = rf"(?:(?:{'|'.join(_SMALL)})\s+)"
+PARTICLE = rf"(?:(?:{'|'.join(PARTICLES)})\s+)"
 """A lower-case part of a surname, with the space after it."""
 _NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
 _NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:{_SPACE}{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
@@ -136,6 +137,7 @@ TITLED_NAME = regex.compile(
 """A name that an office or an honorific shows to be one."""
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
 _ROLE_LENGTHS = range(2, 50)  # characters
+MAX_NAME_WORDS = 5  # without particles
 _MAX_TITLE_WORDS = 16  # in a job title
 _OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"  # a board may be another
 _ROLE_PATTERNS = tuple(
@@ -240,21 +242,32 @@ def _people_in(text: str) -> tuple[PersonText, ...]:
     return tuple(found)
 
 
-def name_shaped(text: str) -> bool:
-    """Whether a text has the form of a full name: two to four capitalised words that are not common words."""
+def has_name_words(words: Sequence[str], *, is_expected: bool = False) -> bool:
+    """The base of every test for a name: few words, and none that is a post, a firm or a word of council business.
+
+    Args:
+        words: The words after any titles.
+        is_expected: Whether a label or a post shows that a person is meant. A surname alone then counts, and so does
+            a name that could be a place: "Jo England", "April Hill".
+    """
+    own = [word.strip(".,'’").lower() for word in words if word not in PARTICLES]
+    if not 0 < len(own) <= MAX_NAME_WORDS or " ".join(own) in FIRMS:
+        return False
+    if not is_expected and (len(words) < 2 or SURNAMES_TOO.issuperset((own[0], own[-1]))):
+        return False
+    tested = own[own[0] in RARE_GIVEN_NAMES : len(own) - (own[-1] in RARE_SURNAMES)] if is_expected else own
+    return NON_NAME_WORDS.isdisjoint(word for word in tested if len(word) > 1)
+
+
+def name_shaped(text: str, *, is_expected: bool = False) -> bool:
+    """`has_name_words` for a full name that is capitalised and does not end in an initial, or a profile's member."""
     if MEMBERS.is_added(text):
         return True
     words = text.split()
-    if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
+    if len(words) < 2 or not all(word in PARTICLES or _NAME_START.match(word) for word in words):
         return False
-    if text.lower() in FIRMS:
-        return False
-    lower_words = [word.strip(".,'’").lower() for word in words]
-    if any(word in NON_NAME_WORDS for word in lower_words if len(word) > 1):
-        return False
-    return len(lower_words[-1]) > 1 and not (
-        lower_words[0] in SURNAMES_TOO and lower_words[-1] in SURNAMES_TOO
-    )  # "Winter Hill"
+    is_short = is_expected or sum(word not in PARTICLES for word in words) < MAX_NAME_WORDS
+    return is_short and len(words[-1].strip(".,'’")) > 1 and has_name_words(words, is_expected=is_expected)
 
 
 def ends_with_member(line: str) -> bool:
@@ -265,7 +278,7 @@ def ends_with_member(line: str) -> bool:
 def is_post_nominal(token: str) -> bool:
     """Whether a word is post-nominal letters, such as "OBE" or "JP"."""
     letters = token.strip(",").replace(".", "")
-    return (letters.upper() in _POST and sum(c.isupper() for c in letters) * 2 >= len(letters) > 1) or letters == "Esq"
+    return letters in POST_NOMINALS or (letters.upper() in _POST and sum(map(str.isupper, letters)) > 1)  # not "Ma"
 
 
 def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[PersonText, int] | None:
@@ -315,7 +328,7 @@ def _name_length(words: Sequence[str], *, titled: bool) -> int:
     is_formal = titled or _INITIALS_CLOSED.fullmatch(words[0]) is not None
     for index, word in enumerate(words):
         lower = word.lower().rstrip(".")
-        is_full = index > 1 and len(words[index - 1].replace(".", "")) > 2 and words[index - 1] not in _SMALL
+        is_full = index > 1 and len(words[index - 1].replace(".", "")) > 2 and words[index - 1] not in PARTICLES
         if (index or not titled) and starts_post(words[index : index + 2], after_full_name=is_full):
             return index
         if index and is_post_nominal(word) and (titled or index > 1):
@@ -325,7 +338,8 @@ def _name_length(words: Sequence[str], *, titled: bool) -> int:
         if is_full and _ABBREVIATION.fullmatch(word) and not words[index - 1].isupper():  # "Ann Ash NHS"
             return index
         is_surname = lower in SURNAMES_TOO or (lower in RARE_SURNAMES and is_formal and index == len(words) - 1 < 2)
-        if lower in NEVER_NAMES and not is_surname and len(lower) > 1:
+        is_given = titled and index == 0 and lower in RARE_GIVEN_NAMES
+        if lower in NEVER_NAMES and not (is_surname or is_given) and len(lower) > 1:
             return index - 1 if _follows_council_name(words, index) else index
         if lower in JOB_WORDS and not is_surname:
             return index
@@ -377,9 +391,8 @@ def _is_name(words: Sequence[str], *, titled: bool) -> bool:
     """Whether words are a name. Without an office or honorific they must be a full name and not a common phrase."""
     if not words or words[-1].lower() in _TITLES_ALONE:
         return False
-    first, last = words[0].lower(), words[-1].lower()
-    is_phrase = first in JOB_WORDS or (first in SURNAMES_TOO and last in SURNAMES_TOO)  # "Winter Hill"
-    return titled or (2 <= len(words) <= 5 and not is_phrase and f"{first} {last}" not in FIRMS)
+    is_formal = len(words) > 1 and _INITIALS_CLOSED.fullmatch(words[0]) is not None
+    return titled or (words[0].lower() not in JOB_WORDS and has_name_words(words, is_expected=is_formal))
 
 
 def singular_office(office: str) -> str:

@@ -25,8 +25,8 @@ def has_job_word(text: str) -> bool:
     return any(word.strip(",.").lower() in JOB_WORDS for word in text.split())
 
 
-def is_name(text: str) -> bool:
-    """Whether a text is a person's name and nothing else."""
+def is_name(text: str, *, is_expected: bool = False) -> bool:
+    """`name_shaped`, with any titles, for a line that may instead be a label or a part of an address."""
     if (
         len(text) > MAX_NAME_CHARS
         or not text[:1].isalpha()
@@ -35,7 +35,7 @@ def is_name(text: str) -> bool:
         or _NOT_IN_NAMES.search(text)
     ):
         return False
-    return name_shaped(text) or parse_standalone_name(text) is not None
+    return name_shaped(text, is_expected=is_expected) or parse_standalone_name(text) is not None
 
 
 def split_name_and_post(text: str) -> tuple[str | None, str | None]:
@@ -46,7 +46,7 @@ def split_name_and_post(text: str) -> tuple[str | None, str | None]:
         if match is not None:
             name, post = match.group(1), match.group(2)
     name = name.strip()
-    if is_name(name):
+    if is_name(name, is_expected=has_job_word(post)):
         return name, post.strip(" ,;") or None
     return None, None
 

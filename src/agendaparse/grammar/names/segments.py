@@ -14,6 +14,7 @@ from agendaparse.grammar.names.job_titles import (
     clean_title,
     name_after_title,
     names_organisation,
+    names_other_body,
     without_note,
 )
 from agendaparse.grammar.names.person import (
@@ -82,7 +83,7 @@ class NameSegment(NamedTuple):
 ROLE_AT_END = regex.compile(r"\s\((?P<role>[^()]{4,30})\)$")
 _NEXT_SENTENCE = regex.compile(r"\s+\p{Lu}\p{Ll}+\s+\p{Ll}")
 _CHAIR_OF = regex.compile(
-    rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)\s+of\s+(?:the\s+)?\p{{Lu}}",
+    rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)(?:\s+of|,)\s+(?:the\s+)?\p{{Lu}}",
     regex.IGNORECASE,
 )
 _MAX_LABELLED_WORDS = 150  # in a segment that is searched for nested labels
@@ -477,7 +478,7 @@ def _apply_compound(person: PersonText, words: str, *, post: bool) -> tuple[Pers
     if key is not None and not parties:  # "AB, Clerk"
         parts.remove(key)
         return apply_qualifier(replace(person, notes=(*person.notes, key)), ", ".join(parts), post=post)
-    if any(roles) and any(map(names_organisation, parts)):  # "Chair, Hazelmoor Trust"
+    if any(roles) and any(names_other_body(part) for part in parts if part not in parties):
         return replace(person, position=words), True
     if not any(roles) and not parties:
         return None

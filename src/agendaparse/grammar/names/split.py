@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.boundaries import (
     BRACKETS,
     Boundary,
@@ -16,7 +17,7 @@ from agendaparse.grammar.names.boundaries import (
     starts_with_name,
     tokenise,
 )
-from agendaparse.grammar.names.job_titles import names_organisation
+from agendaparse.grammar.names.job_titles import names_organisation, names_other_body
 from agendaparse.grammar.names.person import (
     HONORIFIC,
     MEMBERS,
@@ -32,7 +33,7 @@ from agendaparse.grammar.names.person import (
     post_kind,
 )
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
-from agendaparse.grammar.names.words import NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.names.words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
@@ -61,6 +62,7 @@ _TITLE_END = regex.compile(
     rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
 )
 _FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
+_CHAIRED = regex.compile(rf"(?<=(?<!the\s)(?i:{CHAIR})),\s(?P<body>[^,;(\n]{{3,60}}?)(?=\.?$|[,;(\n]|\sand\s{CLLR})")
 _TITLE_IN_BRACKETS = regex.compile(rf"\({CLLR}\.?\s")
 _COUNCIL_OF = regex.compile(r"\b(?:Council|Borough|District)\sof(?:\s\p{Lu}[\p{L}'’-]+){1,2}$")  # "... and Hazel Moor"
 _POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
@@ -90,7 +92,7 @@ def split_list(text: str) -> tuple[Entry, ...]:
     bounds = list(_between_separators(text))
     parts = [text[start:end] for start, end, _ in bounds]
     entries: list[Entry] = []
-    style, last = ListStyle(parts), ""
+    style, last = ListStyle(parts, in_lines=all(separator == "\n" for *_, separator in bounds[1:])), ""
     for (start, end, separator), (part, following) in zip(bounds, pairwise([*parts, ""]), strict=True):
         at = start
         if _TOO_SHORT_FOR_TWO.fullmatch(part):
@@ -168,7 +170,9 @@ def initials_after_surname(text: str, at: int) -> str | None:
 
 
 def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
-    """Whether a comma is inside a post that precedes its holder: "Director, Support Services (Ms B Fir)"."""
+    """Whether a comma is inside a post: "Chair, Housing Panel", "Director, Support Services (Ms B Fir)"."""
+    if chaired := _CHAIRED.match(text, comma.start()):
+        return names_other_body(chaired["body"]) and not TITLED_NAME.search(chaired["body"])
     field = _FIELD.match(text, comma.end())
     return field is not None and is_job_title(text[start : comma.start()]) and not is_job_title(field["field"])
 
@@ -178,6 +182,8 @@ def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
     before = text[start:end].strip()
     if "(" in before:
         return False
+    if (chaired := _CHAIRED.search(text, start, resume + _NEAR)) and chaired.start() < end < chaired.end():
+        return is_committee(chaired["body"]) and not is_committee(text[chaired.start("body") : end])
     if _TITLE_END.match(text, resume) is not None and is_job_title(before):
         return True
     if _COUNCIL_OF.search(before) and tokenise(text[resume : resume + _NEAR]).classes[:1] in ("N", "S"):

@@ -6,7 +6,7 @@ Elsewhere a name needs evidence such as a title. Here any line of two to five ca
 from __future__ import annotations
 
 from agendaparse.grammar.names.parse import PersonText, parse_people
-from agendaparse.grammar.names.words import NON_NAME_WORDS
+from agendaparse.grammar.names.person import has_name_words
 
 MAX_NAME_CHARS = 60
 
@@ -17,7 +17,5 @@ def parse_standalone_name(text: str) -> PersonText | None:
     people = parse_people(tidy, listed=True) if len(tidy) < MAX_NAME_CHARS else []
     if len(people) != 1 or people[0].position or people[0].role or len(people[0].raw.strip(" .,:;")) < len(tidy):
         return None
-    words = people[0].name.lower().replace(".", " ").split()
-    if len(words) < 2 or any(word in NON_NAME_WORDS for word in words if len(word) > 1):
-        return None
-    return people[0]
+    words = people[0].name.replace(".", " ").split()
+    return people[0] if len(words) > 1 and has_name_words(words, is_expected=True) else None

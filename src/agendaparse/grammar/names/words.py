@@ -102,8 +102,16 @@ PARTIES: tuple[str, ...] = (
 )  # fmt: skip
 """Party names and marks, in lower case."""
 
-CAPITALISED_PARTICLES = frozenset("Uí Ní Nic Mac Mhic Ap Ab Van Von De Du Le La Da El Bin St".split())
+PARTICLES: tuple[str, ...] = tuple(
+    "de del della van der den ter von da di du dos das la las los le ap ab ferch bin bint binti ibn al el ul".split()
+)
+"""The lower-case words of a name."""
+
+CAPITALISED_PARTICLES = frozenset("Uí Ní Nic Mac Mhic Ap Ab Van Von De Du Le La Da El Bin St Singh Kaur".split())
 """Words that start a surname of two words."""
+
+NAME_PREFIXES = frozenset("Abd Abdel Abdul Abdur Abu Al Bin Binti De Del El Thi Thị Van Văn".split())
+"""Words that another word of the same name must follow."""
 
 SECOND_SURNAMES: str = "Brown|Davies|Evans|Griffiths|Hughes|Jones|Lewis|Owen|Roberts|Smith|Taylor|Thomas|Williams"
 """Surnames that often follow another without a hyphen ("L. Rees Jones"), as a pattern."""
@@ -223,6 +231,9 @@ SURNAMES_TOO: frozenset[str] = frozenset(
 
 NON_NAME_WORDS: frozenset[str] = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
 """Words that show a phrase not to be a name."""
+
+RARE_GIVEN_NAMES: frozenset[str] = frozenset(("an", "sunday"))
+"""Words of `NEVER_NAMES` that are accepted as a given name where a person is expected."""
 
 RARE_SURNAMES: frozenset[str] = frozenset(
     """england ireland scotland wales south western land key press town home homes downs commons pay pack worship

@@ -27,6 +27,7 @@ from agendaparse.grammar.reports.contact_labels import (
     is_field_label,
     is_team,
     kind_of_label,
+    names_contact,
     officer_label_end,
 )
 from agendaparse.grammar.reports.contact_names import PUNCTUATION, split_name_and_role, split_people
@@ -312,7 +313,8 @@ class _ContactReader(Generic[T]):
             starts_with_job = self.distance <= 1 and has_job_word(" ".join(words.split()[:2]))
             if last.role is None and not last.reachable and (is_job_title(words) or starts_with_job):
                 return None, words
-        return split_name_and_role(words, rest_is_role=self.only_contacts)
+        is_labelled = names_contact(line.text) or (self.only_contacts and (line.kind == "name" or last is None))
+        return split_name_and_role(words, rest_is_role=self.only_contacts, is_labelled=is_labelled)
 
     def _set_name(self, name: str, line: ContactLine[T]) -> None:
         """Name the details directly above, or else start a contact."""

@@ -35,21 +35,24 @@ def split_people(text: str) -> Iterator[str]:
     yield text[start:]
 
 
-def split_name_and_role(text: str, *, rest_is_role: bool = False) -> tuple[str | None, str | None]:
+def split_name_and_role(
+    text: str, *, rest_is_role: bool = False, is_labelled: bool = False
+) -> tuple[str | None, str | None]:
     """Find the name, or else the team, and the job title in "the Committee Officer, Sarah Ash; Governance Services".
 
     Args:
         text: The words.
         rest_is_role: Whether all after a name is its job title ("Ann Ash, Director of Parks, Streets and Trees").
+        is_labelled: Whether a label announces a name, which may then read like a place: "April Hill".
     """
     found: dict[str, str] = {}
     for clause in _CLAUSE_BREAK.split(text):
         name, role = name_with_role(clause.strip(PUNCTUATION)) if rest_is_role and "name" not in found else (None, None)
-        if name is not None and _name_only(name):
+        if name is not None and _name_only(name, is_expected=True):
             found |= {"name": name, "role": role} if role else {"name": name}
             continue
         for words in _fields_in(clause):
-            if not _classify(words, found) and not found:
+            if not _classify(words, found, is_expected=is_labelled and not found) and not found:
                 return None, None
     return found.get("name") or found.get("team"), found.get("role")
 
@@ -86,9 +89,9 @@ def _fields_in(clause: str) -> Iterator[str]:
                 yield stripped
 
 
-def _classify(words: str, found: dict[str, str]) -> bool:
+def _classify(words: str, found: dict[str, str], *, is_expected: bool) -> bool:
     """Record words as the first name, job title or team, and return whether they are one."""
-    if "name" not in found and (name := _name_only(words)) is not None:
+    if "name" not in found and (name := _name_only(words, is_expected=is_expected)) is not None:
         found["name"] = name
     elif not found and all(both := name_with_role(words)):
         found.update(zip(("name", "role"), filter(None, both), strict=True))
@@ -101,14 +104,14 @@ def _classify(words: str, found: dict[str, str]) -> bool:
     return True
 
 
-def _name_only(text: str) -> str | None:
+def _name_only(text: str, *, is_expected: bool) -> str | None:
     """The name, without office and post-nominal letters, if a text is nothing else."""
     if has_label_word(text):
         return None
     people = parse_people(text)
     if len(people) == 1 and people[0].position is None and len(people[0].raw) >= len(text) - 1:
         return people[0].name
-    if not is_name(text):
+    if not is_name(text, is_expected=is_expected):
         return None
     name = person.name if (person := parse_standalone_name(text)) else text
-    return name if is_plausible_name(name) else None
+    return name if is_plausible_name(name, is_labelled=is_expected) else None

@@ -14,6 +14,7 @@ from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.members import chairs_only_council
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import OFFICE
 from agendaparse.grammar.names.titles import CIVIC_STYLE
@@ -138,6 +139,14 @@ def _is_mover(person: PersonText, sentence: str) -> bool:
 def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[Election]:
     if people and not (role["end"] or "").lower().startswith("s"):  # "Chairs": of several bodies
         yield Election(people[-1], "vice_chair" if role["vice"] else "chair")
+
+
+def remove_council_chair(title: Sequence[Block], roster: Roster) -> None:
+    """Take the role from the chair or vice-chair of the council if a committee met, or if another has it."""
+    for entry in [one for one in roster.entries if chairs_only_council(one.person)]:
+        has_rival = sum(one.role == entry.role for one in roster.entries) > 1
+        if has_rival or any(_COMMITTEE.search(block.text) for block in title):
+            entry.role, entry.person = None, replace(entry.person, role=None)
 
 
 def remove_absent_chair(title: Sequence[Block], roster: Roster) -> None:

@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names
 from agendaparse.grammar.names.cells import is_prose
 from agendaparse.grammar.names.job_titles import separate_post
-from agendaparse.grammar.names.parse import is_job_title, names_somebody, starts_with_person
+from agendaparse.grammar.names.parse import is_job_title, names_somebody
 from agendaparse.grammar.reports.nil_values import names_nobody
 
 MAX_ENTRY_LENGTH = 70  # characters in one line of a list
@@ -55,7 +55,7 @@ def attendance_list_indexes(blocks: Sequence[Block]) -> set[int]:
 def _heads_department(blocks: Sequence[Block]) -> bool:
     """Whether a heading directly under a label has officers below it: "Finance Resources", "A Ash, Director; ..."."""
     heading, below = blocks[0], blocks[-1]
-    is_heading = heading.emphasised and heading.label is None and not _is_name(heading.text)
+    is_heading = heading.emphasised and heading.label is None and not names_somebody(heading.text)
     return is_heading and not below.emphasised and _is_name_with_post(below.text.partition(";")[0])
 
 
@@ -72,7 +72,7 @@ def _lines_of(block: Block) -> list[str]:
 def _is_label_with_name(text: str) -> bool:
     """Whether a text is a label without a colon and a name: "Present Ann Ash"."""
     label = label_before_names(text)
-    return label is not None and text[label[1] :][:1] == " " and _is_name(text[label[1] :])
+    return label is not None and text[label[1] :][:1] == " " and names_somebody(text[label[1] :])
 
 
 def _is_list_between_labels(blocks: Sequence[Block], at: int) -> bool:
@@ -88,15 +88,11 @@ def _is_entry(text: str) -> bool:
     """Whether a line is one person, with or without a post, or a person's initials, or says that there is nobody."""
     if _INITIALS.fullmatch(text) or names_nobody(text):
         return True
-    return _is_name_with_post(text) or "\t" in separate_post(text) or _is_name(text)
+    return _is_name_with_post(text) or "\t" in separate_post(text) or names_somebody(text)
 
 
 def _is_name_with_post(text: str) -> bool:
     """Whether a line is like "Ann Ash, CPO", "Director: Ann Ash" or "Ann Ash, Director, Ash Trust"."""
     title, _, holder = text.partition(": ")
     name, _, post = (holder, "", title) if holder else text.partition(", ")
-    return (post.isupper() or is_job_title(post) or is_job_title(post.partition(",")[0])) and _is_name(name)
-
-
-def _is_name(text: str) -> bool:
-    return starts_with_person(text) or names_somebody(text.strip(" .,;-–"))
+    return (post.isupper() or is_job_title(post) or is_job_title(post.partition(",")[0])) and names_somebody(name)

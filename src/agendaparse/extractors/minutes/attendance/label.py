@@ -19,6 +19,7 @@ from agendaparse.extractors.minutes.attendance.chair import (
     apply_listed_post,
     elections_in,
     remove_absent_chair,
+    remove_council_chair,
 )
 from agendaparse.extractors.minutes.attendance.list_lines import classify_lines, has_verb
 from agendaparse.extractors.minutes.attendance.lists import MIN_COLUMN, read_lists
@@ -119,11 +120,12 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
         _read_list_at_end(outline, tables, roster)
     resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
     roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
+    title = list(takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS]))
+    remove_council_chair(title, roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
-    title = list(takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS]))
     apply_listed_post(roster)
     apply_civic_office(title, roster)
     remove_absent_chair(title, roster)

@@ -10,7 +10,7 @@ from agendaparse.extractors.minutes.attendance.list_lines import ListLine
 from agendaparse.extractors.minutes.attendance.spans import with_initial
 from agendaparse.extractors.minutes.flatten.paper import blocks_of_table
 from agendaparse.extractors.minutes.line_breaks import margins_of, split_lines
-from agendaparse.grammar.names.parse import names_somebody, starts_with_person
+from agendaparse.grammar.names.parse import names_somebody
 
 
 def paragraph_lines(blocks: Iterable[Block]) -> list[ListLine]:
@@ -32,5 +32,5 @@ def _with_cells(blocks: Iterable[Block]) -> Iterator[Block]:
 
 def _without_mark(block: Block) -> Block:
     name = block.text.lstrip("*✓✔√ ")
-    is_marked_name = name != block.text and (starts_with_person(name) or names_somebody(name))
+    is_marked_name = name != block.text and names_somebody(name)
     return replace(block, text=name) if is_marked_name else block

@@ -9,7 +9,7 @@ from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, Li
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
-from agendaparse.grammar.names.parse import names_somebody, parse_role, starts_with_person
+from agendaparse.grammar.names.parse import names_somebody, parse_role
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 
 MAX_LABEL_LINES = 4
@@ -149,7 +149,7 @@ def _split_label(span: ListSpan) -> Iterator[ListSpan]:
     label = attendance_label(span.text)
     if label is None and (label := label_before_names(span.text)) is not None:
         names = span.text[label[1] :].strip()
-        label = label if starts_with_person(names) or names_somebody(names.partition(",")[0]) else None
+        label = label if names_somebody(names.partition(",")[0]) else None
     rest = span.text[label[1] :].strip() if label is not None else ""
     if label is None or not rest or span.text[0].islower() or _PERSONAL_LABEL.fullmatch(span.text[: label[1]].strip()):
         yield span
@@ -187,13 +187,9 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
             break
         starts.append(text)
         text = f"{text} {span.text}"
-        if is_label(text) and not any(map(_is_name, starts)):
+        if is_label(text) and not any(map(names_somebody, starts)):
             lines = count
     return lines
-
-
-def _is_name(text: str) -> bool:
-    return starts_with_person(text) or names_somebody(text)
 
 
 def _is_unfinished(label: str) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Box, Table
+from agendaparse.document import Block, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.debate.events import Ballot, Division
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide, VoteSource
@@ -37,8 +37,16 @@ class RollSide:
 
     heading: SideText
     votes: TallySide = field(default_factory=TallySide)
-    box: Box | None = None
+    block: Block | None = None  # of the heading
+    voters_before: int = 0  # on all sides, when it was headed
     mentions: int = 0  # of the side: one for each voter in "Ash aye, Elm aye"
+
+    def is_beside(self, other: RollSide) -> bool:
+        """Whether two headings are in one row. Plain text keeps only indents, so there no voter is between them."""
+        own, theirs = (one.block.first_line_box if one.block else None for one in (self, other))
+        return (
+            abs(own.top - theirs.top) <= ROW_TOLERANCE if own and theirs else self.voters_before == other.voters_before
+        )
 
 
 @dataclass(slots=True)
@@ -71,6 +79,9 @@ class Roll:
             return Division(supporters, sides.get("abstentions"), sources)
         if len(sides) < 2 and not any(side.voters for side in sides.values()):
             return None
+        has_bare_headings = not any(one.heading.names or one.votes.count is not None for one in self.sides)
+        if has_bare_headings and known == self.sides[1:][-1:] and known[0].block is not None:
+            return Ballot(QuestionReference(), sources=sources)  # the columns are lost: all names follow the last side
         kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
         tally = Tally(sides, sources=list(sources))
         may_be_survey = any(one.heading.may_be_survey for one in known) and "abstentions" not in sides
@@ -184,7 +195,8 @@ def _are_new(roll: Roll, headings: Sequence[SideText]) -> bool:
 
 def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[PersonText]) -> RollSide:
     side = roll.side(heading)
-    side.box, side.mentions = block.first_line_box, side.mentions + 1
+    side.block, side.mentions = block, side.mentions + 1
+    side.voters_before = sum(len(one.votes.voters) for one in roll.sides)
     side.votes.add(block.sources, heading.count)
     add_voters(side.votes, heading.names, block.sources, attending)
     return side
@@ -192,13 +204,8 @@ def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[P
 
 def _side_above(roll: Roll, current: RollSide, block: Block) -> RollSide:
     """Return the side that a block of names belongs to: the last one headed, or of several in a row the one above."""
-    box = current.box
-    if box is None or not block.lines:
-        return current
-    row = [
-        (one.box.x0, one) for one in roll.sides if one.box is not None and abs(one.box.top - box.top) <= ROW_TOLERANCE
-    ]
-    if len({left for left, _ in row}) < 2:
+    row = [(one.block.left, one) for one in roll.sides if one.block is not None and one.is_beside(current)]
+    if len({left for left, _ in row}) < 2 or block.table is not None:
         return current
     return min(row, key=lambda entry: (entry[0] > block.left + COLUMN_TOLERANCE, abs(entry[0] - block.left)))[1]
 

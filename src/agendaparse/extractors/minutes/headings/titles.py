@@ -15,7 +15,7 @@ from agendaparse.grammar.meetings.minutes_words import (
     has_standing_words,
     item_reference,
 )
-from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.parse import find_people, starts_with_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.text import in_capitals
@@ -64,6 +64,10 @@ _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB N
     \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?!Dr|Miss)(?P<member>{ANY_TITLE}) )\b  # "Near Miss"
          | (?P<list> • | i\. | \(?[ai]\) )\s )""",
     regex.VERBOSE,
+)
+_ENDS_TITLE = regex.compile(  # "Parish Councillor – The ...", "County Councillor’s Report: The ..."
+    r"""(?x) \w++ (?: ['’] | (?: \s (?:\p{Lu}[\w-]*+|reports?|updates?|vacanc\w+|and|for) ){0,4}
+                             (?: \s?[:–—] | \s?-\s | (?<=\w{6})\.\s ) )"""
 )
 _EXCLUSION_TITLE = regex.compile(
     r"""
@@ -196,6 +200,9 @@ def _plain_end(text: str) -> int:
     stop = _FIRST_STOP.search(text, 0, MAX_PLAIN_TITLE_CHARS)
     for match in _NEW_SENTENCE.finditer(text, 3, stop.start() if stop else MAX_PLAIN_TITLE_CHARS):
         if match["member"] and (is_purpose or match.start() > SHORT_TITLE_CHARS):  # "To invite Councillors to declare"
+            continue
+        rest = _ENDS_TITLE.match(text, match.end()) if match["member"] else None
+        if rest is not None and not find_people(rest.group()):
             continue
         if (match["list"] or SENTENCE_WORD.search(text, match.end())) and is_title(match.start()):
             return len(text[: match.start()].rstrip(","))

@@ -1,0 +1,95 @@
+"""A role, an interest or a vote goes to the right person, and nobody drops out of a list."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.short_papers import minutes, parse, report, sheet
+
+
+@pytest.mark.parametrize(
+    ("post", "role"),
+    [
+        (" (Chair, Housing Panel)", None),
+        (" (Chair - Planning)", None),
+        (" - Vice-Chair, Planning Committee", None),
+        (", Chair, Audit and Governance Committee", None),
+        (" (Chairman of the Council)", None),
+        (" (Vice-Chair of the Council)", None),
+        (" (Chair, Labour)", "chair"),
+        (" (Chair, Leader of the Council)", "chair"),
+        (" (Chairman of the Council) (in the Chair)", "chair"),
+    ],
+)
+def test_the_chair_of_another_body_has_no_role_on_a_committee(post, role):
+    people = f"Councillor Bo Elm\nCouncillor Cy Oak{post}\nCouncillor Di Yew"
+    assert [one.role for one in parse(sheet(f"Membership:\n{people}")).membership] == [
+        "member",
+        role or "member",
+        "member",
+    ]
+    assert [one.role for one in parse(minutes(present=f"Present:\n{people}")).minutes[0].attendance] == [
+        None,
+        role,
+        None,
+    ]
+
+
+def test_the_chair_of_the_council_chairs_the_council():
+    people = "Councillors Bo Elm (Chairman of the Council), Cy Oak and Di Yew"
+    agenda = sheet(f"Membership: {people}").replace("Planning Committee", "Full Council")
+    record = minutes(present=f"Present: {people}").replace("Cabinet", "Council")
+    assert parse(agenda).membership[0].role == parse(record).minutes[0].attendance[0].role == "chair"
+
+
+@pytest.mark.parametrize(
+    "present",
+    [
+        "Present:\nCllr Ash (Chair)\nCllr Elm\nCllr Oak, Fir and Yew",
+        "(Present:- Councillors Ash (Chair), Elm, Oak, Fir, and Yew)",
+        "(Present: Councillors Ash, Elm, Oak, Fir and Yew (Chair)).",
+    ],
+)
+def test_the_last_names_of_a_list_are_kept(present):
+    found = parse(minutes(present=present)).minutes[0].attendance
+    assert [one.person.name for one in found] == ["Ash", "Elm", "Oak", "Fir", "Yew"]
+
+
+def test_substitutes_are_read_before_the_quorum():
+    pack = parse(sheet("Membership: Cllrs Ash, Elm and Oak\nSubstitutes: Cllrs Fir and Yew Quorum: 3"))
+    assert [one.person.name for one in pack.membership if one.role == "substitute"] == ["Fir", "Yew"]
+
+
+@pytest.mark.parametrize("second", ["Cy Oak, Ext. 7001", "Cy Oak, Parks Manager, Email: cy@harnwell.example"])
+def test_a_second_contact_may_be_on_the_next_line(second):
+    (found,) = parse(report(f"**Contact Officers** Bo Elm, Ext. 7112\n{second}")).reports
+    assert [one.name for one in found.contact_officers] == ["Bo Elm", "Cy Oak"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "BE regarding the rents and CO regarding the bypass as she lives beside it.",
+        "Cllr Bo Elm declared an interest in the rents and Cllr Cy Oak in connection with the bypass.",
+        "Cllr Bo Elm declared an interest in the rents and Cllr Cy Oak in the bypass.",
+    ],
+)
+def test_two_members_in_one_sentence_have_an_interest_each(text):
+    found = parse(minutes(text, title="Declarations of Interest")).minutes[0].items[0].declarations
+    assert [(one.person.name, "bypass" in one.interest) for one in found] == [("Bo Elm", False), ("Cy Oak", True)]
+
+
+VOTE = "Councillor Elm moved that the pier be let. A recorded vote was taken.\n{}\nThe motion was carried."
+
+
+def test_voters_in_columns_of_plain_text_are_on_the_side_above_them():
+    columns = "For             Against         Abstain\nCllr Ash        Cllr Oak        Cllr Yew\nCllr Elm"
+    text = minutes(VOTE).replace("## ", "").replace("# ", "").replace("\n", "\n\n").format(columns)
+    vote = agendaparse.parse(text.encode()).minutes[0].items[0].motions[0].vote
+    sides = [[one.name for one in side.people] for side in (vote.ayes, vote.noes, vote.abstentions)]
+    assert sides == [["Ash", "Elm"], ["Oak"], ["Yew"]]
+
+
+def test_voters_whose_columns_are_lost_are_on_no_side():
+    pack = parse(minutes(VOTE.format("For\nAgainst\nAbstain\nCllr Ash\nCllr Oak\nCllr Yew\nCllr Elm")))
+    assert not any(one.vote and one.vote.abstentions.people for one in pack.minutes[0].items[0].motions)
+    assert pack.quality.needs_review
