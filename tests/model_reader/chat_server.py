@@ -18,9 +18,9 @@ def completion(text, finish_reason="stop", prompt_tokens=1000, **more):
     return 200, {}, {"choices": [{"index": 0, "message": message, "finish_reason": finish_reason}], "usage": usage}
 
 
-def streamed(texts):
+def streamed(texts, field="content"):
     def events():
-        yield from ({"choices": [{"delta": {"content": text}, "finish_reason": None}]} for text in texts)
+        yield from ({"choices": [{"delta": {field: text}, "finish_reason": None}]} for text in texts)
         yield {"choices": [{"delta": {}, "finish_reason": "stop"}]}
         yield {"choices": [], "usage": {"prompt_tokens": 1000, "completion_tokens": 100}}
 

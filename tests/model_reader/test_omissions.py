@@ -7,7 +7,13 @@ import pytest
 import agendaparse
 from agendaparse import models as m
 from agendaparse.corrections.find import steps_of, value_at
-from agendaparse.model_reader.merge.omissions import with_omitted, with_omitted_agenda, with_omitted_people
+from agendaparse.model_reader.merge.omissions import (
+    with_omitted,
+    with_omitted_agenda,
+    with_omitted_contacts,
+    with_omitted_people,
+)
+from tests.extractors.short_papers import minutes as short_minutes
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, parse
 
 
@@ -82,3 +88,23 @@ def test_a_name_that_the_model_reads_as_a_post_is_not_kept():
 def test_a_list_is_completed_only_if_it_is_the_same_list():
     assert with_omitted(["Elm"], ["A Ash", "B Elm", "C Oak"], str) == ("A Ash", "Elm", "C Oak")
     assert with_omitted(["Yew"], ["A Ash"], str) == ("Yew",)
+
+
+def test_a_contact_without_a_name_is_kept_unless_the_answer_has_its_address():
+    ash, desk = m.Contact(name="Ann Ash"), m.Contact(email="desk@harnwell.example")
+    assert with_omitted_contacts([ash], [ash, desk]) == (ash, desk)
+    named = desk.model_copy(update={"name": "Bo Elm"})
+    assert with_omitted_contacts([ash, named], [ash, desk]) == (ash, named)
+
+
+def test_a_voter_is_not_restored_to_a_second_side(tmp_path):
+    text = short_minutes(
+        "Cllr Elm moved that it be let.\nFor: Cllrs A Ash and B Elm\nAgainst: Cllrs C Oak and D Yew\nCarried."
+    )
+    motion = {"mover": "@Cllr Elm", "ayes": {"names": ["@A Ash", "@C Oak"]}, "noes": {"names": ["@D Yew"]}}
+    answer = {"kind": "minutes", "items": [{"title": "@Pier", "motions": [motion]}, {"title": "@Market"}]}
+    vote = parse(text.replace("\n", "\n\n"), answer, tmp_path).minutes[0].items[0].motions[0].vote
+    assert [[one.name for one in side.people] for side in (vote.ayes, vote.noes)] == [
+        ["A Ash", "B Elm", "C Oak"],
+        ["D Yew"],
+    ]

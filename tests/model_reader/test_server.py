@@ -326,6 +326,36 @@ def test_an_endless_reply_is_stopped_and_not_stored(ask):
         assert ask(server).sections[0].model.parts
 
 
+@pytest.mark.parametrize("field", ["reasoning", "reasoning_content"])
+def test_endless_reasoning_is_stopped(ask, field):
+    with chat_server(lambda body: streamed(itertools.repeat("Wait, let me check the chair. "), field)) as server:
+        assert "repeated itself" in failure(ask(server))
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        b"",
+        b'data: {"choices": [{"del',
+        b'data: {"choices": [{"finish_reason": "abort"}]}\n\ndata: [DONE]\n\n',
+        b'error: {"code": 500, "message": "the runner stopped"}\n\ndata: [DONE]\n\n',
+    ],
+)
+def test_a_broken_stream_is_retried_and_reported_as_the_servers(ask, ending):
+    status, headers, (start, *_) = streamed(['{"kind"'])
+    with chat_server(lambda body: (status, headers, iter([start, ending]))) as server:
+        assert "server's log" in failure(ask(server))
+    assert len(server.seen) == 1 + client.RETRIES
+
+
+@pytest.mark.parametrize("opening", ["<think>", ""])  # a template may put the tag in the prompt
+def test_json_in_reasoning_that_was_cut_off_is_not_stored(ask, opening):
+    with chat_server(lambda body: completion(opening + 'Perhaps {"kind": "minutes"}, but', "length")) as server:
+        assert "cut off" in failure(ask(server))
+        server.respond = answering
+        assert ask(server).sections[0].model.parts
+
+
 def test_a_server_that_is_loading_is_waited_for(ask):
     with chat_server(lambda body: error(503, "Loading model") if len(server.seen) < 6 else answering(body)) as server:
         assert ask(server).sections[0].model.parts

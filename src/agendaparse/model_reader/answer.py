@@ -201,7 +201,7 @@ def read_answer(reply: str, form: type[A]) -> A:
     """
     if len(reply) > MAX_REPLY_CHARS:
         raise ValueError("it is far too long")
-    text = reply.rpartition("</think>")[2]
+    text = reply.rpartition("</think>")[2].partition("<think>")[0]
     if "{" not in text:
         raise ValueError("it is not JSON" if text.strip() else "it is empty")
     try:

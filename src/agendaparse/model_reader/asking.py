@@ -123,8 +123,9 @@ class Asker:
             self._count(None, failed=True)
             return Unanswered("model-failed", str(error))
         answer = StoredAnswer.of(reply.text, request, self._name)
-        self._count(reply, failed=answer.answer is None)
-        if answer.answer is None and (reason := _why_unfinished(reply, request)):  # not stored: settings can fix it
+        failed = answer.answer is None or reply.finish == "length"  # JSON in a cut reply may be a draft
+        self._count(reply, failed=failed)
+        if failed and (reason := _why_unfinished(reply, request)):  # not stored: settings can fix it
             return Unanswered("model-failed", reason)
         earlier = self._store.get(request) if answer.answer is None else None
         is_whole = reply.finish == "stop" and reply.text.strip()
@@ -174,7 +175,7 @@ class Asker:
 
 
 def _why_unfinished(reply: Reply, request: Request) -> str | None:
-    if is_repeating(reply.text, request.text):
+    if is_repeating(reply.reasoning + reply.text, request.text):
         return "The model repeated itself, so it is too weak for this paper. Use a larger model."
     if reply.finish != "length":
         return None

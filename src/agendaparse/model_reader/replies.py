@@ -20,6 +20,7 @@ MIN_TOKENS_PER_PIECE = 0.9  # a word, a number or a run of punctuation is nearly
 
 Cause = Literal["key", "model", "credit", "filter", "quota", "size", "rate", "loading", "crowded", "context", "other"]
 
+_INTERRUPTED = "the reply was interrupted"
 _PIECE = regex.compile(r"\p{L}+|\p{N}+|[^\s\p{L}\p{N}]+")
 _FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
 _KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
@@ -58,17 +59,19 @@ class Reply:
         text: Its words.
         input_tokens, output_tokens: The tokens that the server counted; 0 if it did not say.
         finish: Why it ended: "stop" if the model had finished, "length" at a limit, and so on; empty if unknown.
+        reasoning: What a server sends apart from the answer, while the model thinks.
     """
 
     text: str
     input_tokens: int = 0
     output_tokens: int = 0
     finish: str = "stop"
+    reasoning: str = ""
 
     def followed_by(self, part: Reply) -> Reply:
         """Add the next part of a streamed reply."""
         tokens = part.input_tokens or self.input_tokens, part.output_tokens or self.output_tokens
-        return Reply(self.text + part.text, *tokens, part.finish or self.finish)
+        return Reply(self.text + part.text, *tokens, part.finish or self.finish, self.reasoning + part.reasoning)
 
     def missed_part_of(self, prompt: str) -> bool:
         """Whether the server cut the request to fit its context, as Ollama does without saying so.
@@ -141,31 +144,47 @@ def read_parts(chunks: Iterable[bytes], headers: Mapping[str, str]) -> Iterator[
         NotACompletionError: It is neither a chat completion nor an error.
     """
     if "text/event-stream" not in headers.get("content-type", ""):
-        yield _read_part(b"".join(chunks), headers, is_event=False)
+        yield _read_part(_json_or_text(b"".join(chunks)), headers, is_event=False)
         return
-    rest = bytearray()
+    rest, is_finished = bytearray(), False
     for chunk in chain(chunks, [b"\n"]):
         rest += chunk
         *lines, rest = rest.split(b"\n") if b"\n" in chunk else [rest]
-        for name, _, data in (line.partition(b":") for line in lines):
-            if name == b"data" and bytes(data).strip() not in (b"", b"[DONE]"):
-                yield _read_part(bytes(data), headers, is_event=True)
+        for name, _, data in (bytes(line).strip().partition(b":") for line in lines):
+            if data.strip() == b"[DONE]":
+                is_finished = True
+            elif name in (b"data", b"error") and data:  # llama.cpp sends the second
+                body = _json_or_text(data)
+                part = Failure.of(200, body, headers) if name == b"error" else _read_part(body, headers, is_event=True)
+                is_finished |= isinstance(part, Failure) or bool(part.finish)
+                yield part
+    if not is_finished:
+        yield Failure.of(200, _INTERRUPTED, headers)
 
 
-def _read_part(data: bytes, headers: Mapping[str, str], *, is_event: bool) -> Reply | Failure:
+def _json_or_text(data: bytes) -> object:
     try:
-        body = json.loads(data)
+        return json.loads(data)
+    except (ValueError, RecursionError):
+        return data.decode(errors="replace")
+
+
+def _read_part(body: Any, headers: Mapping[str, str], *, is_event: bool) -> Reply | Failure:
+    try:
+        if isinstance(body, str) and body.lstrip().startswith('{"'):  # JSON that stops halfway
+            return Failure.of(200, _INTERRUPTED, headers)
         if body.get("error"):
             return Failure.of(200, body, headers)
         choice = {} if is_event and not body.get("choices") else body["choices"][0]  # the usage comes without one
         usage = body.get("usage") or {}
-        if choice.get("error") or choice.get("finish_reason") == "error":
-            return Failure.of(200, choice.get("error") or "the reply was interrupted", headers)
+        if choice.get("error") or choice.get("finish_reason") in ("error", "abort"):
+            return Failure.of(200, choice.get("error") or _INTERRUPTED, headers)
         message = choice.get("message") or choice.get("delta") or {}
         if choice.get("finish_reason") == "content_filter" or message.get("refusal"):
             return Failure(400, "content_filter", str(message.get("refusal") or "content filter"))
         tokens = (int(usage.get(name) or 0) for name in ("prompt_tokens", "completion_tokens"))
-        return Reply(_text_of(message.get("content")), next(tokens), next(tokens), choice.get("finish_reason") or "")
+        finish, reasoning = choice.get("finish_reason"), message.get("reasoning") or message.get("reasoning_content")
+        return Reply(_text_of(message.get("content")), next(tokens), next(tokens), finish or "", str(reasoning or ""))
     except (ValueError, LookupError, AttributeError, TypeError, OverflowError, RecursionError) as error:
         raise NotACompletionError from error
 

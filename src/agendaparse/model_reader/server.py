@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import nullcontext
+from dataclasses import replace
 from functools import partial
 from itertools import count, product
 from typing import Any
@@ -129,7 +130,7 @@ class Server:
             raise NoReplyError(
                 f"{self._host} read only {result.input_tokens:,} tokens of the request. {_LARGER_CONTEXT}"
             )
-        return Reply(self._without_key(result.text), result.input_tokens, result.output_tokens, result.finish)
+        return replace(result, text=self._without_key(result.text))
 
     def status(self) -> str:
         """Describe what is awaited."""
@@ -205,9 +206,9 @@ class Server:
             if isinstance(part, Failure):
                 return part
             reply = reply.followed_by(part)
-            self._received_chars += len(part.text)
-            if number % PARTS_PER_CHECK == 0 and is_repeating(reply.text, request.text):
-                break
+            self._received_chars += len(part.text) + len(part.reasoning)
+            if number % PARTS_PER_CHECK == 0 and is_repeating(reply.reasoning + reply.text, request.text):
+                return replace(reply, finish="length")
         return reply
 
     def _error(self, failure: Failure) -> ModelError | NoReplyError:

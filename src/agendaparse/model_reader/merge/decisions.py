@@ -7,8 +7,8 @@ other decision records is then added. Two records are the same decision if they 
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.grammar.debates.decision_sentences import names_business
 from agendaparse.grammar.debates.pairing import (
@@ -21,31 +21,23 @@ from agendaparse.grammar.debates.pairing import (
 )
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, resolution_of
-from agendaparse.model_reader.text import NumberedText, Position, words_of
+from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
+from agendaparse.model_reader.text import NumberedText, words_of
 from agendaparse.models import MinuteItem, Motion, Resolution, ResolutionBasis
 
-LOCATING_WORDS = 8  # by which a record of the rules is found in the text
 _DECIDING_FIELDS: tuple[ItemField, ...] = ("motions", "resolutions", "narrative_decisions")
 
 Decision = Placed[Resolution]
 
 
-def file_decisions(
-    rules: Sequence[MinuteItem], drafts: Sequence[ItemDraft], headings: Mapping[int, int], text: NumberedText
-) -> dict[int, list[Decision]]:
-    """Find the rules' decisions in the text, and file each under the model's minute in which it is printed.
+def file_decisions(rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]) -> dict[int, list[Decision]]:
+    """File each of the rules' decisions under the index of the model's minute in which it is printed.
 
     The model may list a decision or motion under another minute, such as the parent of a sub-item. The rules' record of
     it then goes there too, so that the two are compared.
-
-    Args:
-        rules: The rules' minutes.
-        drafts: The model's minutes.
-        headings: For each heading that both have, its index in `rules` → its index in `drafts`.
-        text: The paper's text.
     """
     filed: dict[int, list[Decision]] = {}
-    starts, shared = [draft.start for draft in drafts], sorted(headings)
+    starts = [draft.start for draft in drafts]
     owners = {
         entry: index
         for index, draft in enumerate(drafts)
@@ -54,32 +46,9 @@ def file_decisions(
         if bisect_right(starts, one.start) - 1 != index
         for entry in range(one.start.entry, one.end.entry + 1)
     }
-    start = Position(0, 0)
-    for index, item in enumerate(rules):
-        later = bisect_right(shared, index)
-        limit = starts[headings[shared[later]]] if later < len(shared) else None
-        start = heading = starts[headings[index]] if index in headings else find_text(item.title, text, start, limit)[0]
-        for one in item.resolutions:
-            first, end = find_text(one.text, text, start, limit)
-            if first == end:  # a motion's wording may be printed before the decision that is listed above it
-                first, end = find_text(one.text, text, heading, limit)
-            owner = owners.get(first.entry, max(0, bisect_right(starts, first) - 1))
-            filed.setdefault(owner, []).append(Placed(one, first, end))
-            start = max(start, end)
+    for one in (one for minute in rules for name, one in minute.records if name == "resolutions"):
+        filed.setdefault(owners.get(one.start.entry, max(0, bisect_right(starts, one.start) - 1)), []).append(one)
     return filed
-
-
-def find_text(
-    printed: str | None, text: NumberedText, start: Position, end: Position | None
-) -> tuple[Position, Position]:
-    """The first place between two positions that has a text, or else its first words. Failing that, `start` twice."""
-    words = words_of(printed or "")
-    for wanted in (words, words[:LOCATING_WORDS]):
-        found = text.occurrences(wanted)
-        for first in found[bisect_left(found, start, key=text.start_of) :][:1]:
-            if end is None or text.start_of(first) < end:
-                return text.start_of(first), text.end_of(min(first + len(words), len(text.words)) - 1)
-    return start, start
 
 
 def merged_decisions(

@@ -31,6 +31,15 @@ def with_omitted(ours: Sequence[T], rules: Sequence[T], text_of: Callable[[T], s
     return interleaved(ours, rules, partners, range(len(rules)) if partners or not ours else ())
 
 
+def with_omitted_contacts(
+    ours: Sequence[models.Contact], rules: Sequence[models.Contact]
+) -> tuple[models.Contact, ...]:
+    """Add the contacts that the answer omits. One without a name is known by its address or number."""
+    details = {detail for one in ours for detail in (one.email, one.telephone)}
+    others = [one for one in rules if one.name or (one.email or one.telephone) not in details]
+    return with_omitted(ours, others, lambda one: one.name)
+
+
 def with_omitted_people(ours: Sequence[Listed], rules: Sequence[Listed]) -> tuple[Listed, ...]:
     """Add the people of each list that the model read in part, and of other lists those with a title or a post."""
     names = [one.person.name for one in rules]
@@ -102,7 +111,7 @@ def _counts_on(before: Heading, after: Heading) -> bool:
 def partners_of(rules: Sequence[str | None], ours: Sequence[str | None]) -> dict[int, int]:
     """Match each of the rules' texts to the first of the model's that has all its words, or only words of it."""
     known = [(index, words) for index, text in enumerate(ours) if (words := set(words_of(text or "")))]
-    sought = enumerate(set(words_of(text or "")) for text in rules)
+    sought = ((at, words) for at, text in enumerate(rules) if (words := set(words_of(text or ""))))
     return {at: index for at, own in sought for index, words in reversed(known) if own <= words or words <= own}
 
 

@@ -15,8 +15,14 @@ from typing import Any, Literal
 from agendaparse import models
 from agendaparse.model_reader.ground import Cite, Field, Part, Reading
 from agendaparse.model_reader.merge import disagreements
-from agendaparse.model_reader.merge.omissions import with_omitted, with_omitted_agenda, with_omitted_people
+from agendaparse.model_reader.merge.omissions import (
+    with_omitted,
+    with_omitted_agenda,
+    with_omitted_contacts,
+    with_omitted_people,
+)
 from agendaparse.model_reader.merge.omitted_minutes import with_omitted_minutes
+from agendaparse.model_reader.merge.placement import place_minutes
 from agendaparse.model_reader.merge.profile import with_profile
 from agendaparse.model_reader.merge.records import (
     completed,
@@ -144,10 +150,18 @@ class _Merge:
             self._offer("attendance", reading.attendance, "minutes", "attendance", attendance, with_omitted_people)
             self._disagree("attendance", disagreements.on_attendance(attendance, rules.attendance), rules.attendance)
         if reading.items is not None:
-            items = completed_items(reading.items.records, rules.items, entries, cite)
-            drafts = with_omitted_minutes(reading.items.records, rules.items, NumberedText(entries))
-            whole = completed_items(drafts, rules.items, entries, cite)
-            self._offer("items", reading.items, "minutes", "items", items, lambda *_: whole)
+            drafts, text = reading.items.records, NumberedText(entries)
+            placed = place_minutes(rules.items, text)
+            build = partial(completed_items, placed=placed, text=text, cite=cite)
+            items = build(drafts)
+            self._offer(
+                "items",
+                reading.items,
+                "minutes",
+                "items",
+                items,
+                lambda *_: build(with_omitted_minutes(drafts, placed)),
+            )
             self._disagree("items", disagreements.on_items(items, rules.items), rules.items)
         self._heading(reading, "minutes", main="items")
 
@@ -166,7 +180,7 @@ class _Merge:
             contacts = completed(
                 reading.contacts.records, rules.contact_officers, lambda one: text_key(one.name), *fields
             )
-            self._offer("contacts", reading.contacts, "reports", "contact_officers", contacts, _by("name"))
+            self._offer("contacts", reading.contacts, "reports", "contact_officers", contacts, with_omitted_contacts)
         if reading.applications is not None:
             self._offer(
                 "applications",
@@ -261,7 +275,9 @@ class _Merge:
 
 
 def _by(field: str) -> Restore:
-    return partial(with_omitted, text_of=attrgetter(field))
+    """Restore the records that have a field by which to tell them from the model's."""
+    text_of = attrgetter(field)
+    return lambda ours, rules: with_omitted(ours, [one for one in rules if text_of(one) or not ours], text_of)
 
 
 def _omits_most(records: Sequence[models.Record], rules: Sequence[models.Record], reach: float) -> bool:

@@ -22,7 +22,7 @@ from agendaparse.grammar.vocabulary import BUILT_IN, active
 from agendaparse.model_reader.ground import Reading
 from agendaparse.model_reader.ground.minutes import ItemDraft
 from agendaparse.model_reader.merge.omissions import Listed, agenda_partners, interleaved, partners_of
-from agendaparse.model_reader.merge.omitted_minutes import placed_headings
+from agendaparse.model_reader.merge.placement import place_minutes
 from agendaparse.model_reader.text import Entry, NumberedText
 
 
@@ -85,7 +85,7 @@ def _minutes(
     """Drop the ignored headings and decisions, add the listed headings, and file each record under the one above it."""
     if not (HEADINGS.added or IGNORED_HEADINGS.added or IGNORED_DECISIONS.added):
         return list(ours)
-    placed = placed_headings(rules, NumberedText(entries)) if HEADINGS.added else ()
+    placed = [one.heading for one in place_minutes(rules, NumberedText(entries))] if HEADINGS.added else ()
     listed = [ItemDraft(*one) for one in placed if one.record.title in HEADINGS and one.start < one.end]
     taken = {at for one in listed for at in (one.start.entry, one.end.entry)}
     kept = [

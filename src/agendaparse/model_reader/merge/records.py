@@ -12,6 +12,7 @@ from agendaparse.grammar.attendance.interests import InterestDetails
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft
 from agendaparse.model_reader.merge.decisions import LOCATING_WORDS, file_decisions, merged_decisions
+from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
 
 KEY_WORDS = 3  # at the start of a title or text, by which two readings of it are matched
@@ -86,19 +87,19 @@ def _title_keys(items: Sequence[models.MinuteItem | None]) -> list[Hashable]:
 
 
 def completed_items(
-    drafts: Sequence[ItemDraft], rules: Sequence[models.MinuteItem], entries: Sequence[Entry], cite: Cite
+    drafts: Sequence[ItemDraft], placed: Sequence[PlacedMinute], text: NumberedText, cite: Cite
 ) -> tuple[models.MinuteItem, ...]:
     """Build the model's minutes.
 
     A minute that the rules read with the same extent keeps everything of theirs that the answer does not speak of. Any
     other gets the blocks under its heading as paragraphs, and the rules' tables and uncued decisions there.
     """
+    rules = [one.heading.record for one in placed]
     partners = same_items([draft.heading for draft in drafts], rules)
     unmatched = [item for index, item in enumerate(rules) if index not in partners.values()]
-    text = NumberedText(entries)
     tables = _filed([table for item in unmatched for table in item.tables], drafts, text)
     partly = aligned(_title_keys([draft.heading for draft in drafts]), _title_keys(rules))
-    decisions = file_decisions(rules, drafts, {theirs: ours for ours, theirs in partly.items()}, text)
+    decisions = file_decisions(placed, drafts)
     items = []
     for index, draft in enumerate(drafts):
         like = rules[partly[index]] if index in partly else models.MinuteItem()
@@ -106,7 +107,7 @@ def completed_items(
             base = like
         else:
             end = drafts[index + 1].start if index + 1 < len(drafts) else None
-            spans = _spans_between(entries, draft.end, end)
+            spans = _spans_between(text.entries, draft.end, end)
             base = models.MinuteItem(
                 agenda_item=like.agenda_item,
                 group=like.group,

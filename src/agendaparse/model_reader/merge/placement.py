@@ -1,0 +1,76 @@
+"""Find the rules' headings and records in the numbered text, so that they can be compared with the model's."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from agendaparse import models
+from agendaparse.document import Box
+from agendaparse.model_reader.ground.minutes import ItemField, Placed
+from agendaparse.model_reader.text import NumberedText, Position, words_of
+
+LOCATING_WORDS = 8  # by which a record is found if its whole text is not
+
+
+class PlacedMinute(NamedTuple):
+    """A minute of the rules. A heading or record that was not found has an empty place after the one before it."""
+
+    heading: Placed[models.MinuteItem]
+    records: list[tuple[ItemField, Placed[Any]]]
+
+
+def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> list[PlacedMinute]:
+    """Place the headings in order, and then each minute's records between its heading and the next."""
+    finder, start, minutes = _Finder(text), Position(0, 0), []
+    for item in rules:
+        heading = finder.place(item, (f"{item.number or ''} {item.title or ''}", item.title), start, None)
+        minutes.append(PlacedMinute(heading, []))
+        start = heading.end
+    end = None
+    for heading, records in reversed(minutes):
+        latest: dict[ItemField, Position] = {}
+        for name, record, quotes in _quoted_records(heading.record):
+            found = finder.place(record, quotes, latest.get(name, heading.start), end)
+            if found.start == found.end and name == "resolutions":  # a motion's wording may be above an earlier one
+                found = finder.place(record, quotes, heading.start, end)
+            latest[name] = max(found.end, latest.get(name, heading.start))
+            records.append((name, found))
+        end = heading.start if heading.start < heading.end else end
+    return minutes
+
+
+def _quoted_records(item: models.MinuteItem) -> Iterator[tuple[ItemField, Any, Sequence[str | None]]]:
+    yield from (("resolutions", one, [one.text]) for one in item.resolutions)
+    yield from (("declarations", one, [one.who, one.person.name]) for one in item.declarations if one.person)
+    yield from (("applications", one, [one.reference]) for one in item.applications if one.outcome)
+    for one in item.motions:
+        movers = [person.raw for person in (one.proposer, one.seconder) if person]
+        if movers or one.vote:
+            yield "motions", one, [one.text, *movers, one.outcome]
+
+
+class _Finder:
+    def __init__(self, text: NumberedText) -> None:
+        self.text = text
+        self.boxes: dict[int | None, list[tuple[int, Box | None]]] = defaultdict(list)  # of the entries on each page
+        for entry in text.entries:
+            for page, box in entry.block.where if entry.block else ():
+                self.boxes[page].append((entry.number, box))
+
+    def place(self, record: Any, quotes: Sequence[str | None], start: Position, end: Position | None) -> Placed[Any]:
+        """Find the first of some quotes of a record between two positions, and not above the box that it cites."""
+        text = self.text
+        if record.where and (cited := record.where[0].bbox):
+            boxes = self.boxes[record.where[0].page]
+            top = next((entry for entry, box in boxes if box and box.bottom > cited[1] and box.top < cited[3]), 0)
+            start = max(start, Position(top, 0))
+        for words in map(words_of, filter(None, quotes)):
+            for found in map(text.occurrences, (words, words[:LOCATING_WORDS])):
+                for first in found[bisect_left(found, start, key=text.start_of) :][:1]:
+                    if end is None or text.start_of(first) < end:
+                        last = min(first + len(words), len(text.words)) - 1
+                        return Placed(record, text.start_of(first), text.end_of(last))
+        return Placed(record, start, start)
