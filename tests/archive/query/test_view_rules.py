@@ -1,0 +1,52 @@
+"""Whose business a report, a plan or a record of decision is, and whose attendance counts."""
+
+import pytest
+
+from agendaparse.archive.query.views.outcomes import is_body_of
+from tests.archive.papers import archive_of, minutes, report, saved_page
+from tests.archive.query.test_views import JULY, RECORD, plan
+
+AGREED = "RESOLVED that it be adopted."
+
+
+@pytest.fixture(scope="module")
+def archive(tmp_path_factory):
+    present = "Ann Ash and Bo Elm\n\nOfficers: Una Yew (Solicitor)"
+    earlier = report("Quay Sale", date="7 May 2030").replace("support the scheme", "consult the tenants")
+    programme = plan("7 May 2030", ("4 June", "Tree Strategy")).replace("Report to: Cabinet", "Report to: Audit Panel")
+    papers = {
+        "june/minutes.md": minutes(("Quay Sale", AGREED), ("Aviary", "Members asked why."), present=present),
+        "june/page.html": saved_page(("Apologies", ""), ("Quay Sale", ""), ("Aviary", "")),
+        "june/Quay Sale.md": report("Quay Sale"),
+        "june/Quay Sale earlier.md": earlier,
+        "june/Aviary.md": report("Aviary"),
+        "june/Aviary record.md": RECORD.format("", "Aviary").replace("20 May", "4 June"),
+        "audit/minutes.md": minutes(("Tree Strategy", AGREED), body="Audit Panel", date="11 June 2030"),
+        "july/minutes.md": minutes(("Tree Strategy", AGREED), date=JULY),
+        "may/plan.md": programme,
+    }
+    with archive_of(tmp_path_factory.mktemp("rules"), papers) as opened:
+        yield opened
+
+
+def test_the_recommendation_of_an_earlier_report_is_background(archive):
+    rows = archive.tables.recommendation_outcomes.where(title="Quay Sale").rows()
+    assert [row["file"] for row in rows] == ["Quay Sale.md"]
+
+
+def test_a_members_decision_on_the_same_day_is_not_the_meetings(archive):
+    rows = archive.tables.recommendation_outcomes.where(title="Aviary").rows()
+    assert [row["state"] for row in rows] == ["no_decision_found"]
+
+
+def test_a_plan_is_of_the_body_in_its_title(archive):
+    assert [str(row["taken_on"]) for row in archive.tables.plan_outcomes.rows()] == ["2030-07-02"]
+
+
+def test_an_officer_has_no_attendance_rate(archive):
+    assert [len(archive.tables[name].where(name="Una Yew")) for name in ("attendance", "attendance_rates")] == [1, 0]
+
+
+def test_a_cabinet_member_is_not_the_cabinet():
+    names, row = ("The Cabinet", None, "Cabinet Member", "Audit Panel"), {"council": None, "committee": "Cabinet"}
+    assert [is_body_of(name, row) for name in names] == [True, True, False, False]
