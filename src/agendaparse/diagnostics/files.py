@@ -55,7 +55,7 @@ ENTRIES = (
     CatalogueEntry(
         "ocr-uncertain",
         "warning",
-        "OCR read a page or picture with a confidence below 90 %, or gave none, so words may be wrong or missing.",
+        "OCR's confidence is below 90 % or unknown, or a copier's text is faulty. Words may be wrong or missing.",
         "Compare the result with the page given in `where`, or parse a better scan.",
     ),
     CatalogueEntry(
