@@ -11,8 +11,8 @@ from agendaparse import models
 from agendaparse.grammar.attendance.interests import InterestDetails
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft
-from agendaparse.model_reader.merge.decisions import LOCATING_WORDS, file_decisions, merged_decisions
-from agendaparse.model_reader.merge.placement import PlacedMinute
+from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions
+from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
 
 KEY_WORDS = 3  # at the start of a title or text, by which two readings of it are matched
