@@ -254,6 +254,7 @@ def is_deferral(text: str) -> bool:
     return _DEFERRAL.search(text, 0, MAX_ANNOUNCEMENT_CHARS) is not None
 
 
+@cached(maxsize=2048)  # a paragraph is read with and without the names of those present
 def _move(text: str, pair: Movers) -> Move | None:
     """Describe what a pair of movers moved; None if the words around a lone mover are not about a motion."""
     mover, seconder = pair

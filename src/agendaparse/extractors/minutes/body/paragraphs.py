@@ -30,7 +30,7 @@ class ItemParagraph:
         """Its text without its own number."""
         first, *rest = self.blocks
         first_text = first.text if self.label is not None else first.full_text
-        return " ".join(part for part in (first_text, text_of_blocks(rest)) if part)
+        return " ".join(part for part in (first_text, text_of_blocks(rest)) if part) if rest else first_text
 
 
 def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemParagraph]:
