@@ -14,7 +14,7 @@ ENTRIES = (
         "warning",
         "The parser's value has changed since the correction was saved, but still differs from it. The correction "
         "was applied.",
-        "Compare the three values with the page given in `where`, and save the correction again.",
+        "Compare the three values with the cited page, and save the correction again.",
     ),
     CatalogueEntry(
         "correction-unplaced",

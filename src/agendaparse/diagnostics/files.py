@@ -14,13 +14,13 @@ ENTRIES = (
         "page-unreadable",
         "error",
         "A page could not be read, so nothing on it is in the result. The other pages were parsed.",
-        "Open the page given in `where` in a PDF viewer. If it is damaged, ask the council for another copy.",
+        "Open the cited page in a PDF viewer. If it is damaged, ask the council for another copy.",
     ),
     CatalogueEntry(
         "page-incomplete",
         "warning",
         "Part of a page is damaged or exceeds a size limit. The rest of the page is in the result.",
-        "Compare the result with the page given in `where`.",
+        "Compare the result with the cited page.",
     ),
     CatalogueEntry(
         "second-engine-used",
@@ -38,7 +38,7 @@ ENTRIES = (
         "ocr-failed",
         "error",
         "A page is an image and OCR failed on it, so nothing on it is in the result.",
-        "Run `tesseract` on an image of the page given in `where` to see its error.",
+        "Run `tesseract` on an image of the cited page to see its error.",
     ),
     CatalogueEntry(
         "ocr-language-missing",
@@ -56,7 +56,7 @@ ENTRIES = (
         "ocr-uncertain",
         "warning",
         "OCR's confidence is below 90 % or unknown, or a copier's text is faulty. Words may be wrong or missing.",
-        "Compare the result with the page given in `where`, or parse a better scan.",
+        "Compare the result with the cited page, or parse a better scan.",
     ),
     CatalogueEntry(
         "pages-skipped",
@@ -68,7 +68,7 @@ ENTRIES = (
         "pages-out-of-count",
         "warning",
         'Printed page numbers such as "2 of 3" show that a page is missing, repeated or out of order.',
-        "Compare the page given in `where`, and those after it, with the council's own copy.",
+        "Compare the cited page, and those after it, with the council's own copy.",
     ),
     CatalogueEntry(
         "files-enclosed",
@@ -92,7 +92,7 @@ ENTRIES = (
         "invisible-text-removed",
         "info",
         "Invisible text (blacked out, in the background colour, or covered by a box) was left out.",
-        "Nothing, if you want what is printed. A PDF viewer can still select the text in the area given in `where`.",
+        "Nothing, if you want what is printed. A PDF viewer can still select the text in the cited area.",
     ),
     CatalogueEntry(
         "two-pages-on-sheet",
@@ -116,7 +116,7 @@ ENTRIES = (
         "picture-not-read",
         "warning",
         "A page has an image that appears to contain a table or text. Its words are not in the result.",
-        "Look at the image given in `where`. Legible images are read if OCR is installed and --no-ocr is not given.",
+        "Look at the cited image. Legible images are read if OCR is installed and --no-ocr is not given.",
     ),
     CatalogueEntry(
         "content-not-read",
@@ -146,6 +146,6 @@ ENTRIES = (
         "table-uncertain",
         "warning",
         "A table's column or row boundaries are not drawn and were inferred. Cells may be misplaced.",
-        "Compare the table with the page given in `where`.",
+        "Compare the table with the cited page.",
     ),
 )

@@ -49,12 +49,12 @@ ENTRIES = (
         "It is `info` unless they contradict each other, or only one has a decision with a cue. "
         "It is also `info` if the rules "
         "flagged that part of the paper or left it empty.",
-        "Compare both with the page given in `where`. `Section.model.parts` says whose value the result has.",
+        "Compare both with the cited page. `Section.model.parts` says whose value the result has.",
     ),
     CatalogueEntry(
         "model-contradicted",
         "warning",
         "The model gave a status, role, outcome or decision that its quoted words do not mean.",
-        "Check the value on the page given in `where`.",
+        "Check the value on the cited page.",
     ),
 )

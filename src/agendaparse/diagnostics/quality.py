@@ -9,7 +9,7 @@ ENTRIES = (
         "Some text is in no typed record, such as an agenda item, a minute or a report. It is a `warning` if that is "
         "over 30 % of a set of minutes, or most of another paper or of the pack. A front sheet's notices are "
         "only `info`.",
-        "Read it in `Section.blocks` or on the page given in `where`. Report it as a bug if it should be a record.",
+        "Read it in `Section.blocks` or on the cited page. Report it as a bug if it should be a record.",
     ),
     CatalogueEntry(
         "extractor-failed",
@@ -65,7 +65,7 @@ ENTRIES = (
         "decision-unclaimed",
         "warning",
         "A minute or report has the wording of a decision or recommendation that was not extracted.",
-        "Read the minute's `paragraphs`, or the page given in `where`.",
+        "Read the minute's `paragraphs`, or the cited page.",
         parts=("items", "recommendations"),
     ),
     CatalogueEntry(
@@ -139,6 +139,6 @@ ENTRIES = (
         "value-implausible",
         "warning",
         "A value does not look like what its field holds. It may be cut short or include neighbouring text.",
-        "Compare the value with the page given in `where`. If it is wrong, save a correction.",
+        "Compare the value with the cited page. If it is wrong, save a correction.",
     ),
 )

@@ -50,7 +50,7 @@ ENTRIES = (
         "status-conflict",
         "info",
         "A row's word, colour and icon give different statuses. `status_source` says which was used.",
-        "Look at the cell on the page given in `where`.",
+        "Look at the cell on the cited page.",
     ),
     CatalogueEntry(
         "status-column-conflict",
@@ -70,6 +70,6 @@ ENTRIES = (
         "info",
         "A row's words, arrow and the arrow's alternative text give different directions of travel. They take "
         "precedence in that order.",
-        "Look at the arrow on the page given in `where`.",
+        "Look at the arrow on the cited page.",
     ),
 )
