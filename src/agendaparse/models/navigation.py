@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from agendaparse.models.agenda import AgendaItem, full_numbers
-from agendaparse.models.common import MarkdownMixin, Record, number_key
+from agendaparse.models.common import MarkdownMixin, Record, Where, number_key
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
@@ -50,7 +50,9 @@ class ItemPapers(MarkdownMixin):
     @property
     def pages(self) -> tuple[int, ...]:
         """The PDF pages of the sections, from 1. `item.pages` has the printed range that the agenda gives."""
-        return tuple(page for section in self.sections for page in section.pages)
+        return tuple(
+            page for _, page in dict.fromkeys((file_of(one), page) for one in self.sections for page in one.pages)
+        )
 
 
 def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
@@ -80,20 +82,43 @@ def _numbers_under(agenda: Sequence[AgendaItem], item: AgendaItem) -> set[str]:
 def section_of(pack: AgendaPack, record: Paper) -> Section | None:
     """Find the section that a record was read from; see `AgendaPack.section_of`."""
     sections = [section for section in pack.sections if file_of(section) == file_of(record)]
-    page = record.where[0].page if record.where else None
+    page = _page_of(record)
     if page is not None:
-        return next((section for section in sections if page in section.pages), None)
+        sections = [section for section in sections if page in section.pages]
+        if len(sections) < 2:
+            return next(iter(sections), None)
+        parts = (*record.attendance, *record.items) if isinstance(record, Minutes) else (record,)  # minutes cite pages
+        if (where := next((one.where[0] for one in parts if one.where), None)) and where.bbox:
+            return section_at(sections, where)
+        if isinstance(record, Minutes | Report):
+            sections = [section for section in sections if section.first_page == page] or sections
     if isinstance(record, Minutes | Report):
         kind, records = ("minutes", pack.minutes) if isinstance(record, Minutes) else ("report", pack.reports)
         sections = [section for section in sections if section.kind == kind]
-        siblings = [other for other in records if file_of(other) == file_of(record)]
+        siblings = [other for other in records if file_of(other) == file_of(record) and _page_of(other) == page]
         if len(siblings) == len(sections) and record in siblings:
             return sections[siblings.index(record)]
     return _best_section(record, sections)
 
 
+def section_at(sections: Sequence[Section], where: Where) -> Section | None:
+    """The section that some evidence is in, by its page and, if several share that, by its box."""
+    on_page = [one for one in sections if where.page in one.pages]
+    return next((one for one in reversed(on_page[1:]) if not starts_below(one, where)), next(iter(on_page), None))
+
+
+def starts_below(section: Section, where: Where) -> bool:
+    """Whether a section starts further down the page that some evidence is on."""
+    first = next((block.where[0] for block in section.blocks if block.where), None)
+    return bool(first and first.page == where.page and first.bbox and where.bbox and first.bbox[1] > where.bbox[1])
+
+
+def _page_of(record: Record) -> int | None:
+    return record.where[0].page if record.where else None
+
+
 def _best_section(record: Paper, sections: Sequence[Section]) -> Section | None:
-    """In a source without pages, choose among sections by agenda item, then by the record's title."""
+    """In a source without boxes, choose among sections by agenda item, then by the record's title."""
     if isinstance(record, WorkPlan):
         sections = [section for section in sections if section.kind == "work_plan"] or sections
     else:

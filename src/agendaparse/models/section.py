@@ -72,7 +72,7 @@ class ModelUse(Model):
 
 
 class Section(MarkdownMixin, Record):
-    """A run of pages that is one document of the pack. Every page is in exactly one section."""
+    """One document of the pack. All text is in exactly one section; two sections may share a page."""
 
     kind: SectionKind = Field(description="The kind of document.")
     title: str | None = Field(

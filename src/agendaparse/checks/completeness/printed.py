@@ -9,7 +9,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_HEADINGS
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.text import contains_any, words_in
-from agendaparse.models import Minutes, Report, Section, SectionBlock
+from agendaparse.models import Minutes, Report, Section, SectionBlock, Where
+from agendaparse.models.navigation import section_at
 
 Record = TypeVar("Record", Minutes, Report)
 Blocks = Sequence[SectionBlock]
@@ -50,6 +51,11 @@ def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: st
     for block in (block for paper in papers for block in paper.blocks if block.where):
         by_page.setdefault(block.where[0].page, []).append(block)
     for record in records:
+        cited: list[Where] = [one.where[0] for one in record.items if one.where] if isinstance(record, Minutes) else []
+        if cited and cited[0].bbox:  # minutes that resume may share a page with those that are bound into them
+            own = {id(section_at(papers, where)) for where in cited}
+            yield record, [block for paper in papers if id(paper) in own for block in paper.blocks]
+            continue
         pages = sorted({citation.page for citation in record.where if citation.page is not None})
         yield record, [block for page in pages for block in by_page.get(page, ())]
 
