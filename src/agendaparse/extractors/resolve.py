@@ -44,9 +44,14 @@ def _resolved(minutes: Minutes, meeting: Meeting | None) -> Minutes:
             changes["agenda_item"] = None  # the minutes of the meeting itself belong to no agenda item
         if minutes.council is None:
             changes["council"] = meeting.council
-        if meeting.committee and (minutes.committee is None or fold(minutes.committee) in _GENERIC_BODIES):
+        if meeting.committee and (minutes.committee is None or _is_short_for(minutes.committee, meeting.committee)):
             changes["committee"] = meeting.committee
     return minutes.model_copy(update=changes)
+
+
+def _is_short_for(name: str, committee: str) -> bool:
+    """Whether a generic name can mean a committee. The minutes of "Council" in a cabinet's pack are not its own."""
+    return fold(name) in _GENERIC_BODIES and (fold(name) != "council" or "council" in fold(committee))
 
 
 def _in_name_case(record: Meeting | Minutes, *fields: str) -> dict[str, str | None]:
