@@ -14,6 +14,7 @@ THRESHOLDS: Final = ((0.9, 0.4), (0.6, 0.25), (0.33, 0.12))
 """The least score, and the least margin over the next item. The surest papers are matched first."""
 MIN_OWN_SCORE = 0.6  # of a paper that is matched before any others are
 MIN_OWN_MARGIN = 0.15
+MIN_BOUND_SCORE = 0.4  # of a paper in a pack, whose position may still show its item
 MIN_REPRINT_SCORE, MIN_REPRINT_MARGIN = THRESHOLDS[1]
 NAMING_EVIDENCE: Final = frozenset({"link", "item number", "reference", "title", "description", "listed"})
 MIN_NUMBERED_FILES = 2  # whose leading numbers are those of their items, to show that this is how files are named
@@ -51,7 +52,7 @@ class _Rounds:
         self._scorer = Scorer(meeting, dossiers, papers)
         self._own = {paper: {one: self._scorer.own_clues(paper, one) for one in dossiers} for paper in papers}
         self._matches: dict[Paper, Match] = {}
-        self._reprints = set(filter(self._scorer.is_reprint, papers))
+        self._reprints = {paper for paper in papers if not paper.is_bound and self._scorer.is_reprint(paper)}
         self._reports = {paper for paper in papers if paper.is_main_report} - self._reprints
 
     def run(self) -> dict[Paper, Match]:
@@ -103,7 +104,7 @@ class _Rounds:
     def _best_item(self, paper: Paper, clues: Mapping[Dossier, Clues], score: float, margin: float) -> Dossier | None:
         """The item that clearly leads. A report to another meeting needs more than a similar text or a free label."""
         if paper not in self._reprints:
-            return _clear(clues, score, margin)
+            return _clear(clues, max(score, MIN_BOUND_SCORE * paper.is_bound), margin)
         best = _clear(clues, max(score, MIN_REPRINT_SCORE), max(margin, MIN_REPRINT_MARGIN))
         return best if best and not NAMING_EVIDENCE.isdisjoint(clues[best]) else None
 

@@ -59,7 +59,8 @@ APPENDIX_TITLE_FACTOR = 0.6  # an appendix has its own subject, which may be tha
 EXACT_LISTING_FACTOR = 1.5
 MIN_SHARED_WORDS = 8  # with fewer, the similarity of two texts is scaled down
 MIN_PREFIX_WORDS = 2
-_ABOUT_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion|notes)\b", regex.IGNORECASE)
+MIN_HEADING_SHARE = 0.7  # of the words of an item on minutes, which the heading of those minutes has
+ABOUT_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion|notes)\b", regex.IGNORECASE)
 _NOTE = regex.compile(r" [-–] | ?[:(]")
 _GENERAL_WORDS = terms_of("annual briefing note presentation programme project proposal scheme service tbc verbal")
 _PREVIOUS_WORDS = frozenset(
@@ -151,7 +152,7 @@ class Scorer:
         if paper.minutes is not None and paper.heading is None:
             if paper.minutes.date and self._meeting.date and paper.minutes.date > self._meeting.date:
                 del clues["link"]  # they only have the name of the file that it leads to
-            return _weighted(clues | {"minutes": self._presents(item, paper.minutes)})
+            return _weighted(clues | {"minutes": self._presents(item, paper.minutes, paper.subjects * paper.is_bound)})
         factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
         title = self._best(paper.subjects, dossier.titles)
         if title and not self._share_two_words(paper.subjects, dossier.titles):
@@ -257,17 +258,19 @@ class Scorer:
         fitting = [one for one, free in self._free_pages.items() if free >= max(paper.pages, 1)]
         return float(len(fitting) == 1) if dossier in fitting else -1.0
 
-    def _presents(self, item: Item, minutes: Minutes) -> float:
+    def _presents(self, item: Item, minutes: Minutes, headings: Sequence[Terms]) -> float:
         """How well an item fits some earlier minutes: it is about minutes, and names their body or their date."""
         text = f"{item.title or ''} {item.description}"
         terms, body = terms_of(text), terms_of(minutes.committee) - self._common - {"committee"}
         is_own = same_body(minutes.committee, self._meeting.committee)
         names_body = not is_own and bool(body) and body <= terms
-        if not (_ABOUT_MINUTES.search(item.title or "") or (names_body and _ABOUT_MINUTES.search(text))):
+        if not (ABOUT_MINUTES.search(item.title or "") or (names_body and ABOUT_MINUTES.search(text))):
             return 0.4 * names_body
         dates = {found.date for found in find_dates(text, default_year=minutes.date.year if minutes.date else None)}
         is_dated = minutes.date in dates
         other_words = words_only(terms_of(item.title)) - _PREVIOUS_WORDS - self._common
+        shares = (share_in(other_words, frozenset().union(*headings)), self._best(headings, [other_words]))
+        names_body = names_body or max(shares) >= MIN_HEADING_SHARE
         is_usual = is_own and (is_procedural(item.title) or not other_words)
         is_previous = is_usual and (is_dated or not dates)
         return 0.2 + 0.9 * is_dated + 0.6 * names_body + 0.4 * is_previous + 0.2 * (is_own and not other_words)

@@ -76,6 +76,7 @@ class Paper:
         minutes: The minutes of an earlier meeting that it consists of, or None.
         sections: Its text.
         for_old_date: Whether it was written for the date that the meeting was moved from.
+        is_bound: Whether it is bound into the meeting's pack, and so is for this meeting whichever one it names.
     """
 
     name: str = ""
@@ -88,11 +89,14 @@ class Paper:
     minutes: Minutes | None = None
     sections: tuple[Section, ...] = ()
     for_old_date: bool = False
+    is_bound: bool = False
 
     @property
     def is_main_report(self) -> bool:
         """Whether it is a report to a meeting, as opposed to an appendix or other paper that supports one."""
-        return self.heading is None and any(one.recommendations or (one.committee and one.date) for one in self.reports)
+        return self.heading is None and any(
+            self.is_bound or one.recommendations or (one.committee and one.date) for one in self.reports
+        )
 
     @property
     def pages(self) -> int:
