@@ -41,12 +41,12 @@ def as_pdf(first, second):
     pdf, out = Pdf.new(), io.BytesIO()
     used = [sum(pitch for pitch, _ in lines) for lines in (first, second)]
     for lines in ([first[0], (max(used) - used[0], []), *first[1:]], second):
-        _add_page(pdf, lines, max(used) + 2 * MARGIN)
+        add_page(pdf, lines, max(used) + 2 * MARGIN)
     pdf.save(out)
     return out.getvalue()
 
 
-def _add_page(pdf, lines, height):
+def add_page(pdf, lines, height):
     content = [f"BT {MARGIN} {height - MARGIN} Td"]
     for pitch, words in lines:
         content.append(f"0 {-pitch} Td")

@@ -27,10 +27,10 @@ from agendaparse.models import AgendaItem, Contact, Meeting, Member
 from agendaparse.models.section import SectionKind
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from agendaparse.split import front_paper
 from agendaparse.split.paper import Paper
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
+from tests.split.build import front_paper
 
 SHEETS = Path(__file__).with_name("sheets")
 SIZE = 11.0

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from agendaparse.document import (
     Block,
@@ -15,6 +16,12 @@ from agendaparse.document import (
     PageLayout,
     Table,
 )
+from agendaparse.matching.items import ItemList
+from agendaparse.matching.papers import MeetingName
+from agendaparse.models import AgendaItem
+from agendaparse.pipeline.paper_items import match_items
+from agendaparse.pipeline.stages import context_of
+from agendaparse.split import Listing, papers, unmarked_starts
 
 BOX = Box(0, 0, 10, 10)
 REPORT = ("Flood Relief", "Report of: Parks", "Status: For Decision", "Key Decision: No", "Recommendation: to note")
@@ -66,3 +73,20 @@ def document(
     source = Document("pack.pdf", "0" * 64, "application/pdf", properties={"Title": title}, page_count=len(pages))
     source.outline = [OutlineEntry(*entry) for entry in outline]
     return DocumentLayout(source, list(pages))
+
+
+def split(layout, ranges, titles=None, agenda_end=0):
+    """Split a document whose agenda has these page ranges and titles."""
+    items = ItemList()
+    items.add_agenda([AgendaItem(number=number, title=title) for number, title in (titles or {}).items()])
+    match = partial(match_items, items=items, name=MeetingName(None, None, None), ctx=context_of(layout))
+    return papers.split(layout, unmarked_starts(layout), Listing(ranges, titles or {}, (), agenda_end, match))
+
+
+def front_paper(layout):
+    return papers.front_paper(layout, unmarked_starts(layout))
+
+
+def starts_paper(page, before):
+    """Whether the scorer starts a paper at the top of the second of two pages."""
+    return (page.number, 0) in [start.place for start in unmarked_starts(document(before, page))]

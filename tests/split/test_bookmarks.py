@@ -2,8 +2,7 @@
 
 import pytest
 
-from agendaparse.split import split
-from tests.split.build import AGENDA, REPORT, TEXT, document, page
+from tests.split.build import AGENDA, REPORT, TEXT, document, page, split
 
 TITLES = {"1": "Pier Repairs", "2": "Pond Dredging", "3": "Hall Letting"}
 RANGES = {"1": (1, 3), "2": (4, 6), "3": (7, 9)}

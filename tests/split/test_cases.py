@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.split import split
 from agendaparse.split.cases import cases_in
 from agendaparse.split.pages.cases import case_of
 from agendaparse.split.paper import Paper
-from tests.split.build import AGENDA, TEXT, document, page
+from tests.split.build import AGENDA, TEXT, document, page, split
 
 FIRST = ("ITEM 1", "Application No: 31/0005/FUL", "Site: 12 Station Road", "Proposal: Two dwellings", "Ward: Moor")
 SECOND = ("ITEM 2", "Application No: 31/0007/OUT", "Site: Mill Lane", "Proposal: 40 dwellings", "Ward: Quay")

@@ -84,8 +84,12 @@ def test_a_source_without_pages():
     assert numbers(agendaparse.parse("".join(BOUND).replace("\n", "\n\n").encode())) == [[21, 22, 23, 24], [5, 6]]
 
 
-def test_minutes_that_continue_in_the_middle_of_a_page_are_flagged():
-    assert "section-uncertain" in parse(OUTER, BOUND[1] + BOUND[2]).quality.reasons
+def test_minutes_continue_in_the_middle_of_a_page():
+    pack = parse(OUTER, BOUND[1] + BOUND[2])
+    assert numbers(pack) == [[21, 22, 23, 24], [5, 6]]
+    assert [pack.sections.index(pack.section_of(one)) for one in pack.minutes] == [0, 1]
+    assert {one.committee for one in passages_of(pack) if one.item_number in ("23", "24")} == {"Harbour Committee"}
+    assert not pack.quality.needs_review
 
 
 def report(body, day, title, more=""):

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.split import split
 from agendaparse.split.pages import kinds
 from agendaparse.split.pages.minutes_pages import are_minutes
-from tests.split.build import MINUTES, REPORT, document, page
+from tests.split.build import MINUTES, REPORT, document, page, split
 
 CLOSE = "The meeting closed at 8.15pm."
 DETAILS = ("Meeting Date:", "3 May 2031", "Time:", "7.00pm", "Venue", "Quay Hall", "Present", "Councillors Ash and Elm")

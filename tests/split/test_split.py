@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from agendaparse import parse
 from agendaparse.document import Block, PageLayout
-from agendaparse.split import Paper, front_paper, infer_printed_pages, split
-from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, block, document, page, table
+from agendaparse.split import Paper, infer_printed_pages
+from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, block, document, front_paper, page, split, table
 
 Ranges = dict[str, tuple[int, int]]
 
@@ -152,7 +152,7 @@ class TestSourcesOfStarts:
             page(6, "Document is Restricted", "By virtue of paragraph(s) 3 of Part 1 of Schedule 12A."),
         ]
         assert summary(split(document(*pages), {}, titles).papers)[1:] == [
-            ("minutes", None, 2, 3),
+            ("minutes", "3", 2, 3),
             ("report", "5", 4, 4),
             ("appendix", "5", 5, 5),
             ("other", None, 6, 6),

@@ -8,12 +8,13 @@ from agendaparse.checks.coverage import Coverage, total_coverage
 from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.models import AgendaPack, Diagnostic, Quality, Section, Where
 from agendaparse.models.common import layout_page
+from agendaparse.models.navigation import starts_below
 
 # The warnings that most often mean wrong facts, in that order; `tests/gate/review_flag.py` gives the rate of each.
 # Errors come before them and other warnings after.
 _MOST_SERIOUS = (
     "nothing-recognised", "items-unreadable", "editions-conflict",
-    "section-uncertain", "decision-unclaimed", "heading-unclaimed",
+    "section-uncertain", "paper-missing", "decision-unclaimed", "heading-unclaimed",
     "outline-uncertain", "attendance-conflict", "motion-unclaimed", "vote-unclaimed", "vote-count-mismatch",
     "attendance-unaccounted", "unclaimed-text", "table-unclaimed", "value-implausible", "agenda-number-gap",
     "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed",
@@ -110,12 +111,14 @@ def sections_of(diagnostic: Diagnostic, sections: Sequence[Section]) -> list[int
 
 
 def _section_at(where: Where, sections: Mapping[int, Section]) -> int | None:
-    """The index of the last section that starts on or before a cited page."""
-    page, found = layout_page(where), None
+    """The index of the last section that starts at or before a cited place."""
+    page = layout_page(where)
+    found: int | None = None
     for index, section in sections.items():
         start = layout_page(section.where[0]) if section.where else section.first_page
         if page and start and start <= page and where.file in (None, _file_of(section)):
-            found = index
+            is_shared = found is not None and sections[found].last_page == page
+            found = found if is_shared and starts_below(section, where) else index
     return found
 
 

@@ -30,6 +30,13 @@ ENTRIES = (
         "Use `sections` to find a paper. The agenda item's `pages` has the range as printed.",
     ),
     CatalogueEntry(
+        "paper-missing",
+        "warning",
+        "The pack has papers, but none was found for an item that gives page numbers or says that one is attached. "
+        "Its text may be at the end of the paper before it.",
+        "Look for the paper in `sections`. If it was published as a separate file, pass all the files to `parse`.",
+    ),
+    CatalogueEntry(
         "section-uncertain",
         "warning",
         "The kind of a paper, or where it starts or ends, was decided on weak evidence. A paper with none of the "

@@ -12,7 +12,7 @@ from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
 from agendaparse.display.readings import describe_choice, describe_scores
-from agendaparse.document import Block, DocumentLayout, PageLayout, Role
+from agendaparse.document import Block, DocumentLayout, Role
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
 from agendaparse.extractors.rag_tables import cell_roles
@@ -24,8 +24,8 @@ from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables import stitch
-from agendaparse.models import Section
 from agendaparse.pipeline.stages import run_stages
+from agendaparse.split import Paper
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of
 
 LINE_WIDTH = 110  # characters
@@ -89,7 +89,9 @@ class Roles:
 
     def text(self, page: int | None) -> str:
         """List the blocks of a page, each with its role, the reason for it and its fields."""
-        lines = [self._paper(section) for section in self._sections(page)]
+        lines = []
+        for paper in self._papers(page):
+            lines += [self._paper(paper), *(_wrapped("start", text) for text in _describe_start(paper))]
         lines += [_wrapped("readings", text) for text in self._readings(page)]
         for explained in self.on(page):
             role, block = explained.role, explained.block
@@ -153,8 +155,9 @@ class Roles:
         for other in around:
             if other.number != explained.number:
                 yield "above" if other.number < explained.number else "below", f"{other.name}: {_text(other.block, 80)}"
-        for section in self._sections(explained.page):
-            yield "paper", self._paper(section)
+        for paper in self._papers(explained.page):
+            yield "paper", self._paper(paper)
+            yield from (("start", text) for text in _describe_start(paper))
         yield from (("readings", text) for text in self._readings(explained.page))
         pages = {page for page, _ in block.where}
         for diagnostic in self._pack.diagnostics:
@@ -176,11 +179,9 @@ class Roles:
                 if at not in cued and any(source is block for source in part.sources):
                     yield from starmap(_describe_verdict, judge_verbs(part.text, item.context))
 
-    def _sections(self, page: int | None) -> list[Section]:
+    def _papers(self, page: int | None) -> list[Paper]:
         """The papers that a page belongs to."""
-        if page is None:
-            return list(self._pack.sections)
-        return [one for one in self._pack.sections if (one.first_page or 0) <= page <= (one.last_page or 0)]
+        return [one for one in self._labelled.papers if page is None or one.first_page <= page <= one.last_page]
 
     def _readings(self, page: int | None) -> Iterator[str]:
         """Describe each decision between competing readings in the papers that a page belongs to."""
@@ -192,31 +193,36 @@ class Roles:
                 several = page is None and len(self._pack.sections) > 1
                 yield describe_choice(f"{subject} ({paper.kind.replace('_', ' ')})" if several else subject, choice)
 
-    def _paper(self, section: Section) -> str:
+    def _paper(self, paper: Paper) -> str:
         """Describe a paper's kind and the evidence for it."""
-        name = section.kind.replace("_", " ")
-        last = f" to {section.last_page}" if section.last_page != section.first_page else ""
-        where = f"PDF page{'s' * bool(last)} {section.first_page}{last}: " if section.first_page else ""
-        pages = [page for page in self._layout.pages if page.items and self._holds(section, page)]
-        if not pages or (section.first_page is None and len(self._pack.sections) > 1):
+        name = paper.kind.replace("_", " ")
+        last = f" to {paper.last_page}" if paper.last_page != paper.first_page else ""
+        where = f"PDF page{'s' * bool(last)} {paper.first_page}{last}: " if self._layout.paged else ""
+        pages = [page for page in paper.pages if page.items]
+        if not pages or (not self._layout.paged and len(self._labelled.papers) > 1):
             return f"{where}{name}"
-        outlined = section.title and any(section.title in entry.title for entry in self._layout.source.outline)
-        title = section.title if outlined else None
-        first = pages[0] is next(page for page in self._layout.pages if page.items)
+        title = paper.title if paper.bookmarked else None
+        first = paper is next(one for one in self._labelled.papers if one.items)
         ranked = kinds_of(pages, first=first, title=title)
         likeliest, share = ranked[0]
-        if section.kind != likeliest:
+        if paper.kind != likeliest:
             alone = f"its text alone suggests {likeliest.replace('_', ' ')} ({share:.0%})"
             return f"{where}{name}, from its title or position; {alone}"
         other = ranked[1][0] if len(ranked) > 1 else likeliest
-        weights = feature_contributions(section.kind, other, pages, first=first, title=title)
+        weights = feature_contributions(paper.kind, other, pages, first=first, title=title)
         return (
             f"{where}{name}, probability {share:.0%} (evidence for {name}: {_strongest(weights, 1)}; "
             f"for {other.replace('_', ' ')}: {_strongest(weights, -1)})"
         )
 
-    def _holds(self, section: Section, page: PageLayout) -> bool:
-        return section.first_page is None or section.first_page <= page.number <= (section.last_page or 0)
+
+def _describe_start(paper: Paper) -> Iterator[str]:
+    """Say why a paper starts where it does. The start of the document needs no reason."""
+    reasons = (
+        ["the numbers of earlier minutes continue"] if paper.resumes_minutes else [one.reason for one in paper.starts]
+    )
+    if reasons and paper.place > (1, 0) and (first := next(paper.blocks, None)):
+        yield f"at {_text(first, 40)}: {'; '.join(dict.fromkeys(reasons))}"
 
 
 def role_marks(blocks: Sequence[ExplainedBlock]) -> tuple[list[Mark], dict[str, str]]:

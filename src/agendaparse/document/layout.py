@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document.blocks import Furniture, Item
 from agendaparse.document.content import Image, Shape
@@ -46,6 +46,13 @@ class PageLayout:
     def landscape(self) -> bool:
         """Whether the page is wider than high."""
         return self.width > self.height
+
+    def part(self, first: int, end: int) -> PageLayout:
+        """The page with only some of its items, for a paper that shares it. The top part has the furniture."""
+        if end - first == len(self.items):
+            return self
+        part = replace(self, items=self.items[first:end])
+        return replace(part, furniture=[], stamped_item=None, images=[]) if first else part
 
 
 @dataclass(slots=True)

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.agenda import Agenda, ListedItem
+from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_agenda
+from agendaparse.grammar.numbers.pages import says_attached
 from agendaparse.models.agenda import full_numbers
 from agendaparse.pipeline.kinds import KindEvidence
-from agendaparse.split import Paper, first_listed_page, front_paper
+from agendaparse.split import Listing, Paper, Place, Start, first_listed_page, front_paper
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,9 +38,27 @@ class AgendaIndex:
         return {number: item.title for number, item in self.numbered.items() if item.title}
 
     @property
-    def texts(self) -> dict[str, str]:
-        """The title and description of each item."""
-        return {number: " ".join(entry.text for entry in item.entries) for number, item in self.numbered.items()}
+    def promised(self) -> list[str]:
+        """The public items that give the pages of a paper, or say that one is attached."""
+        closed = possibly_closed_items(self.agenda)
+        return [
+            number
+            for number, item in self.numbered.items()
+            if item.title and (item.number, item.title) not in closed
+            if item.pages or any(says_attached(block.text) for block in item.blocks)
+        ]
+
+    def listing(self, ctx: Context) -> Listing:
+        """What the split needs to know of it."""
+
+        def match(papers: Sequence[Paper]) -> dict[Place, str]:
+            from agendaparse.pipeline.paper_items import match_papers  # slow to import, and not needed in a marked pack
+
+            return ctx.guarded(match_papers, papers, self.agenda, ctx.fresh()) or {}
+
+        return (
+            Listing(self.ranges, self.titles, self.promised, self.last_page, match) if self.agenda.listed else Listing()
+        )
 
     @property
     def ranges(self) -> dict[str, tuple[int, int]]:
@@ -51,16 +72,16 @@ class AgendaIndex:
         return max((item.last_page for item in self.agenda.listed), default=0)
 
 
-def index_agenda(layout: DocumentLayout, ctx: Context) -> AgendaIndex:
+def index_agenda(layout: DocumentLayout, unmarked: Sequence[Start], ctx: Context) -> AgendaIndex:
     """Label the agenda on the pages before the first paper.
 
     If its page ranges show that a paper starts within those pages, only the pages before that paper are used.
     """
-    front = front_paper(layout)
+    front = front_paper(layout, unmarked)
     index = _index(front, ctx)
     first = first_listed_page(layout, index.ranges) if layout.paged else None
     if front is not None and first is not None and first <= front.last_page:
-        return _index(front_paper(layout, first), ctx)
+        return _index(front_paper(layout, unmarked, first), ctx)
     return index
 
 

@@ -212,12 +212,12 @@ def _is_mostly_tables(paper: Paper) -> bool:
 
 def _may_be_log(paper: Paper) -> bool:
     """Whether a paper inside a pack may only be worded like minutes, as a table of actions is."""
-    return paper.first_page > 1 and _is_mostly_tables(paper) and not claims_to_be_minutes(paper.pages, paper.title)
+    return paper.place > (1, 0) and _is_mostly_tables(paper) and not claims_to_be_minutes(paper.pages, paper.title)
 
 
 def _may_be_report(paper: Paper) -> bool:
     """Whether a paper that the classifier took for an enclosure may be a report without labels, as inside a pack."""
-    if paper.kind != "other" or paper.first_page == 1 or _is_uncertain(paper):
+    if paper.kind != "other" or paper.place == (1, 0) or _is_uncertain(paper):
         return False
     if is_standing_notice(paper.pages, paper.title) or is_slide_deck(paper.pages):
         return False

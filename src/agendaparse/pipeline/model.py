@@ -2,7 +2,7 @@
 
 The rules read the document first. The model is then asked where the papers start, if nothing marks that, and what each
 paper holds. The rules read again the papers whose start or kind that changes. The checks see the merged records.
-Papers are identified by their first PDF page.
+Papers are identified by the place where they start.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from agendaparse.model_reader.requests import WINDOW_PAGES, Question, paper_ques
 from agendaparse.model_reader.text import Entry, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
 from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at, split_pack
-from agendaparse.split import Paper, whole_paper
+from agendaparse.split import Paper, Place, whole_paper
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
 
@@ -42,24 +42,24 @@ class _Rules(NamedTuple):
         return cls(split, unchecked, check_pack(unchecked).pack)
 
     @property
-    def kinds(self) -> dict[int, SectionKind]:
-        return {paper.first_page: paper.kind for paper in self.split.papers}
+    def kinds(self) -> dict[Place, SectionKind]:
+        return {paper.place: paper.kind for paper in self.split.papers}
 
     def papers(self) -> Iterator[tuple[Paper, AgendaPack]]:
         """Each paper, with a pack of its own records."""
         papers = self.split.papers
         return zip((whole_paper(paper, papers) for paper in papers), by_paper(self.pack), strict=True)
 
-    def under(self, kinds: Mapping[int, SectionKind]) -> _Rules:
+    def under(self, kinds: Mapping[Place, SectionKind]) -> _Rules:
         """The reading for papers with these starts and kinds."""
         return self if kinds == self.kinds else _Rules.of(split_at(self.split, kinds), self)
 
 
 class _Starts(NamedTuple):
-    """The kind of the paper that starts on each page, and the papers for which the model chose it."""
+    """The kind of the paper that starts at each place, and the papers for which the model chose it."""
 
-    kinds: Mapping[int, SectionKind]
-    uses: Mapping[int, ModelUse]
+    kinds: Mapping[Place, SectionKind]
+    uses: Mapping[Place, ModelUse]
     diagnostics: Sequence[Diagnostic]
 
 
@@ -110,17 +110,23 @@ def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int
     if not outcome.answers:
         return _Starts(rules.kinds, {}, diagnostics)
     starts = ground_starts(outcome.answers, question, context_of(layout).cite_each)
-    own = {paper.first_page: pack for paper, pack in rules.papers()}
+    own = {paper.first_page: pack for paper, pack in rules.papers() if not paper.index}
     if why := rejection_of(starts, own):
         message = f"The starts of the papers were not taken: {why}."
         return _Starts(rules.kinds, {}, [*diagnostics, _diagnostic("model-rejected", message, first)])
-    proposed = {page: kind for page, kind in rules.kinds.items() if page in withheld} | dict(starts.records)
+    inside = {
+        place: kind for place, kind in rules.kinds.items() if place[1]
+    }  # the model sees only the top of each page
+    shared = {page for page, _ in inside}
+    proposed = {page: one.sections[0].kind for page, one in own.items() if page in withheld or page in shared}
+    proposed |= {page: kind for page, kind in starts.records if page not in shared}
     merged = merge_starts(proposed, own)
     if pages := sorted({page for page, _ in proposed.items() ^ merged.items()}):
         message = f"The rules' reading of the start of a paper was kept on PDF page {', '.join(map(str, pages))}."
         diagnostics.append(_diagnostic("model-rejected", message, first))
     use = ModelUse(name=outcome.answers[0].model, parts=("start", "kind"))
-    return _Starts(merged, {page: use for page, kind in starts.records if merged.get(page) == kind}, diagnostics)
+    kinds = {(page, 0): kind for page, kind in merged.items()} | inside
+    return _Starts(kinds, {(page, 0): use for page, kind in starts.records if merged.get(page) == kind}, diagnostics)
 
 
 def _needs_starts(rules: _Rules) -> bool:
@@ -139,18 +145,18 @@ def _ask_about_papers(
     reader: ModelReader,
     rules: _Rules,
     withheld: Collection[int],
-    decided: Collection[int],
+    decided: Collection[Place],
     parts: Collection[PartName] | None,
-) -> tuple[dict[int, _Answered], list[Diagnostic]]:
+) -> tuple[dict[Place, _Answered], list[Diagnostic]]:
     """Ask about each paper that may have records. Return the grounded answers, and why any are missing."""
     layout, front = rules.split.layout, front_index(rules.pack)
-    asked: list[tuple[int, Section, Question]] = []
+    asked: list[tuple[Place, Section, Question]] = []
     wanted, diagnostics = [], []
     for index, (paper, own) in enumerate(rules.papers()):
-        if not _may_have_records(paper, own, parts, is_front=index == front, is_decided=paper.first_page in decided):
+        if not _may_have_records(paper, own, parts, is_front=index == front, is_decided=paper.place in decided):
             continue
         section, question = own.sections[0], _question(layout, rules.pack.source.sha256, index, paper)
-        asked.append((paper.first_page, section, question))
+        asked.append((paper.place, section, question))
         if reader.ask is None or not _is_selected(reader, section):
             continue
         is_confidential = any(page.number in withheld for page in paper.pages) or is_withheld(paper.pages, own)
@@ -161,12 +167,12 @@ def _ask_about_papers(
             wanted.append(question)
     answers, cite = {}, context_of(layout).cite_each
     outcomes = reader.answers([question for *_, question in asked], wanted)
-    for (page, section, question), outcome in zip(asked, outcomes, strict=True):
+    for (place, section, question), outcome in zip(asked, outcomes, strict=True):
         diagnostics += [one.model_copy(update={"where": section.where[:1]}) for one in outcome.diagnostics]
         if outcome.answers:
             reading = ground_paper(outcome.answers, question, cite)
             is_enough = reading.kind == "report" or not outcome.is_excerpt
-            answers[page] = _Answered(outcome.answers[0].model, reading if is_enough else None, question.entries)
+            answers[place] = _Answered(outcome.answers[0].model, reading if is_enough else None, question.entries)
     return answers, diagnostics
 
 
@@ -186,7 +192,8 @@ def _may_have_records(
 def _question(layout: DocumentLayout, sha256: str, index: int, paper: Paper) -> Question:
     properties = layout.source.properties if index == 0 or not layout.paged else {}
     entries = entries_of(paper.items, paper.pages[0], properties, paged=layout.paged)
-    pages = range(paper.first_page, paper.last_page + 1) if layout.paged else None
+    is_within_page = paper.index and paper.first_page == paper.last_page  # so its pages do not identify it
+    pages = range(paper.first_page, paper.last_page + 1) if layout.paged and not is_within_page else None
     return paper_question(sha256, index, pages, entries, excerpt=paper.kind not in ("minutes", *FRONT_KINDS))
 
 
@@ -194,26 +201,26 @@ def _is_selected(reader: ModelReader, result: AgendaPack | Section) -> bool:
     return not reader.selection.only_flagged or result.quality is None or result.quality.needs_review
 
 
-def _other_kinds(rules: _Rules, answers: Mapping[int, _Answered], uses: Mapping[int, ModelUse]) -> _Starts:
+def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse]) -> _Starts:
     """Change the kind of each paper that the model's reading shows to be of another."""
     kinds, uses, diagnostics = rules.kinds, dict(uses), []
     for paper, own in rules.papers():
-        page, answer = paper.first_page, answers.get(paper.first_page)
+        place, answer = paper.place, answers.get(paper.place)
         if answer is not None and answer.reading is not None and (kind := is_other_kind(answer.reading, own)):
-            kinds[page], uses[page] = kind, _with_parts(uses.get(page), answer.model, ["kind"])
+            kinds[place], uses[place] = kind, _with_parts(uses.get(place), answer.model, ["kind"])
             diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
     return _Starts(kinds, uses, diagnostics)
 
 
 def _merge(
-    rules: _Rules, answers: Mapping[int, _Answered], uses: Mapping[int, ModelUse], diagnostics: Sequence[Diagnostic]
+    rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse], diagnostics: Sequence[Diagnostic]
 ) -> AgendaPack:
     """Merge each paper's readings, and note on its section what the model chose."""
     pack, cite = rules.unchecked.pack, context_of(rules.split.layout).cite_each
     papers, found = [], list(diagnostics)
     warnings = by_section(warnings_in(rules.pack.diagnostics), rules.pack)
     for paper, own, own_warnings in zip(rules.split.papers, by_paper(pack), warnings, strict=True):
-        use, answer = uses.get(paper.first_page), answers.get(paper.first_page)
+        use, answer = uses.get(paper.place), answers.get(paper.place)
         if answer is not None:
             use = _with_parts(use, answer.model, ())
         if answer is not None and answer.reading is not None and len(own.minutes) + len(own.reports) <= 1:

@@ -22,7 +22,16 @@ from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
-from agendaparse.split import Paper, assign_minutes, break_pages_at_papers, infer_printed_pages, revise_papers, split
+from agendaparse.split import (
+    Paper,
+    Place,
+    Start,
+    break_pages,
+    infer_printed_pages,
+    revise_papers,
+    split,
+    unmarked_starts,
+)
 
 logger = logging.getLogger(__name__)
 
@@ -32,6 +41,7 @@ class SplitPack(NamedTuple):
 
     Attributes:
         layout: Its pages.
+        unmarked: The starts that were found without the agenda.
         agenda_index: The agenda that was found before the split.
         agenda: The same, unless its pages are no longer a front sheet.
         papers: Its papers.
@@ -41,6 +51,7 @@ class SplitPack(NamedTuple):
     """
 
     layout: DocumentLayout
+    unmarked: Sequence[Start]
     agenda_index: AgendaIndex
     agenda: Agenda
     papers: Sequence[Paper]
@@ -64,22 +75,23 @@ def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
 
 def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> SplitPack:
     """Find the agenda, and with its help the start and the kind of each paper."""
-    layout = infer_printed_pages(break_pages_at_papers(layout))
+    layout = infer_printed_pages(layout)
+    layout, unmarked = break_pages(layout, unmarked_starts(layout))
     ctx = context_of(layout)
-    index = index_agenda(layout, ctx)
+    index = index_agenda(layout, unmarked, ctx)
     notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
-    return split_at(SplitPack(layout, index, index.agenda, (), parts, (*notes, *ctx.diagnostics)), None)
+    return split_at(SplitPack(layout, unmarked, index, index.agenda, (), parts, (*notes, *ctx.diagnostics)), None)
 
 
-def split_at(pack: SplitPack, starts: Mapping[int, SectionKind] | None) -> SplitPack:
-    """Cut a document at the given first pages, into papers of the given kinds. With None, the rules decide both."""
+def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> SplitPack:
+    """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
     index, ctx = pack.agenda_index, context_of(pack.layout)
-    cut = split(pack.layout, index.ranges, index.titles, index.last_page, starts)
+    cut = split(pack.layout, pack.unmarked, index.listing(ctx), starts)
     papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     papers = attach_earlier_reports(papers, ctx)
     if starts is not None:
         papers = _with_decisions(papers, starts, pack.papers)
-    papers = assign_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
+    papers = list(with_profile_kind(papers, ctx))
     for paper in papers:
         logger.debug("PDF pages %d to %d: %s", paper.first_page, paper.last_page, paper.kind)
     has_agenda = starts is None or any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers)
@@ -110,16 +122,22 @@ def context_of(layout: DocumentLayout) -> Context:
     return Context(printed, layout.source.properties, paged=layout.paged, measured=layout.source.measured)
 
 
-def _with_decisions(papers: Sequence[Paper], kinds: Mapping[int, SectionKind], earlier: Sequence[Paper]) -> list[Paper]:
+def _with_decisions(
+    papers: Sequence[Paper], kinds: Mapping[Place, SectionKind], earlier: Sequence[Paper]
+) -> list[Paper]:
     """Give each paper the kind that was decided for it. One with the same pages as before keeps its blocks."""
-    items = {(paper.first_page, paper.last_page): paper.items for paper in earlier}
+    items = {_extent(paper): paper.items for paper in earlier}
 
     def decided(paper: Paper) -> Paper:
-        paper = replace(paper, items=items.get((paper.first_page, paper.last_page), paper.items))
-        kind = kinds.get(paper.first_page, paper.kind)
+        paper = replace(paper, items=items.get(_extent(paper), paper.items))
+        kind = kinds.get(paper.place, paper.kind)
         return paper if kind == paper.kind else replace(paper, kind=kind, kind_probabilities={kind: 1.0}, parent=None)
 
     return revise_papers(papers, decided)
+
+
+def _extent(paper: Paper) -> tuple[Place, int, int]:
+    return paper.place, paper.last_page, len(paper.pages[-1].items)
 
 
 def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:

@@ -2,93 +2,76 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
-from datetime import date
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
 
-from agendaparse.document.texts import opening_texts
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import fold
 from agendaparse.split.pages.first_pages import is_distribution_list
 from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.paging import Paging
-from agendaparse.split.paper import Paper, revise_papers
-
-TITLE_BLOCKS = 16  # leading blocks of a paper that may hold its title
-MINUTES_DATE_BLOCKS = 6  # leading blocks of minutes that give their date
-SHORT_TITLE_CHARS = 10  # a title this short ("Minutes", "Finance") is also a heading in other papers
-MIN_PREFIX_CHARS, MIN_SUBSTRING_CHARS = 5, 7  # of an item's title that is matched with part of a paper's
-
-_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion)\b", regex.IGNORECASE)
-_MINUTES_OR_NOTES = regex.compile(r"\b(?:minutes?|notes|cofnodion)\b", regex.IGNORECASE)
+from agendaparse.split.paper import Paper
+from agendaparse.split.starts import Place
 
 
-def assign_items(
-    papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tuple[int, int]], titles: Mapping[str, str]
-) -> None:
-    """Set each paper's agenda item from the agenda's page ranges, else its titles, else the previous paper.
+@dataclass(frozen=True, slots=True)
+class Listing:
+    """What the agenda tells the split, by the full number of each item.
 
-    In a pack without stamps or bookmarks, only an enclosure takes the item of the previous paper.
-
-    Args:
-        papers: The papers in order. The first is the front sheet or the only paper.
-        paging: The mapping from printed pages to PDF pages.
-        ranges: The printed page range of each item.
-        titles: The title of each item.
+    Attributes:
+        ranges: The first and last printed page of its papers.
+        titles: Its title.
+        promised: The items that are said to have a paper in the pack.
+        last_page: The last PDF page on which an item is printed.
+        match: Takes the papers of the pack, and gives the item that each one's title block clearly matches, by place.
     """
-    is_stamped = paging.shift is not None or any(page.stamped_item for paper in papers for page in paper.pages)
-    by_title = {fold(title): item for item, title in titles.items()}
-    by_case = {case: item for item, title in titles.items() if (case := find_reference(title))}
+
+    ranges: Mapping[str, tuple[int, int]] = field(default_factory=dict)
+    titles: Mapping[str, str] = field(default_factory=dict)
+    promised: Sequence[str] = ()
+    last_page: int = 0
+    match: Callable[[Sequence[Paper]], Mapping[Place, str]] = lambda _: {}
+
+
+def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> None:
+    """Give each paper without a marked item that of its page range, its match, its heading or else its position."""
     printed = [paper for paper in papers if paper.kind != "blank"]
-    for previous, paper in zip([None, *printed], printed, strict=False):
-        if (
-            paper.agenda_item is None
-            and paper is not papers[0]
-            and not is_distribution_list(paper.pages[0], paper.title)
-        ):
-            paper.agenda_item = _item_by_range(paper, paging, ranges) or _item_by_title(paper, by_title, by_case)
-            if paper.agenda_item is None and previous is not None and _shares_item(paper, previous, is_stamped):
-                paper.agenda_item = previous.agenda_item
+    later = [(before, one) for before, one in pairwise(printed) if not is_distribution_list(one.pages[0], one.title)]
+    for _, paper in later:
+        paper.agenda_item = paper.agenda_item or _item_by_range(paper, paging, agenda.ranges)
+    matches = agenda.match(printed) if any(paper.agenda_item is None for _, paper in later) else {}
+    for _, paper in later:
+        paper.agenda_item = paper.agenda_item or matches.get(paper.place) or paper.named_item
+    _fill_gaps(printed, agenda)
+    is_stamped = any(page.stamped_item for paper in papers for page in paper.pages) and paging.shift is not None
+    for before, paper in later:
+        if paper.agenda_item is None and _shares_item(paper, before, is_stamped):
+            paper.agenda_item = before.agenda_item
     if [paper.kind for paper in printed[:2]] in (["report", "other"], ["report", "appendix"]):
         printed[0].agenda_item = printed[0].agenda_item or printed[1].agenda_item  # only the enclosure is stamped
 
 
+def _fill_gaps(papers: Sequence[Paper], agenda: Listing) -> None:
+    """Assign a report if it is the only one between two items, and only one item between those promises a paper."""
+    order = {number: index for index, number in enumerate(agenda.titles)}
+    taken = {paper.agenda_item for paper in papers}
+    free = [number for number in agenda.promised if number in order and number not in taken]
+    known = [(at, order[paper.agenda_item]) for at, paper in enumerate(papers) if paper.agenda_item in order]
+    for (first, low), (end, high) in pairwise([*known, (len(papers), len(order))]):
+        between = [paper for paper in papers[first + 1 : end] if paper.kind in ("report", "minutes")]
+        items = [number for number in free if low < order[number] < high]
+        if len(between) == len(items) == 1 and between[0].kind == "report":
+            between[0].agenda_item = between[0].agenda_item or items[0]
+
+
 def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:
-    """Whether a paper that names no item of its own belongs to that of the previous paper."""
+    """Whether a paper without an item has that of the one before. With its own title block, only marks show that."""
     if paper.bookmarked and fold(paper.title or "") in ("blank", "blank page") and not paper.pages[0].items:
         return False  # a filler that was bound in like a paper
     is_enclosure = (
         paper.kind == "other" and previous.kind in ("report", "appendix") and not is_placeholder(paper.pages[0])
     )
-    return is_stamped or paper.bookmarked or is_enclosure or paper.kind == "appendix"
-
-
-def assign_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapping[str, str]) -> list[Paper]:
-    """Assign minutes that have no item yet: a single set to the single item on minutes, others by their date.
-
-    Args:
-        papers: The papers of the pack.
-        titles: The title of each agenda item.
-        texts: The title and description of each agenda item.
-    """
-    on_minutes = [number for number, title in titles.items() if _MINUTES.search(title)]
-    single = len(on_minutes) == sum(paper.kind == "minutes" for paper in papers) == 1
-    dates = {number: _dates_named(text) for number, text in texts.items() if _MINUTES_OR_NOTES.search(text)}
-
-    def assign(paper: Paper) -> Paper:
-        if paper.kind != "minutes" or paper.agenda_item is not None:
-            return paper
-        own = _dates_named(" ".join(opening_texts((paper.parent or paper).pages[0])[:MINUTES_DATE_BLOCKS]))
-        numbers = on_minutes if single else [number for number, named in dates.items() if own & named]
-        return replace(paper, agenda_item=numbers[0]) if len(numbers) == 1 else paper
-
-    return revise_papers(papers, assign)
-
-
-def _dates_named(text: str) -> set[date]:
-    return {found.date for found in find_dates(text)}
+    return (is_stamped and paper.kind != "front_sheet") or paper.bookmarked or is_enclosure or paper.kind == "appendix"
 
 
 def _item_by_range(paper: Paper, paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> str | None:
@@ -97,39 +80,3 @@ def _item_by_range(paper: Paper, paging: Paging, ranges: Mapping[str, tuple[int,
         if first is not None and first <= paper.first_page <= (last or first):
             return item
     return None
-
-
-def _item_by_title(paper: Paper, by_title: Mapping[str, str], by_case: Mapping[str, str]) -> str | None:
-    """The item whose title or application number is printed at the top of a paper."""
-    if paper.kind == "minutes":
-        return None  # their own items have the titles that every agenda has
-    lines = list(_top_lines(paper))
-    for text in map(fold, lines):
-        if text in by_title and (len(text) > SHORT_TITLE_CHARS or text == fold(paper.title or "")):
-            return by_title[text]
-    if paper.kind == "appendix":
-        return None
-    cases = {by_case[case] for case in map(find_reference, lines if by_case else ()) if case and case in by_case}
-    return cases.pop() if len(cases) == 1 else _item_by_part_of_title(paper, by_title)
-
-
-def _item_by_part_of_title(paper: Paper, by_title: Mapping[str, str]) -> str | None:
-    """The only item whose title starts the paper's. For a plan or an enclosure it may be anywhere in the title."""
-    own = f" {fold(paper.title or '')} "
-    items = [
-        item for title, item in by_title.items() if len(title) >= MIN_PREFIX_CHARS and own.startswith(f" {title} ")
-    ]
-    if not items and paper.kind in ("other", "work_plan"):
-        items = [item for title, item in by_title.items() if len(title) >= MIN_SUBSTRING_CHARS and f" {title} " in own]
-    return items[0] if len(items) == 1 else None
-
-
-def _top_lines(paper: Paper) -> Iterator[str]:
-    """The title and first lines of a paper, each also without its label. A work plan lists other papers' titles."""
-    yield paper.title or ""
-    if paper.kind == "work_plan":
-        return
-    page = next((page for page in paper.pages if page.items), paper.pages[0])
-    for text in opening_texts(page)[:TITLE_BLOCKS]:
-        yield text
-        yield text.partition(":")[2]

@@ -11,7 +11,7 @@ from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
-from agendaparse.split.pages.boundaries import starts_paper
+from agendaparse.split.score import THRESHOLD, page_signals, score
 from agendaparse.split.starts import Start
 
 MAX_SHIFT_PAGES = 8
@@ -59,7 +59,7 @@ class _Evidence:
         title = fold(bookmark.title or "")
         is_titled = any(title in (fold(text), fold(text.partition(":")[2])) for text in opening_texts(page))
         named = self.marks(bookmark, number) + bool(title and is_titled)
-        return named + bool(named and page.items and starts_paper(page, before))
+        return named + bool(named and page.items and score(page_signals([], page, before)) >= THRESHOLD)
 
     def shift_of(self, bookmark: Start) -> int | None:
         """The number of pages from a bookmark to its paper; None if the evidence does not show it."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 
-from agendaparse.document import Item, Notice, PageLayout
+from agendaparse.document import Item, PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.closing_words import end_time
@@ -21,12 +21,12 @@ RECENT_HEADINGS = 30  # between two minutes, there may be numbered subheadings
 MAX_ITEMS_ABOVE = 2  # the first minute on its page, such as a repeated title
 
 
-def resume_minutes(papers: Sequence[Paper], *, paged: bool) -> tuple[list[Paper], list[Notice]]:
-    """Make a paper of the pages on which minutes continue, with those minutes as its `parent`.
+def resume_minutes(papers: Sequence[Paper], *, paged: bool) -> list[Paper]:
+    """Make a paper of the text with which minutes continue, with those minutes as its `parent`.
 
     A source without pages needs no such paper, so there the minutes get the text back.
     """
-    found, notes = list(papers), []
+    found = list(papers)
     for index, paper in enumerate(found):  # with the papers that are inserted, which may be interrupted again
         later = found[index + 1 : index + 1 + MAX_BOUND_PAPERS]
         if paper.kind != "minutes" or (resumed := _resumption(paper, later)) is None:
@@ -35,16 +35,13 @@ def resume_minutes(papers: Sequence[Paper], *, paged: bool) -> tuple[list[Paper]
         holder = found[at := index + 1 + offset]
         before = [one for one in holder.pages if one.number < page.number]
         after = holder.pages[len(before) + 1 :]
-        if not paged:
-            before += [replace(page, items=page.items[:position])] if position else []
-            page = replace(page, items=page.items[position:])
-        elif position > MAX_ITEMS_ABOVE or _closes(page.items[:position]):
-            message = f"The minutes from PDF page {paper.first_page} appear to continue here, inside another paper."
-            notes.append(Notice("section-uncertain", message, page.number))
-            continue
-        rest = replace(paper, pages=[page, *after], parent=paper.parent or paper)
-        found[at : at + 1] = [replace(holder, pages=before), rest] if before else [rest]
-    return (found if paged else [whole_paper(one, found) for one in found if not one.resumes_minutes]), notes
+        position *= not paged or position > MAX_ITEMS_ABOVE or _closes(page.items[:position])
+        above = position + (0 if before else holder.index)
+        before += [page.part(0, position)] if position else []
+        pages = [page.part(position, len(page.items)), *after]
+        rest = replace(paper.on_pages(pages), parent=paper.parent or paper, index=above, starts=())
+        found[at : at + 1] = [holder.on_pages(before), rest] if before else [rest]
+    return found if paged else [whole_paper(one, found) for one in found if not one.resumes_minutes]
 
 
 def whole_paper(paper: Paper, papers: Iterable[Paper]) -> Paper:

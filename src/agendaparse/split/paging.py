@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
-from copy import copy
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from agendaparse.document import DocumentLayout, PageLayout
@@ -38,15 +37,27 @@ def infer_printed_pages(layout: DocumentLayout) -> DocumentLayout:
     shifts = {page - number for page, number in own.items()}
     if len(own) < 2 or len(shifts) > 1 or min(shifts) <= 0 or any(page.printed_number for page in layout.pages):
         return layout
-    pages = [copy(page) for page in layout.pages]  # `replace` would lose `starts_paper`
-    for page in pages:
-        page.printed_number = str(own[page.number]) if page.number in own else None
+    pages = [
+        replace(page, printed_number=str(own[page.number])) if page.number in own else page for page in layout.pages
+    ]
     return replace(layout, pages=pages)
 
 
-def read_paging(pages: Sequence[PageLayout]) -> Paging:
-    """The mapping that most stamps agree on."""
+def read_paging(pages: Sequence[PageLayout], ranges: Mapping[str, tuple[int, int]] | None = None) -> Paging:
+    """The mapping that most stamps agree on. Without stamps, the pack may be numbered from its first page."""
     printed = ((page.number, parse_int(page.printed_number)) for page in pages if page.printed_number is not None)
     shifts = Counter(number - value for number, value in printed if value is not None)
-    shift = shifts.most_common(1)[0][0] if shifts else None
+    shift = shifts.most_common(1)[0][0] if shifts else 0 if ranges and _is_numbered_through(pages, ranges) else None
     return Paging(shift, pages[-1].number if pages else 0)
+
+
+def _is_numbered_through(pages: Sequence[PageLayout], ranges: Mapping[str, tuple[int, int]]) -> bool:
+    """Whether most pages have a number of their own, and each is that of the PDF page: "Page 3 of 13"."""
+    shifts = [page.number - number for page in pages if (number := own_number(page)) is not None]
+    firsts = [first for first, _ in ranges.values()]  # those of a front sheet alone are in another file
+    return (
+        min(firsts) > 1
+        and 2 * sum(first <= len(pages) for first in firsts) > len(firsts)
+        and 2 * len(shifts) > len(pages)
+        and not any(shifts)
+    )

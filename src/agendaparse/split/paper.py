@@ -8,26 +8,30 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
+from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
 
 if TYPE_CHECKING:
     from agendaparse.readings import Choice
+    from agendaparse.split.starts import Place, Start
 
 
 @dataclass(slots=True)
 class Paper:
-    """A run of pages that is one paper: the front sheet, a report, an appendix or a set of minutes.
+    """A run of blocks that is one paper: the front sheet, a report, an appendix or a set of minutes.
 
     Attributes:
         kind: Its section kind.
         title: Its bookmark without the item number, else the printed heading, or None.
         agenda_item: The number of its agenda item, or None.
-        pages: Its pages after layout, in order.
+        pages: Its pages after layout, in order. Of a page that it shares, it has only its own part.
         items: Blocks and tables of all its pages in reading order, paragraphs and tables joined over page ends.
         parent: The report an appendix belongs to, the minutes that these pages continue, or None.
         bookmarked: Whether `title` is from a bookmark.
         kind_probabilities: The classifier's probability of its kind, and of a close runner-up.
         kind_choice: The kinds that were compared by the structure that it has as each, or None.
+        index: The number of blocks and tables above it on its first page.
+        starts: What shows that a paper starts there.
     """
 
     kind: SectionKind
@@ -39,6 +43,22 @@ class Paper:
     bookmarked: bool = False
     kind_probabilities: dict[SectionKind, float] = field(default_factory=dict)
     kind_choice: Choice[SectionKind] | None = None
+    index: int = 0
+    starts: Sequence[Start] = ()
+
+    def on_pages(self, pages: list[PageLayout]) -> Paper:
+        """A copy with these pages, and their items."""
+        return replace(self, pages=pages, items=stitch([item for page in pages for item in page.items]))
+
+    @property
+    def place(self) -> Place:
+        """Where it starts, which identifies it in its pack."""
+        return self.first_page, self.index
+
+    @property
+    def named_item(self) -> str | None:
+        """The item whose number or title heads its first page. A reprint has the number from another meeting."""
+        return next((start.item for start in self.starts if start.item), None)
 
     @property
     def first_page(self) -> int:

@@ -1,9 +1,11 @@
-"""Cut a document into papers, so that every page is in exactly one, and give each a kind and a title."""
+"""Cut a document into papers, so that every block is in exactly one, and give each a kind and a title."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import takewhile
 
 from agendaparse.document import DocumentLayout, Item, Notice, PageLayout
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in, opening_texts
@@ -11,12 +13,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
-from agendaparse.split.assignment import assign_items
+from agendaparse.split.assignment import Listing, assign_items
 from agendaparse.split.bound_minutes import resume_minutes
 from agendaparse.split.pages.agenda_pages import last_agenda_page
-from agendaparse.split.pages.boundaries import page_kind
 from agendaparse.split.pages.first_pages import (
     has_prose,
     has_report_title_block,
@@ -28,14 +28,14 @@ from agendaparse.split.pages.first_pages import (
     is_standing_notice,
     names_report,
 )
-from agendaparse.split.pages.kinds import likely_kinds
+from agendaparse.split.pages.kinds import likely_kinds, page_kind
 from agendaparse.split.pages.minutes_pages import is_minutes_title
 from agendaparse.split.pages.titles import main_heading
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper
 from agendaparse.split.reconcile import reconcile
-from agendaparse.split.sources import cut_pages, filler_pages, find_starts, is_blank_verso, second_paper_page
-from agendaparse.split.starts import Start
+from agendaparse.split.sources import cut_pages, filler_pages, find_starts, is_blank_verso, second_paper
+from agendaparse.split.starts import Place, Start, range_starts
 
 _MINUTES_HEADING = regex.compile(
     r"(?:(?:draft|unconfirmed|unapproved|approved|printed|public)\s+)*minutes(?:\s+\(draft\))?|cofnodion(?:\s+drafft)?",
@@ -59,16 +59,18 @@ class Split:
     notes: list[Notice] = field(default_factory=list)
 
 
-def front_paper(layout: DocumentLayout, before: int | None = None) -> Paper | None:
+def front_paper(layout: DocumentLayout, unmarked: Sequence[Start], before: int | None = None) -> Paper | None:
     """The front sheet, or None. It is cut out first, because its agenda helps to split the rest.
 
     Args:
         layout: The document after layout.
+        unmarked: The result of `unmarked_starts`.
         before: A PDF page that is known to be after it.
     """
-    list_end = _list_end(layout)
-    end = min(filter(None, (second_paper_page(layout, list_end), before)), default=None)
-    pages = [page for page in layout.pages if end is None or page.number < end]
+    list_end = _list_end(layout, unmarked)
+    end = min(filter(None, (second_paper(layout, unmarked, list_end), (before, 0) if before else None)), default=None)
+    runs = cut_pages(layout.pages, filter(None, [end]))
+    pages = [page for place, run in runs.items() if end is None or place < end for page in run]
     is_stated = not layout.paged and _kind_of_web_part(pages) == "front_sheet"
     kinds: dict[SectionKind, float] = (
         {"front_sheet": 1.0} if is_stated else likely_kinds(_pages_to_classify(pages, layout.paged), first=True)
@@ -76,62 +78,70 @@ def front_paper(layout: DocumentLayout, before: int | None = None) -> Paper | No
     kinds = _as_front_sheet(kinds) if list_end else kinds
     if kinds.keys().isdisjoint(_FRONT_KINDS):
         return None
-    items = stitch([item for page in pages for item in page.items])
-    return Paper(next(iter(kinds)), None, None, pages, items, kind_probabilities=kinds)
+    return Paper(next(iter(kinds)), None, None, [], kind_probabilities=kinds).on_pages(pages)
 
 
 def first_listed_page(layout: DocumentLayout, ranges: Mapping[str, tuple[int, int]]) -> int | None:
     """The PDF page on which the agenda's first page range starts; None if the file has no such page."""
-    paging = read_paging(layout.pages)
+    paging = read_paging(layout.pages, ranges)
     pages = (paging.pdf_page(first) for first, _ in ranges.values())
     return min((page for page in pages if page is not None and page > 1), default=None)
 
 
 def split(
-    layout: DocumentLayout,
-    ranges: Mapping[str, tuple[int, int]],
-    titles: Mapping[str, str] | None = None,
-    agenda_end: int = 0,
-    given: Mapping[int, SectionKind] | None = None,
+    layout: DocumentLayout, unmarked: Sequence[Start], agenda: Listing, given: Mapping[Place, SectionKind] | None = None
 ) -> Split:
     """Cut a document into its papers.
 
     Args:
         layout: The document after layout.
-        ranges: The printed page range of each agenda item.
-        titles: The title of each agenda item, by which papers without stamps are assigned.
-        agenda_end: The last PDF page on which an agenda item is printed.
-        given: The first PDF page and the kind of each paper, if a second reader has decided them.
+        unmarked: The result of `unmarked_starts`.
+        agenda: What its agenda lists.
+        given: The start and the kind of each paper, if a second reader has decided them.
     """
-    paging = read_paging(layout.pages) if layout.paged else Paging(None, len(layout.pages))
-    list_end = _list_end(layout)
-    starts = find_starts(layout, paging, ranges, titles or {}, agenda_end)
-    starts = [start for start in starts if start.page == 1 or start.page > list_end]
+    paging = read_paging(layout.pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
+    list_end = _list_end(layout, unmarked)
+    starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
+    starts = [start for start in starts if start.page == 1 or start.place > (list_end, 0)]
     if given is not None:
-        starts = [*(start for start in starts if start.page in given), *(Start(page, "title") for page in given)]
-    fillers = filler_pages(layout.pages, starts)
-    runs = cut_pages(layout.pages, [*starts, *(Start(number, "title") for number in fillers)])
-    first_printed = next((index for index, run in enumerate(runs) if any(page.items for page in run)), 0)
-    papers = [
-        Paper("blank", None, None, run)
-        if run[0].number in fillers or is_blank_verso(run[0])
-        else _paper(run, starts, first=index <= first_printed, paged=layout.paged, has_agenda=run[0].number <= list_end)
-        for index, run in enumerate(runs)
-    ]
+        starts = [
+            *(one for one in starts if one.place in given),
+            *(Start(page, "model", index=at) for page, at in given),
+        ]
+    papers = list(_papers(layout, starts, list_end))
     for paper in papers:
-        if kind := (given or {}).get(paper.first_page):
+        if kind := (given or {}).get(paper.place):
             paper.kind, paper.kind_probabilities = kind, {kind: 1.0}
-    assign_items(papers, paging, ranges, titles or {})
-    papers, notes = resume_minutes(papers, paged=layout.paged)
+    assign_items(papers, paging, agenda)
+    papers = resume_minutes(papers, paged=layout.paged)
     _link_appendices(papers, paged=layout.paged)
-    for paper in papers:
-        paper.items = stitch([item for page in paper.pages for item in page.items])
-    return Split(papers, paging, [*reconcile(papers, paging, ranges), *notes])
+    return Split(papers, paging, list(reconcile(papers, paging, agenda)))
 
 
-def _list_end(layout: DocumentLayout) -> int:
+def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> Iterator[Paper]:
+    """The papers between the starts, with their kinds and the items that the publisher marked."""
+    fillers = filler_pages(layout.pages, starts)
+    by_place: dict[Place, list[Start]] = defaultdict(list, {(number, 0): [] for number in fillers})
+    for start in starts:
+        by_place[start.place].append(start)
+    first, has_items = True, any(start.item for start in starts)
+    for (number, index), run in cut_pages(layout.pages, by_place).items():
+        own = by_place[number, index]
+        heads_items = first and has_items and any(is_agenda_heading(start.title or "") for start in own)
+        if number in fillers or is_blank_verso(run[0]):
+            yield Paper("blank", None, None, run)
+            continue
+        has_agenda = (number, index) <= (list_end, 0)
+        paper = _paper(run, own, first=first, paged=layout.paged, has_agenda=has_agenda, heads_items=heads_items)
+        yield replace(paper.on_pages(run), index=index, starts=own)
+        first = first and not any(page.items for page in run)
+
+
+def _list_end(layout: DocumentLayout, unmarked: Sequence[Start]) -> int:
     """The last PDF page that is known to list agenda items before the agenda is labelled, or 0."""
-    return (last_agenda_page(layout.pages) if layout.paged else None) or 0
+    runs = cut_pages(layout.pages, [start.place for start in unmarked if start.index][:1]) if layout.paged else {}
+    above = takewhile(lambda place: not place[1], runs)  # as far as the first paper that starts in mid-page
+    return last_agenda_page([page for place in above for page in runs[place]]) or 0
 
 
 def _as_front_sheet(kinds: dict[SectionKind, float]) -> dict[SectionKind, float]:
@@ -139,16 +149,22 @@ def _as_front_sheet(kinds: dict[SectionKind, float]) -> dict[SectionKind, float]
     return kinds if {"minutes", "supplement_letter"} & set(kinds) else {"front_sheet": 1.0}
 
 
-def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, paged: bool, has_agenda: bool) -> Paper:
+def _paper(
+    pages: list[PageLayout],
+    own_starts: Sequence[Start],
+    *,
+    first: bool,
+    paged: bool,
+    has_agenda: bool,
+    heads_items: bool,
+) -> Paper:
     """Classify and name a run of pages."""
-    own_starts = [start for start in starts if start.page == pages[0].number]
     bookmark = next((start.title for start in own_starts if start.source == "outline"), None)
-    sample = _pages_to_classify(pages, paged)
+    sample = _pages_to_classify(pages, paged and not any(start.index for start in own_starts))
     if not first and is_distribution_list(pages[0], bookmark):
         return Paper("other", bookmark or main_heading(sample, "other"), None, pages, bookmarked=bookmark is not None)
     stated = _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
     kinds: dict[SectionKind, float] = {stated: 1.0} if stated else likely_kinds(sample, first=first, title=bookmark)
-    heads_items = first and is_agenda_heading(bookmark or "") and any(start.item for start in starts)
     kinds = _as_front_sheet(kinds) if has_agenda or (heads_items and "front_sheet" not in kinds) else kinds
     follows_first_paper = any(start.child for start in own_starts)
     kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
@@ -156,7 +172,7 @@ def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, pag
     return Paper(
         kind,
         bookmark or main_heading(sample, kind, ranked=paged),
-        None if first and kind in _FRONT_KINDS else _marked_item(pages, own_starts, first=first),
+        None if first and kind in _FRONT_KINDS else _marked_item(pages, own_starts),
         pages,
         bookmarked=bookmark is not None,
         kind_probabilities={kind: 1.0} if is_certain_report else kinds,
@@ -184,7 +200,7 @@ def _kind_of_web_part(pages: Sequence[PageLayout]) -> SectionKind | None:
 
 
 def _pages_to_classify(pages: list[PageLayout], paged: bool) -> list[PageLayout]:
-    """The pages as the classifier expects them. A source without pages is cut into pages of the usual length."""
+    """The pages as the classifier expects them. Text without pages of its own is cut into pages of the usual length."""
     if paged:
         return pages
     groups: list[list[Item]] = [[]]
@@ -199,14 +215,11 @@ def _pages_to_classify(pages: list[PageLayout], paged: bool) -> list[PageLayout]
     return [replace(pages[0], items=items, furniture=furniture, blank=not items) for items in groups]
 
 
-def _marked_item(pages: Sequence[PageLayout], starts: Sequence[Start], *, first: bool) -> str | None:
-    """The agenda item of a paper: its stamp, else the agenda's page range, its bookmark or its heading.
-
-    The item in the title block of a report published alone is read with the rest of that block.
-    """
+def _marked_item(pages: Sequence[PageLayout], starts: Sequence[Start]) -> str | None:
+    """The agenda item of a paper: its stamp, else the agenda's page range or its bookmark."""
     stamped = next((page.stamped_item for page in pages if page.stamped_item), None)
     items = {start.source: start.item for start in starts if start.item}
-    return stamped or items.get("agenda") or items.get("outline") or (None if first else items.get("title"))
+    return stamped or items.get("agenda") or items.get("outline")
 
 
 def _kind_in_context(

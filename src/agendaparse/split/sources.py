@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import DocumentLayout, PageLayout
-from agendaparse.document.texts import blocks_in
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.split.agenda_starts import with_agenda
 from agendaparse.split.bookmarks import corrected_bookmarks
+from agendaparse.split.boundaries import scored_starts
+from agendaparse.split.candidates import Lines
 from agendaparse.split.pages.first_pages import (
     appendix_names,
     heads_further_minutes,
@@ -16,69 +21,93 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
     starts_with_appendix_heading,
 )
-from agendaparse.split.pages.unpaged_starts import is_title_block_only
-from agendaparse.split.paging import Paging
-from agendaparse.split.starts import Start, outline_starts, range_starts, stamp_starts
-from agendaparse.split.title_starts import title_starts
+from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
+
+
+def unmarked_starts(layout: DocumentLayout) -> list[Start]:
+    """The starts that are found without the agenda. In a fully marked pack, only bound-in minutes are looked for."""
+    if not layout.paged:
+        return list(_with_marks_in_text(scored_starts(layout), layout.pages))
+    bookmarks = _bookmarks(layout)
+    is_marked = _are_complete(bookmarks, layout.pages)
+    return list(_unmarked_minutes(layout, bookmarks)) if is_marked else scored_starts(layout)
 
 
 def find_starts(
     layout: DocumentLayout,
-    paging: Paging,
-    ranges: Mapping[str, tuple[int, int]],
+    unmarked: Sequence[Start],
+    listed: Sequence[Start],
     titles: Mapping[str, str],
     agenda_end: int,
 ) -> list[Start]:
-    """The starts from every source. Title blocks are searched for unless a publishing system bookmarked every file."""
-    if not layout.paged:
-        return _starts_without_pages(layout.pages, titles)
-    printed = [*stamp_starts(layout.pages), *range_starts(ranges, paging)]
-    bookmarks = corrected_bookmarks(list(outline_starts(layout, titles)), layout.pages, printed)
-    marked = [*bookmarks, *printed]
-    if _are_complete(bookmarks, layout.pages):
-        return [*marked, *_unmarked_minutes(layout.pages, bookmarks), *_unmarked_appendices(layout.pages, bookmarks)]
-    first_paper = min((start.page for start in marked if start.page > 1), default=0)
-
-    def is_agenda_page(start: Start) -> bool:  # the agenda's own pages name the items too
-        return bool(start.item) and (start.page < first_paper or (start.from_context and start.page <= agenda_end))
-
-    return [*marked, *(start for start in title_starts(layout.pages, titles) if not is_agenda_page(start))]
-
-
-def second_paper_page(layout: DocumentLayout, agenda_end: int) -> int | None:
-    """The PDF page on which the first paper ends and another starts, found without the agenda; None if there is none.
+    """The starts from every source.
 
     Args:
         layout: The document after layout.
+        unmarked: The result of `unmarked_starts`.
+        listed: The starts of the agenda's page ranges.
+        titles: The title of each agenda item.
+        agenda_end: The last PDF page on which an agenda item is printed.
+    """
+    if not layout.paged:
+        return list(with_agenda(unmarked, layout.pages, titles))
+    printed = [*stamp_starts(layout.pages), *listed]
+    bookmarks = corrected_bookmarks(list(outline_starts(layout, titles)), layout.pages, printed)
+    marked = [*bookmarks, *printed]
+    if _are_complete(bookmarks, layout.pages):
+        minutes = unmarked if bookmarks == _bookmarks(layout) else _unmarked_minutes(layout, bookmarks)
+        return [*marked, *minutes, *_unmarked_appendices(layout.pages, bookmarks)]
+    first_paper = min((start.page for start in marked if start.page > 1), default=0)
+
+    def is_agenda_page(start: Start) -> bool:  # the agenda's own pages name the items too
+        is_in_list = start.source == "context" and start.page <= agenda_end
+        return bool(start.item) and (start.page < first_paper or is_in_list)
+
+    return [*marked, *(start for start in with_agenda(unmarked, layout.pages, titles) if not is_agenda_page(start))]
+
+
+def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: int) -> Place | None:
+    """Where the first paper ends and another starts, found without the agenda; None if there is no other.
+
+    Args:
+        layout: The document after layout.
+        unmarked: The result of `unmarked_starts`.
         agenda_end: The last PDF page that is known to list agenda items, or 0.
     """
-    pages = layout.pages
-    if not layout.paged:
-        starts = [start.page for start in _starts_without_pages(pages, {})]
-        return min((n for n in (*starts, *(p.number for p in pages if is_blank_verso(p))) if n > 1), default=None)
+    pages, bookmarks = layout.pages, _bookmarks(layout)
     cover = max(next((page.number for page in pages if page.items), 1), agenda_end)  # the first page may be blank
-    bookmarks = corrected_bookmarks(list(outline_starts(layout)), pages, stamp_starts(pages))
-    ends = [start.page for start in (*bookmarks, *stamp_starts(pages)) if start.page > cover and start.item]
+    stamps = list(stamp_starts(pages)) if layout.paged else []
+    ends = [start.page for start in (*bookmarks, *stamps) if start.page > cover and start.item]
     ends = ends or [start.page for start in bookmarks if start.page > cover][:1]  # bookmarks without item numbers
-    if _are_complete(bookmarks, pages):
-        return min((*ends, *(start.page for start in _unmarked_minutes(pages, bookmarks))), default=None)
-    ends = ends or [p.number for p in pages if (p.stamped_item or is_blank_verso(p)) and p.number > agenda_end]
-    end = min(ends, default=None)
-    before_end = [page for page in pages if end is None or page.number < end]
-    return next((start.page for start in title_starts(before_end) if start.page > cover), end)
-
-
-def cut_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> list[list[PageLayout]]:
-    """The runs of pages between starts. A blank verso is a run of its own."""
-    first_pages = {start.page for start in starts}
-    return group_consecutive(
-        pages, lambda run, page: not (page.number in first_pages or is_blank_verso(page) or is_blank_verso(run[-1]))
+    if not _are_complete(bookmarks, pages):
+        ends = ends or [
+            p.number for p in pages if ((stamps and p.stamped_item) or is_blank_verso(p)) and p.number > agenda_end
+        ]
+        last = min((*ends, *(start.page for start in unmarked if start.page > cover)), default=len(pages))
+        unmarked = [*unmarked, *with_agenda(unmarked, pages[:last], {})]
+    return min(
+        (*((page, 0) for page in ends), *(one.place for one in unmarked if one.place > (cover, 0))), default=None
     )
+
+
+def cut_pages(pages: Sequence[PageLayout], places: Iterable[Place]) -> dict[Place, list[PageLayout]]:
+    """The runs of pages from each start to the next. A page is cut at a start in it, and a blank verso is a run."""
+    indexes: dict[int, set[int]] = defaultdict(set)
+    for number, index in places:
+        indexes[number].add(index)
+    runs: dict[Place, list[PageLayout]] = {}
+    run: list[PageLayout] = []
+    for page in pages:
+        for first, end in pairwise([*sorted({0} | indexes[page.number]), len(page.items)]):
+            if not run or first in indexes[page.number] or is_blank_verso(page) or is_blank_verso(run[-1]):
+                run = runs[page.number, first] = []
+            run.append(page.part(first, end))
+    return runs
 
 
 def filler_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> set[int]:
     """The empty pages that a publishing system put in to start each paper on an odd page. A single one proves none."""
-    ends = {start.page - 1 for start in starts} | {len(pages)}
+    ends = {start.page - 1 for start in starts if not start.index} | {len(pages)}
     empty = (page.number for page in pages if not (page.items or page.furniture or page.images))
     fillers = {number for number in empty if number % 2 == 0 and number in ends}
     return fillers if len(fillers) > 1 else set()
@@ -89,12 +118,20 @@ def is_blank_verso(page: PageLayout) -> bool:
     return page.blank and any(furniture.kind == "blank_notice" for furniture in page.furniture)
 
 
-def _starts_without_pages(pages: Sequence[PageLayout], titles: Mapping[str, str]) -> list[Start]:
-    stamped = (
-        start for start in stamp_starts(pages, needs_heading=True) if not is_title_block_only(pages[: start.page - 1])
-    )
-    tagged = (page.number for page in pages if any(block.tag == "Document" for block in blocks_in(page.items[:1])))
-    return [*title_starts(pages, titles), *stamped, *(Start(number, "title") for number in tagged)]
+def _bookmarks(layout: DocumentLayout) -> list[Start]:
+    return corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
+
+
+def _with_marks_in_text(scored: Sequence[Start], pages: Sequence[PageLayout]) -> Iterator[Start]:
+    """Add the stamps that a conversion left, and a web page's markup. A stamp and its title block are one start."""
+    lines, last = Lines(pages, has_breaks=False), 0
+    found = {start.place: start for start in (*scored, *stamp_starts(pages, needs_heading=True))}
+    for at, (item, (page, index)) in enumerate(zip(lines.items, lines.places, strict=True)):
+        if any(block.tag == "Document" for block in blocks_in([item])):
+            yield Start(page.number, "markup", index=index)
+        elif (page.number, index) in found and lines.has_text(last, at):
+            yield found[page.number, index]
+            last = at
 
 
 def _are_complete(bookmarks: Sequence[Start], pages: Sequence[PageLayout]) -> bool:
@@ -102,13 +139,16 @@ def _are_complete(bookmarks: Sequence[Start], pages: Sequence[PageLayout]) -> bo
     return any(start.item for start in bookmarks) and any(page.stamped_item for page in pages)
 
 
-def _unmarked_minutes(pages: Sequence[PageLayout], bookmarks: Sequence[Start]) -> Iterator[Start]:
+def _unmarked_minutes(layout: DocumentLayout, bookmarks: Sequence[Start]) -> Iterator[Start]:
     """Minutes without a bookmark of their own: they share a file with the front sheet or with other minutes."""
     first_item = min(start.page for start in bookmarks if start.item)
-    for run in cut_pages(pages, bookmarks):
+    for run in cut_pages(layout.pages, (start.place for start in bookmarks)).values():
         if run[0].number < first_item or looks_like_minutes(run[0]):
-            later = {page.number for page in run[1:] if heads_further_minutes(page) or looks_like_minutes(page)}
-            yield from (start for start in title_starts(run if later else []) if start.page in later)
+            later = {page.number for page in run[1:] if any(map(starts_present_list, opening_texts(page)))}
+            tops = {p.number for p in run if p.number in later and (heads_further_minutes(p) or looks_like_minutes(p))}
+            for start in scored_starts(replace(layout, pages=run)) if later else ():
+                if "attendance" in start.signals if start.index else start.page in tops:
+                    yield start
 
 
 def _unmarked_appendices(pages: Sequence[PageLayout], bookmarks: Sequence[Start]) -> Iterator[Start]:
@@ -117,11 +157,11 @@ def _unmarked_appendices(pages: Sequence[PageLayout], bookmarks: Sequence[Start]
     The appendices of an item's later papers are part of those papers.
     """
     first_papers = {start.page for start in bookmarks if start.item and not start.child}
-    for run in cut_pages(pages, bookmarks):
+    for run in cut_pages(pages, (start.place for start in bookmarks)).values():
         if run[0].number not in first_papers or looks_like_minutes(run[0]) or is_appendix(run, None):
             continue
         seen: set[str] = set()
         for before, page in pairwise(run):
             if starts_with_appendix_heading(page, before) and not appendix_names(page) <= seen:
                 seen |= appendix_names(page)
-                yield Start(page.number, "title", child=True)
+                yield Start(page.number, "title", child=True, signals=("heading of an enclosure",))

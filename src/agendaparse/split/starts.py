@@ -12,8 +12,11 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
 from agendaparse.split.paging import Paging
+from agendaparse.split.score import THRESHOLD, WEIGHTS, score
 
-StartSource = Literal["agenda", "stamp", "outline", "title"]
+Place = tuple[int, int]
+"""A PDF page, and the index of a block or table on it."""
+StartSource = Literal["agenda", "stamp", "outline", "markup", "title", "context", "model"]
 
 _ITEM_TITLE = regex.compile(
     r"""
@@ -26,11 +29,19 @@ _ITEM_TITLE = regex.compile(
 _AGENDA_FILE = regex.compile(r"^(?:\d+\W+)?(?:public |draft )?agenda\b", regex.IGNORECASE)
 _PACK_TITLE = regex.compile(r"^\((?:public|private|members?)[ -]?pack\)|\bagenda\b", regex.IGNORECASE)
 MAX_FILE_NAME_WORDS = 8
+_REASONS = {
+    "agenda": "the agenda's page range",
+    "stamp": "the stamp of an agenda item",
+    "outline": "a bookmark",
+    "markup": "the markup of the web page",
+    "context": "the page is headed with an agenda item, or follows the end of a paper",
+    "model": "the language model",
+}
 
 
 @dataclass(frozen=True, slots=True)
 class Start:
-    """A page on which a paper starts, according to one source.
+    """The place where a paper starts, according to one source.
 
     Attributes:
         page: The PDF page.
@@ -38,7 +49,8 @@ class Start:
         item: The paper's agenda item, if the source gives one.
         title: The bookmark's title without its item number.
         child: Whether it is a later paper of its item.
-        from_context: Whether the page has no title block, so that only its context or an item's name marks the start.
+        index: The number of blocks and tables above it on its page.
+        signals: What it was scored on, if its source is `title`.
     """
 
     page: int
@@ -46,7 +58,19 @@ class Start:
     item: str | None = None
     title: str | None = None
     child: bool = False
-    from_context: bool = False
+    index: int = 0
+    signals: tuple[str, ...] = ()
+
+    @property
+    def place(self) -> Place:
+        """Its page, and its index there."""
+        return self.page, self.index
+
+    @property
+    def reason(self) -> str:
+        """Its source in words, or its score with the weight of each signal."""
+        terms = ", ".join(f"{signal} {WEIGHTS[signal]:+g}" for signal in self.signals)
+        return _REASONS.get(self.source) or f"score {score(self.signals):g}, and {THRESHOLD:g} is needed ({terms})"
 
 
 def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = None) -> Iterator[Start]:

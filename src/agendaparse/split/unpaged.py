@@ -1,39 +1,31 @@
 """Cut the artificial pages of a source without pages where its papers start.
 
-A conversion runs the papers of a pack together. After this step, the split works as it does on real pages.
+Such a source has no boxes, so only its artificial page tells the checks which paper a record is from.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import pairwise
 
-from agendaparse.document import Block, DocumentLayout, Item, PageLayout
+from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.layout.conversion.pages import on_page
-from agendaparse.split.pages.unpaged_starts import find_paper_starts
+from agendaparse.split.sources import cut_pages
+from agendaparse.split.starts import Start
 
 
-def break_pages_at_papers(layout: DocumentLayout) -> DocumentLayout:
-    """Return a source without pages with a new page at each paper, and its pages renumbered."""
+def break_pages(layout: DocumentLayout, starts: Sequence[Start]) -> tuple[DocumentLayout, Sequence[Start]]:
+    """Return a source without pages with a new page at each start, and the starts on those pages."""
     if layout.paged:
-        return layout
-    items = [item for page in layout.pages for item in page.items]
-    first_items = {id(items[index]) for index in find_paper_starts(items)}
-    first_items.update(id(item) for item in items if isinstance(item, Block) and item.tag == "Document")
+        return layout, starts
     pages: list[PageLayout] = []
-    for page in layout.pages:
-        starts = [index for index, item in enumerate(page.items) if index and id(item) in first_items]
-        for first, last in pairwise([0, *starts, len(page.items)]):
-            part = page if first == 0 else PageLayout(0, page.width, page.height)
-            starts_paper = first < last and id(page.items[first]) in first_items
-            pages.append(_numbered(part, page.items[first:last], len(pages) + 1, starts_paper))
-    return replace(layout, pages=pages)
+    numbers = {}
+    for place, run in cut_pages(layout.pages, (start.place for start in starts)).items():
+        numbers[place] = len(pages) + 1
+        pages += [_numbered(page, number) for number, page in enumerate(run, len(pages) + 1)]
+    return replace(layout, pages=pages), [replace(start, page=numbers[start.place], index=0) for start in starts]
 
 
-def _numbered(page: PageLayout, items: Sequence[Item], number: int, starts_paper: bool) -> PageLayout:
+def _numbered(page: PageLayout, number: int) -> PageLayout:
     furniture = [replace(one, page=number) for one in page.furniture]
-    kept = [on_page(item, number) for item in items]
-    part = replace(page, number=number, items=kept, furniture=furniture, blank=not kept)
-    part.starts_paper = starts_paper
-    return part
+    return replace(page, number=number, items=[on_page(item, number) for item in page.items], furniture=furniture)

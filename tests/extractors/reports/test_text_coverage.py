@@ -15,7 +15,8 @@ from agendaparse.extractors.reports.records import extract_report
 from agendaparse.models.report import Report
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from agendaparse.split import Paper, front_paper, split
+from agendaparse.split import Paper
+from tests.split.build import front_paper, split
 
 _WORD = regex.compile(r"[^\W_]+")
 # Headings and lead-ins are not stored, because the name of their field replaces them.

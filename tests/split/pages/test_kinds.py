@@ -6,11 +6,10 @@ import pytest
 
 from agendaparse.grammar.meetings.paper_words import CUES, _phrases, cues_in, has_cue
 from agendaparse.grammar.tables.plan_columns import names_plan
-from agendaparse.split.pages.boundaries import starts_paper
 from agendaparse.split.pages.first_pages import is_appendix
 from agendaparse.split.pages.kinds import kind_of, likely_kinds
 from tests.extractors.front_sheets import paper_of
-from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
+from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, starts_paper, table
 
 
 @pytest.mark.parametrize(
@@ -175,11 +174,11 @@ def test_an_appendix_by_its_running_head() -> None:
 
 
 def test_a_running_head_after_the_title_page_of_its_appendix_starts_no_paper() -> None:
-    titled = page(1, "The Strategy", heading="Appendix A")
-    headed = page(2, *TEXT, running_head="Appendix A - The Strategy")
-    assert starts_paper(titled, None)
+    titled = page(2, "The Strategy", heading="Appendix A")
+    headed = page(3, *TEXT, running_head="Appendix A - The Strategy")
+    assert starts_paper(titled, page(1, *TEXT))
     assert not starts_paper(headed, titled)
-    assert starts_paper(page(3, *TEXT, running_head="Appendix B - Costs"), headed)
+    assert starts_paper(page(4, *TEXT, running_head="Appendix B - Costs"), headed)
 
 
 @pytest.mark.parametrize(

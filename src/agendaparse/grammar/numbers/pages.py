@@ -215,3 +215,13 @@ def _range(match: regex.Match[str] | None) -> PageRangeText | None:
     raw = match.group().strip()
     start = match.start() + match.group().index(raw)
     return PageRangeText(first, last, raw, start, start + len(raw), bool(groups.get("onwards")))
+
+
+_ATTACHED = regex.compile(
+    r"(?<!\bnot\s|\bno\s\w+\s)\b(?:attached|enclosed|herewith|amgaeedig)\b(?![ -]\w)|\bthe attached\b", regex.I
+)
+
+
+def says_attached(text: str) -> bool:
+    """Whether the text of an agenda item says that its paper is in the pack: "(Report attached)"."""
+    return _ATTACHED.search(text) is not None

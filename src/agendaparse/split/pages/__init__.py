@@ -1,6 +1,1 @@
-"""Classify pages and papers.
-
-`kinds` is a logistic regression over the `features` of a run of pages. `boundaries` decides whether a paper starts on
-a page, from `first_pages`, `last_pages` and `continuity`. `unpaged_starts` does the same for a source without pages,
-and `titles` finds the heading that names a paper.
-"""
+"""Tests of a page, or of the part of it that one paper has. `kinds` is a logistic regression over `features`."""

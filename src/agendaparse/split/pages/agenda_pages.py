@@ -28,8 +28,8 @@ from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.vocabulary import BUILT_IN, using
 from agendaparse.split.pages.first_pages import (
     SHORT_WORDS,
+    TITLE_BLOCKS,
     has_report_title_block,
-    head_features,
     heads_minutes,
     looks_like_minutes,
 )
@@ -113,7 +113,7 @@ def _is_cover(page: PageLayout) -> bool:
 def _lists_those_present(page: PageLayout) -> bool:
     """Whether a dated page lists attendance before any numbered item. An agenda may have an item on attendance."""
     unnumbered = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), opening_texts(page))
-    return "date" in head_features(page) and any(map(starts_present_list, unnumbered))
+    return any(map(find_dates, opening_texts(page)[:TITLE_BLOCKS])) and any(map(starts_present_list, unnumbered))
 
 
 def _is_supplement(cover: PageLayout) -> bool:

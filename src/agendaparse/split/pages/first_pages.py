@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, takewhile, zip_longest
 
 from agendaparse.document import Block, PageLayout, Table
-from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.document.texts import OPENING_BLOCKS, blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_column_heading, is_interests_title
-from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.exclusions import mentions_exclusion
-from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
+from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
+from agendaparse.grammar.paper_lines import END_HEADING
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.label_features import (
@@ -40,16 +41,12 @@ HEAD_BLOCKS = 10  # leading blocks within which a title block says what the pape
 LABEL_BLOCKS = 16  # leading blocks that may hold a report's labels, after a letterhead
 ATTENDANCE_BLOCKS = 25  # leading blocks within which minutes list those present
 SHORT_WORDS = 12  # words of a line in a title block
-TITLE_WORDS = 25  # words of a title that includes the body, date and venue
 APPENDIX_HEADING_CHARACTERS = 120
 MAX_DIVIDER_WORDS = 30
 MIN_SLIDES = 3
 MAX_SLIDE_WORDS = 90  # on an average page of a presentation
 MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 
-_KIND_CUES = frozenset(
-    {"minutes title", "decisions title", "report title", "agenda title", "individual decision", "held"}
-)
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _RECOMMENDS_OR_AUTHOR = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
@@ -63,21 +60,6 @@ _REPORT_IDENTITY = regex.compile(
     | (?:(?:name|date)\ of\ )?(?:meeting|committee)\b          # Date of meeting
     | for\ the\ attention\ of | file\ (?:no|number|ref\w*)\b   # File Number
     | agenda\ item | item\ no | decision[- ](?:maker|taker) | adroddiad | pwyllgor
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
-_END_MATTER = regex.compile(
-    r"""
-    (?:\d{1,2}(?:\.\d{1,2})?\W*\s)?
-    (?:
-        audit\ trail                                                      # AUDIT TRAIL
-      | (?:final\ )?(?:report\ )?(?:clearance|sign[- ]?off|history|tracking)  # Final report clearance
-      | (?:document|version)\ (?:control|history)                         # Version control
-      | consultation\ with\ other\ officers.*                             # Consultation with other officers
-      | (?:list\ of\ )?background\ (?:papers|documents).*                 # Background documents
-      | (?:list\ of\ )?appendices                                         # Appendices
-      | (?:officer\ )?contact\ details | (?:report\ )?(?:author|approval)s?\ and\ \w+.*
-    )\W*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -107,7 +89,7 @@ def looks_like_minutes(page: PageLayout) -> bool:
 @cached_on_page
 def has_report_title_block(page: PageLayout) -> bool:
     """Whether the page starts with the labels of a report, or with a body, a date and a report's first heading."""
-    return _title_labels(page) >= TITLE_BLOCK_LABELS or _is_headed_as_report(opening_texts(page))
+    return title_labels(page) >= TITLE_BLOCK_LABELS or _is_headed_as_report(opening_texts(page))
 
 
 @cached_on_page
@@ -128,34 +110,12 @@ def ends_report(page: PageLayout) -> bool:
     """
     labels = 0
     for text in opening_texts(page)[:LABEL_BLOCKS]:
-        if _END_MATTER.fullmatch(text):
+        if END_HEADING.fullmatch(text):
             return True
         labels += ANY_REPORT_LABEL.match(text) is not None
         if labels >= FEW_LABELS:
             break
     return False
-
-
-def head_features(page: PageLayout) -> Iterator[str]:
-    """The ways in which the top of a page resembles the start of a paper. None of them proves it."""
-    blocks = list(islice(blocks_in(page.items), TITLE_BLOCKS))
-    lines = [block.text for block in blocks if block.label is None and block.word_count <= TITLE_WORDS]
-    if not blocks or not lines or blocks[0].word_count > 2 * TITLE_WORDS:
-        return
-    if any(not _KIND_CUES.isdisjoint(cues_in(line)) for line in lines):
-        yield "kind of paper named"
-    if isinstance(page.items[0], Block) and _is_display_title(blocks[0]):
-        yield "display title"
-    if any(find_dates(line) for line in lines if not line.endswith(".")):
-        yield "date"
-    if any(is_committee(line) or is_council_name(line) for line in lines):
-        yield "council or committee"
-    if any(map(starts_present_list, opening_texts(page)[:LABEL_BLOCKS])):
-        yield "attendance"
-    if _title_labels(page) >= FEW_LABELS:
-        yield "report labels"
-    if _is_enclosed_letter(opening_texts(page)[:ATTENDANCE_BLOCKS]):
-        yield "salutation"
 
 
 def is_appendix(pages: Sequence[PageLayout], title: str | None) -> bool:
@@ -189,7 +149,7 @@ def is_standing_notice(pages: Sequence[PageLayout], title: str | None) -> bool:
     first, *others = [page for page in pages if page.items] or pages
     if is_distribution_list(first, title) or is_interests_guidance(first):
         return True
-    if others or first.starts_paper is not None or has_report_title_block(first):
+    if others or len(first.items) > OPENING_BLOCKS or has_report_title_block(first):
         return False
     texts = opening_texts(first)
     is_divider = sum(len(text.split()) for text in texts) <= MAX_DIVIDER_WORDS and any(map(_NO_PAPER.match, texts))
@@ -296,17 +256,14 @@ def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
     return next((known[title] for text in headings for title in known if text.startswith(f"{title} ")), None)
 
 
-def _is_enclosed_letter(texts: Sequence[str]) -> bool:
+def is_enclosed_letter(page: PageLayout) -> bool:
     """Whether the top of a page is that of a letter. A summons is part of its front sheet."""
+    texts = opening_texts(page)[:ATTENDANCE_BLOCKS]
     return any(map(_SALUTATION.fullmatch, texts)) and not any(has_cue(text, "summons") for text in texts)
 
 
-def _is_display_title(block: Block) -> bool:
-    return block.label is None and (block.emphasised or block.centred) and read_heading(block.text) is None
-
-
 @cached_on_page
-def _title_labels(page: PageLayout) -> int:
+def title_labels(page: PageLayout) -> int:
     """Count the labels at the top of a page, except those that are as common at the end of a report."""
     return label_count(_without_agenda_header(_texts_for_labels(page)[:LABEL_BLOCKS]), besides=END_LABELS)
 
@@ -319,18 +276,18 @@ def _without_agenda_header(texts: list[str]) -> list[str]:
 
 def _texts_for_labels(page: PageLayout) -> list[str]:
     """The first blocks of a page, without tables whose column headers read like the labels of a title block."""
-    headers = [_header_row(item) for item in page.items if isinstance(item, Table) and _is_register(item)]
-    items = [item for item in page.items if not (isinstance(item, Table) and _header_row(item) in headers)]
+    headers = [header_row(item) for item in page.items if isinstance(item, Table) and is_register(item)]
+    items = [item for item in page.items if not (isinstance(item, Table) and header_row(item) in headers)]
     return opening_texts(replace(page, items=items)) if len(items) < len(page.items) else opening_texts(page)
 
 
-def _header_row(table: Table) -> list[str]:
+def header_row(table: Table) -> list[str]:
     return [cell.text for cell in table.rows[0]] if table.rows else []
 
 
-def _is_register(table: Table) -> bool:
+def is_register(table: Table) -> bool:
     """Whether a table is a list: every column has a header, there are several rows, and none starts with a label."""
-    header = _header_row(table)
+    header = header_row(table)
     if min(len(table.rows), len(header)) < REGISTER_SIZE or not all(header):
         return False
     return not any(row and ANY_REPORT_LABEL.match(row[0].text) for row in table.rows[1:])

@@ -16,6 +16,7 @@ from agendaparse.models.section import SectionKind
 from agendaparse.split.pages.agenda_pages import is_agenda
 from agendaparse.split.pages.features import features
 from agendaparse.split.pages.minutes_pages import are_minutes, lists_attendance
+from agendaparse.split.pages.page_cache import cached_on_page
 
 MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
 MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`
@@ -89,3 +90,9 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
     if best[0][1] < MIN_OVER_OTHER and best[-1][0] == "other":
         best = best[1:]
     return dict(best if best[-1][1] >= MIN_RUNNER_UP else best[:1])
+
+
+@cached_on_page
+def page_kind(page: PageLayout) -> SectionKind:
+    """The likeliest kind of a paper that starts on a page inside a pack, judged by that page alone."""
+    return kind_of([page], first=False)

@@ -12,11 +12,10 @@ from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
-from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.closing_words import end_time
 from agendaparse.grammar.meetings.paper_words import cues_in
-from agendaparse.split.pages.first_pages import HEAD_BLOCKS, TITLE_BLOCKS, looks_like_minutes
+from agendaparse.split.pages.first_pages import HEAD_BLOCKS, looks_like_minutes
 
 MAX_PAGES_BEFORE_RECORD = 4  # a cover, a disclaimer and the contents
 
@@ -41,10 +40,7 @@ _TITLE = regex.compile(
 def are_minutes(pages: Sequence[PageLayout]) -> bool:
     """Whether pages are titled as minutes and record a meeting: who was present, or what was decided."""
     printed = [page for page in pages if page.items][: MAX_PAGES_BEFORE_RECORD + 1]
-    first = printed[:2] if printed and _is_letterhead(printed[0]) else printed[:1]
-    return _opens_with_title([text for page in first for text in opening_texts(page)]) and any(
-        map(_records_meeting, printed)
-    )
+    return bool(printed) and _opens_with_title(opening_texts(printed[0])) and any(map(_records_meeting, printed))
 
 
 def is_minutes_title(text: str) -> bool:
@@ -82,12 +78,6 @@ def last_minutes_page(pages: Sequence[PageLayout]) -> int:
         if any(end_time(block.text) for block in blocks_in(page.items)):
             return page.number
     return record_start
-
-
-def _is_letterhead(page: PageLayout) -> bool:
-    """Whether a page is only the lines above a title, where a source without pages was cut."""
-    texts = opening_texts(page)
-    return page.starts_paper is not None and len(texts) < TITLE_BLOCKS and not any(map(find_dates, texts))
 
 
 def _opens_with_title(texts: Sequence[str]) -> bool:

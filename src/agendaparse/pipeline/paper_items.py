@@ -1,0 +1,110 @@
+"""Match the papers of a pack to its agenda items, with the matcher for the separate files of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import islice
+
+from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.agenda import Agenda
+from agendaparse.extractors.agenda.records import extract_agenda
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import label_front_sheet, with_supplements
+from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.paper_lines import line_features
+from agendaparse.grammar.reports.labels import split_labels
+from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.matching import papers as described
+from agendaparse.matching.assign import assign_papers
+from agendaparse.matching.evidence import ABOUT_MINUTES
+from agendaparse.matching.items import ItemList
+from agendaparse.models import Report, Section
+from agendaparse.split import Paper, Place
+
+TITLE_ITEMS = 40  # blocks and tables at the start of a paper that hold its title block
+TITLE_LINES = 16  # among which a title or an application number may be printed without a label
+_WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
+
+
+def match_papers(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> dict[Place, str]:
+    """The item of each paper that has none yet, where the evidence is clear. Only title blocks are read."""
+    front = label_front_sheet(papers, ctx.properties, with_supplements(agenda, papers))
+    items, meeting = ItemList(), extract_meeting(front, ctx)
+    items.add_agenda(extract_agenda(front.agenda if front.agenda.listed else agenda, ctx))
+    name = described.MeetingName(*((meeting.council, meeting.committee, meeting.date) if meeting else (None,) * 3))
+    return match_items(papers, items, name, ctx)
+
+
+def match_items(
+    papers: Sequence[Paper], items: ItemList, name: described.MeetingName, ctx: Context
+) -> dict[Place, str]:
+    """Match papers by their title blocks, and then the rest by their first lines, to the items that are still free."""
+    unmatched = [one for one in papers[1:] if one.agenda_item is None and one.kind not in _WITHOUT_SUBJECT]
+    found: dict[Place, str] = {}
+    for describe in (_by_title_block, _by_first_lines):
+        places = {
+            one: paper.place
+            for paper in unmatched
+            if paper.place not in found and (one := ctx.guarded(describe, paper, ctx))
+        }
+        matches = assign_papers(list(places), items, name, {}, complete=True)
+        found |= {places[paper]: match.item.number for paper, match in matches.items() if match.item.number}
+        taken = {*found.values(), *(paper.agenda_item for paper in papers)}
+        items.items = [item for item in items.items if item.number not in taken]
+    on_minutes = [item.number for item in items.items if item.number and ABOUT_MINUTES.search(item.title or "")]
+    minutes = [paper for paper in papers if paper.kind == "minutes"]
+    if len(on_minutes) == 1 and not any(one.agenda_item or one.place in found for one in minutes):
+        found |= {one.place: on_minutes[0] for one in minutes}  # they name their body otherwise than the agenda does
+    return found
+
+
+def _by_title_block(paper: Paper, ctx: Context) -> described.Paper:
+    """Describe a paper by the title, numbers, body and date that the extractors read at its top."""
+    from agendaparse.extractors.minutes import label_minutes  # slow to import
+    from agendaparse.extractors.minutes.records import extract_minutes
+    from agendaparse.extractors.reports import label_report
+
+    top, lines = paper.items[:TITLE_ITEMS], _lines(paper)
+    if paper.kind == "minutes":
+        minutes = extract_minutes(label_minutes(top[:TITLE_LINES], paper.pages[:1]), paper, ctx)
+        return described.Paper(
+            titles=lines[: described.HEADING_BLOCKS], number=paper.named_item, minutes=minutes, is_bound=True
+        )
+    if paper.kind != "report":
+        return described.Paper(
+            titles=(paper.title or "", *lines[:1]),
+            number=paper.named_item,
+            sections=(Section(kind=paper.kind),),
+            is_bound=True,
+        )
+    block = label_report(top, paper.running_heads).title_block
+    titles = (
+        block.title,
+        block.site,
+        paper.title if paper.bookmarked else None,
+        next(filter(None, map(find_reference, lines)), None),
+    )
+    report = Report(title=block.title, reference=block.reference, committee=block.committee, date=block.date)
+    return described.Paper(
+        titles=tuple(filter(None, titles)),
+        number=block.agenda_item or paper.named_item,
+        reports=(report,),
+        is_bound=True,
+    )
+
+
+def _by_first_lines(paper: Paper, _: Context) -> described.Paper | None:
+    """Describe a paper whose title was not recognised. Any line above a report's text may be its title."""
+    values = (value for line in _lines(paper) for _, value in split_labels(line) if line_kind(value) == "subject")
+    return (
+        described.Paper(titles=tuple(values), is_bound=True)
+        if paper.kind == "report" and not paper.named_item
+        else None
+    )
+
+
+def _lines(paper: Paper) -> tuple[str, ...]:
+    """The texts at the top of a paper, except its prose and the headings of its sections."""
+    texts = (block.text for block in islice(blocks_in(paper.items), TITLE_LINES) if not block.numeral)
+    return tuple(text for text in texts if line_features(text).isdisjoint({"first section", "prose"}))

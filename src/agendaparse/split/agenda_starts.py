@@ -1,0 +1,72 @@
+"""Starts that only the agenda shows: a page without a title block is headed with an item, or follows an end."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
+from itertools import pairwise
+
+from agendaparse.document import PageLayout
+from agendaparse.document.texts import opening_texts
+from agendaparse.grammar.text import fold
+from agendaparse.split.boundaries import papers_run_on
+from agendaparse.split.pages.cases import CASE_BLOCKS, case_of
+from agendaparse.split.pages.continuity import page_number_continues, part_number_continues, starts_inside_text
+from agendaparse.split.pages.first_pages import heads_item, is_appendix, starts_with_prose
+from agendaparse.split.pages.last_pages import (
+    closes_minutes,
+    is_overflow,
+    is_placeholder,
+    is_table_page,
+    listed_appendices,
+)
+from agendaparse.split.pages.minutes_pages import last_minutes_page
+from agendaparse.split.starts import Start
+
+SHORT_TITLE_CHARS = 10  # a title this short ("Minutes", "Finance") is also a heading in other papers
+
+
+def with_agenda(scored: Sequence[Start], pages: Sequence[PageLayout], titles: Mapping[str, str]) -> Iterator[Start]:
+    """The scored starts, each with the item that heads its page, and the further starts that the agenda shows."""
+    items = {fold(title): item for item, title in titles.items() if len(title) > SHORT_TITLE_CHARS}
+    at_top = {start.page: start for start in scored if not start.index}
+    runs_on = papers_run_on(scored)
+    yield from (start for start in scored if start.index)
+    current, is_appended, listed = None, False, set[str]()  # the open paper, and the titles of appendices so far
+    minutes_end = cache(lambda: last_minutes_page(pages))
+    for before, page in ((before, page) for before, page in pairwise(pages) if page.items):
+        item = heads_item(page, items) if case_of(page) is None or _names_agenda(page) else None
+        start = at_top.get(page.number)
+        is_break = bool(page.width or page.furniture or before.furniture) and not runs_on
+        if start is None and is_break:
+            is_new = item not in (None, current) or (titles and _follows_end(page, before, listed, is_appended))
+            if is_new and not _continues(page, before) and page.number > minutes_end():
+                start = Start(page.number, "context")
+        if start is not None:
+            current, is_appended = item or current, bool(listed) or is_appendix([page], None)
+            yield replace(start, item=item)
+        listed |= listed_appendices(page) if titles else set()
+
+
+def _continues(page: PageLayout, before: PageLayout) -> bool:
+    is_numbered_on = page_number_continues(before, page) or part_number_continues(before, page)
+    return (
+        is_numbered_on
+        or (not page.width and starts_inside_text(page))
+        or (starts_with_prose(page) and not is_placeholder(page))
+    )
+
+
+def _follows_end(page: PageLayout, before: PageLayout, listed: set[str], is_appended: bool) -> bool:
+    """Whether a page stands for an exempt paper, follows closed minutes, is a listed appendix, or a new schedule."""
+    if is_placeholder(page) or (closes_minutes(before) and not is_overflow(page)):
+        return True
+    if listed and any(fold(text) in listed for text in opening_texts(page)[:2]):
+        return True
+    return not is_appended and is_table_page(before) and is_table_page(page)
+
+
+def _names_agenda(page: PageLayout) -> bool:
+    """Whether the head of a page mentions the agenda. "Item 1" alone is the first entry of a schedule."""
+    return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_BLOCKS])
