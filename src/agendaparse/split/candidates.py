@@ -72,8 +72,12 @@ class Lines:
         """Whether some lines are more than a title block. A document may have one note above its title."""
         if end - first > 2 * MAX_LINES or sum(len(one.text) for one in self.items[first:end]) > MAX_TITLE_CHARS:
             return True
-        found = [one for at in range(first, end) for one in self.features(at) & (_TEXT | {"long form"})]
-        return "table" in found or "long form" in found or len(found) > (first == 0)
+        found = [one for at in range(first, end) for one in self.features(at) & _TEXT]
+        return (
+            "table" in found
+            or len(found) > (first == 0)
+            or (isinstance(self.items[end - 1], Table) and _heads_enclosure(self, end))
+        )
 
     def as_page(self, first: int, end: int) -> PageLayout:
         """Some lines as a page of their own, for the tests of a paper's first and last page."""
@@ -94,7 +98,6 @@ class Lines:
             needed = _OWN_LINES if len(item.rows) <= NEARBY_LINES else MAIN_LABELS | {"reference:"}
             is_form = "attendance" in cells or (not is_list and not cells.isdisjoint(needed))
             yield from cells - {"prose", "closing", "awaits value", "appendix", "end matter"} if is_form else ["table"]
-            yield from ["long form"] * (len(item.rows) > MAX_LINES // 2)
         elif self.number(at) is not None or (item.numeral and item.numeral.isalpha()):
             yield "number"
             if item.emphasised or item.lead or item.word_count <= TITLE_LINES:

@@ -282,6 +282,7 @@ def _texts_for_labels(page: PageLayout) -> list[str]:
 
 
 def header_row(table: Table) -> list[str]:
+    """The texts of a table's first row."""
     return [cell.text for cell in table.rows[0]] if table.rows else []
 
 
