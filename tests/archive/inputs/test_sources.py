@@ -69,7 +69,7 @@ def test_a_readme_is_left_out_of_a_folder_but_not_of_a_glob(tmp_path, prefix):
 
 
 def test_globs_are_recursive(folder):
-    assert names(folder / "**" / "?.pdf") == ["b.pdf", "c.pdf"]
+    assert names(folder / "**" / "[bc].pdf") == ["b.pdf", "c.pdf"]
 
 
 def test_a_list_on_standard_input(folder):
