@@ -73,7 +73,7 @@ def test_two_members_with_one_surname(archive):
     assert (rates[she], rates[f"Mr {she[3:]}"]) == ([4, 4, 0], [3, 4, 0])
     votes = Counter(row[3] for row in ask(archive, "How did a councillor vote", member=she))
     assert votes == {"aye": 14, "abstention": 7, "no": 1}
-    assert sum(name == f"Ms {she.split()[-1]}" for name, *_ in ask(archive, "Who declared")) == 1
+    assert sum(name == she for name, *_ in ask(archive, "Who declared")) == 1
 
 
 def test_attendance(archive):

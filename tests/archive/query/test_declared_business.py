@@ -20,6 +20,7 @@ SITES = (
 LETTERED = f"(a) Lighting – {moved(LAMPS)}(b) Youth – {moved(HUT)}(c) Band – Nobody spoke."
 NAMED = "RESOLVED:\n\nThat 30/0101/FUL be refused.\n\nA neighbour spoke.\n\nRESOLVED:\n\nThat 30/0202/FUL be granted."
 CASES = [
+    ("item 3, Motion 2", "Motions", HEADED.replace("Councillor Elm", "(1) Councillor Elm"), [f"that {HUT}."]),
     ("item 3, application 30/0202/FUL", "Planning", NAMED, ["That 30/0202/FUL be granted."]),
     ("item 3 (b)", "Village Life", LETTERED, [f"that {HUT}."]),
     ("item 3 (c)", "Village Life", LETTERED, []),
@@ -59,7 +60,7 @@ def interests(tmp_path_factory):
         f"{day}.md": minutes(
             ("Declarations of Interest", f"Councillor Ash declared a pecuniary interest in {declared}."),
             (title, text),
-            date=f"{day} June 2030",
+            date=f"{day} July 2030",
         )
         for day, (declared, title, text, _) in enumerate(CASES, 1)
     }

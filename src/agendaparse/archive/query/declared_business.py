@@ -63,7 +63,7 @@ class Question:
     @property
     def heading(self) -> str:
         """The subheading that it is the first question under."""
-        return self.part.heading if self.section and not self.part.application else ""
+        return self.part.subject.heading if self.section and not self.part.subject.application else ""
 
     @property
     def text(self) -> str:
@@ -81,7 +81,7 @@ def declared_questions(
     _place(questions, parts)
     has_several = _has_several_subjects(minute, questions, parts)
     if has_several and (named := [one for one in parts.applications if _names_application(interest, one)]):
-        return [one for one in questions if one.section and one.part.application in named]
+        return [one for one in questions if one.section and one.part.subject.application in named]
     if (cited := _cited_parts(declaration, minute, parts)) and not on_amendment:
         within = [one for one in questions if not set(cited).isdisjoint(one.part.path)]
         if len({one.part for one in within}) <= len(cited):  # else the part has several subjects of its own
@@ -115,10 +115,14 @@ def _place(questions: Sequence[Question], parts: MinuteParts) -> None:
     """Give each question its part, and the text before it that can only be about it."""
     positions = {one: parts.position(*one.motions, *one.decisions) for one in questions}
     ends: dict[Part, int] = {}
-    for question, (part, before, _) in sorted(positions.items(), key=lambda pair: len(pair[1].before)):
+    for question, (part, before, _) in sorted(
+        positions.items(), key=lambda pair: pair[1].part.start + len(pair[1].before)
+    ):
         question.part, question.lead = part, before[ends.get(part, 0) :].rpartition("\n")[2][-MAX_LEAD_CHARS:]
-        if part not in ends and (part.heading or part.application):
-            question.section = before + question.text
+        subject = part.subject
+        if (subject.heading or subject.application) and all(one.subject is not subject for one in ends):
+            above = (one.text for one in parts.parts if subject.start <= one.start < part.start)
+            question.section = "\n".join((*above, before + question.text))
         ends[part] = len(before) + len(question.text)
 
 

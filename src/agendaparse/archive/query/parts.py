@@ -69,6 +69,11 @@ class Part:
         return [*(self.parent.path if self.parent else ()), self]
 
     @property
+    def subject(self) -> Part:
+        """The innermost part of its path that has a heading or an application, or else itself."""
+        return next((one for one in reversed(self.path) if one.heading or one.application), self)
+
+    @property
     def opening(self) -> str:
         """The words that say what it is about. Text before the first label or heading has none."""
         first = first_sentence(self.text[:MAX_OPENING_CHARS].partition("\n")[0])
@@ -203,14 +208,15 @@ def _labels(text: str, paragraphs: Sequence[Row]) -> Iterator[tuple[int, str]]:
 
 
 def _parent(part: Part, previous: Part) -> Part | None:
-    """A list is under a label of another style, or under a heading that has no text of its own."""
+    """A list is under a label of another style, an application, or a heading that has no text of its own."""
     if not part.label:
         return next((one for one in previous.path if one.label), None) if part.application else None
     follows_h = number_key(previous.label) + number_key(part.label) == "hi"
     for other in previous.path:
         if _style(other.label) == _style("h" if follows_h else part.label):
             return other.parent
-    return previous if previous.label or previous.text == previous.heading or previous.text.endswith(":") else None
+    is_open = previous.application or previous.text == previous.heading or previous.text.endswith(":")
+    return previous if previous.label or is_open else None
 
 
 def _style(label: str) -> str:
