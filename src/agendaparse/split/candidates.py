@@ -73,11 +73,7 @@ class Lines:
         if end - first > 2 * MAX_LINES or sum(len(one.text) for one in self.items[first:end]) > MAX_TITLE_CHARS:
             return True
         found = [one for at in range(first, end) for one in self.features(at) & _TEXT]
-        return (
-            "table" in found
-            or len(found) > (first == 0)
-            or (isinstance(self.items[end - 1], Table) and _heads_enclosure(self, end))
-        )
+        return "table" in found or len(found) > (first == 0) or _follows_table(self, end)
 
     def as_page(self, first: int, end: int) -> PageLayout:
         """Some lines as a page of their own, for the tests of a paper's first and last page."""
@@ -127,7 +123,7 @@ def title_blocks(lines: Lines, *, quick: bool) -> Iterator[Candidate]:
         line, is_enclosure = lines.features(at), not quick and _heads_enclosure(lines, at)
         if is_enclosure or (line.isdisjoint(_TEXT) and line & _FIRST_LINES):
             found = read_candidate(lines, at)
-            whole = read_candidate(lines, _top_of(lines, found))
+            whole = found if _follows_table(lines, at) else read_candidate(lines, _top_of(lines, found))
             features = whole.features | (found.features - {"emphasis"}) | ({"enclosure"} if is_enclosure else set())
             yield Candidate(whole.first, max(whole.end, found.end), features)
 
@@ -154,7 +150,8 @@ def read_candidate(lines: Lines, first: int) -> Candidate:
     end, notes = first + 1, 0
     for at in range(first, min(first + MAX_LINES, len(lines.items))):
         line = lines.features(at)
-        if (at > first and lines.starts_page(at)) or _shows_other_paper(line, found, notes):
+        is_cut = at > first and (lines.starts_page(at) or _follows_table(lines, at))
+        if is_cut or _shows_other_paper(line, found, notes):
             break
         is_value = at > first and "awaits value" in lines.features(at - 1) and "first section" not in found
         is_note = not line.isdisjoint({"prose", "closing"}) and not is_value
@@ -262,6 +259,11 @@ def _is_title(lines: Lines, at: int, below: Set[str]) -> bool:
         return "emphasis" in line or ("emphasis" not in below and text[:1].isupper() and not text.endswith("."))
     is_signed = line_kind(text) == "date" or any(is_person_name(one.text) for one in lines.items[at - 1 : at + 1])
     return "emphasis" in line and (not is_signed or "author:" in lines.features(at + 1))
+
+
+def _follows_table(lines: Lines, at: int) -> bool:
+    """Whether an enclosure starts under a table, which then ends a paper even if it is a form."""
+    return isinstance(lines.items[at - 1], Table) and _heads_enclosure(lines, at)
 
 
 def _heads_enclosure(lines: Lines, at: int) -> bool:
