@@ -18,6 +18,7 @@ from agendaparse.grammar.reports.decision_records import names_decision_record
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import is_generic_title, is_release_status, read_label, split_labels
 from agendaparse.grammar.reports.nil_values import NOTHING
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
 MAX_CHARS = 600  # of a line that are read. A converter may run a whole title block together
@@ -30,6 +31,7 @@ MAIN_LABELS = frozenset({"title:", "committee:", "date:", "author:"})
 END_LABELS = frozenset({"contact:", "email:", "telephone:", "job_title:", "appendices:", "background_papers:"})
 """The labels that are at the end of a report at least as often as in its title block."""
 
+_STEMS = ("presen", "attend", "sederunt", "chair", "conven", "report ", "subject")  # of titles that end in a full stop
 _KIND_CUES = frozenset({"minutes title", "decisions title", "report title", "agenda title", "held"})
 _MEETING_SENTENCE = regex.compile(
     r"""
@@ -71,6 +73,9 @@ def line_features(text: str) -> frozenset[str]:
     "To: Cabinet, 4 May 2031" gives "committee:", "body", "date" and "2031-05-04". An ordinary sentence gives "prose".
     """
     line, words = text[:MAX_CHARS], text.count(" ") + 1
+    is_prose = words > MAX_TITLE_WORDS or (words >= MIN_SENTENCE_WORDS and line.endswith(".") and not line.isupper())
+    if is_prose and ":" not in line and not (_MEETING_SENTENCE.match(line) or contains_any(line.lower(), _STEMS)):
+        return frozenset({"prose"})  # most of a paper
     found = set(_labels(line))
     heading = line.partition(":")[0].strip()
     if len(heading) <= MAX_HEADING_CHARS and _starts_report_text(heading):
@@ -79,7 +84,6 @@ def line_features(text: str) -> frozenset[str]:
         found.add("attendance")
     elif _CHAIR_LISTED.search(line):
         found.add("chair")
-    is_prose = words > MAX_TITLE_WORDS or (words >= MIN_SENTENCE_WORDS and line.endswith(".") and not line.isupper())
     is_kept = not found <= {"first section", "purpose:"}
     if is_prose and not is_kept and not _MEETING_SENTENCE.match(line):
         return frozenset({*found, "prose"})

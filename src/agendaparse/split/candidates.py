@@ -15,7 +15,7 @@ from agendaparse.grammar.meetings.bodies import is_council_name, may_name_body
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.paper_lines import END_LABELS, MAIN_LABELS, dates_in, line_features
 from agendaparse.grammar.reports.appendices import APPENDIX, heads_appendix, lists_appendices
-from agendaparse.grammar.reports.label_features import ANY_REPORT_LABEL
+from agendaparse.grammar.reports.label_features import REPORT_OPENING
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.values import parse_int
@@ -37,7 +37,6 @@ _TITLE = frozenset({"issuer", "minutes", "form", "title:", "committee:", "refere
 _TITLE_WORD = regex.compile(
     rf"\b(?:(?:19|20)\d\d|minutes?|report|{APPENDIX}|schedule|plan|programme|agenda)\b|:", regex.I
 )
-_FIRST_HEADING = regex.compile(r"introduction|background|minutes? of", regex.IGNORECASE)
 
 
 class Candidate(NamedTuple):
@@ -96,10 +95,10 @@ class Lines:
             yield from cells - {"prose", "closing", "awaits value", "appendix", "end matter"} if is_form else ["table"]
         elif self.number(at) is not None or (item.numeral and item.numeral.isalpha()):
             yield "number"
-            if item.emphasised or item.lead or item.word_count <= TITLE_LINES:
-                yield from line_features(item.text) & {"first section", "end matter", "attendance"}
+            if (heading := item.lead or item.text).count(" ") < 2 * TITLE_LINES:
+                yield from line_features(heading) & {"first section", "end matter", "attendance"}
         else:
-            found = line_features(item.full_text)
+            found = line_features(item.full_text) if ":" in item.text or not item.bullet else frozenset()
             yield from found if not item.bullet or found & MAIN_LABELS or "attendance" in found else ["prose"]
             if item.emphasised or item.centred:
                 yield "emphasis"
@@ -133,7 +132,7 @@ def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
     found: set[int] = set()
     for at, item in enumerate(lines.items):
         texts = [item.text] if isinstance(item, Block) else [cell.text for cell in item.cells[:TITLE_LINES]]
-        if any(ANY_REPORT_LABEL.match(one) or starts_present_list(one) or _FIRST_HEADING.match(one) for one in texts):
+        if any(REPORT_OPENING.match(one) or starts_present_list(one) for one in texts):
             found.add(at)
             for above in range(at - 1, max(at - MAX_LINES, -1), -1):
                 if above in found or lines.starts_page(above + 1) or lines.features(above) & _TEXT:

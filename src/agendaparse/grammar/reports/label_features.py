@@ -67,6 +67,16 @@ REPORT_LABELS = (
     )
 )
 ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
+REPORT_OPENING = regex.compile(
+    r"""
+      (?:joint\ )?report\ (?:of|by|from|to|title|subject)\b | (?:from|by|to)\ ?(?::|$) | for\ the\ attention
+    | (?:subject|title|meeting|committee|decision\ maker|pwnc|teitl|adroddiad)\b (?!\ (?-i:[a-z]{3}))
+    | application\ (?:no|number|ref) | minutes?\ of
+    | (?:purpose|introduction|background|(?:executive\ )?summary|recommendation) [\p{L}\ ()]{0,20} (?::|$)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+"""A main label or a first heading, one of which nearly every paper has at its top."""
 REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
 """The start of the line that names the author, under the title."""
 SUBJECT_LABEL = regex.either(r"^(?:(?:report )?(?:subject|title)|pwnc|teitl)\s*(?::|$)")

@@ -56,6 +56,10 @@ _SUBJECT = regex.compile(
     | (?P<received> received )
     )(?!\w)"""
 )
+_SUBJECT_STEMS = (  # each match has one, and most paragraphs none
+    "pay paid cheque money monies recei incom deposit credit derbyn budget quot tender estimate unpres unclear hold "
+    "withheld approved invoice balance reconcil reserves bills debit disburse spend expen accounts outgoing tali talu"
+).split()
 _OTHER_PAYER = regex.compile(
     r"(?i)\b(?:in\s+lieu|developer|applicant\b|commuted|(?:section\s|s\.?\s?)106\s+(?:agree|oblig|contrib))"
 )
@@ -236,6 +240,8 @@ def sentence_on_money(text: str) -> str:
 
 @lru_cache(maxsize=1024)
 def _subjects(text: str) -> tuple[regex.Match[str], ...]:
+    if not contains_any(text.lower(), _SUBJECT_STEMS):
+        return ()
     return tuple(match for match in _SUBJECT.finditer(text) if match.lastgroup != "ignored")
 
 
