@@ -14,7 +14,7 @@ from agendaparse.grammar.meetings.closing_words import end_time
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_lines import MAIN_LABELS, dates_in
 from agendaparse.grammar.reports.appendices import heads_appendix
-from agendaparse.split.candidates import PAGE_LINES, Candidate, Lines, read_candidate, title_blocks
+from agendaparse.split.candidates import MAX_LINES, PAGE_LINES, Candidate, Lines, read_candidate, title_blocks
 from agendaparse.split.pages.agenda_pages import last_agenda_page
 from agendaparse.split.pages.cases import case_of
 from agendaparse.split.pages.continuity import own_number, page_number_continues, repeats_head, running_text
@@ -95,7 +95,9 @@ class _Scan:
     def starts(self) -> Iterator[Start]:
         lines = self._lines
         for at in (at for at in range(1, len(lines.items)) if at in self._candidates or self._is_page_top(at)):
-            candidate, top = self._candidates.get(at) or read_candidate(lines, at), self._top(at)
+            top = self._top(at)
+            is_needed = not page_number_continues(lines.places[at - 1][0], top)  # else only the page's own tests count
+            candidate = self._candidates.get(at) or read_candidate(lines, at, MAX_LINES * is_needed)
             signals = self._at_page_break(candidate, top) if self._is_page_top(at) else []
             if score(signals) < THRESHOLD and at in self._candidates and "head repeated" not in signals:
                 signals = self._in_text(candidate, top)  # what would start a paper in mid-page does so here too
@@ -164,10 +166,12 @@ class _Scan:
         is_reached = before is last or any(before.number in item.pages for item in last.items)
         is_padded = not (is_reached or page_number_continues(before, page))
         before = last if is_padded else before
-        if page_number_continues(before, page) and (is_padded or self._has_pack_numbers):
-            is_titled = looks_like_minutes(page) or (has_report_title_block(page) and names_report(page))
-            is_start = is_titled and not ends_report(page) and not repeats_head(before, page)
-            return ["first page of its kind"] if is_start and is_first_page(page, before) else []
+        if page_number_continues(before, page):
+            if not (looks_like_minutes(page) or (names_report(page) and has_report_title_block(page))):
+                return []
+            if is_padded or self._has_pack_numbers:
+                is_start = not (ends_report(page) or repeats_head(before, page)) and is_first_page(page, before)
+                return ["first page of its kind"] * is_start
         signals = page_signals(title_signals(candidate.features), page, before)
         signals = [one for one in signals if self._paged or not one.startswith("paper s")]  # Word has no sheets
         return [] if score(signals) >= THRESHOLD and self._follows_cover(candidate, page) else signals

@@ -130,7 +130,7 @@ def title_blocks(lines: Lines, *, quick: bool) -> Iterator[Candidate]:
 def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
     """A cheap first test. If `quick`, a start needs labels, those present or a report's first heading below it."""
     found: set[int] = set()
-    for at, item in enumerate(lines.items):
+    for at, item in islice(enumerate(lines.items), TITLE_LINES * quick, None):  # after the title of the document
         texts = [item.text] if isinstance(item, Block) else [cell.text for cell in item.cells[:TITLE_LINES]]
         if any(REPORT_OPENING.match(one) or starts_present_list(one) for one in texts):
             found.add(at)
@@ -143,11 +143,11 @@ def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
     return sorted(found)
 
 
-def read_candidate(lines: Lines, first: int) -> Candidate:
+def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidate:
     """Read a title block down to the list of those present, or to the text. It may have notes between its lines."""
     found: set[str] = set()
     end, notes = first + 1, 0
-    for at in range(first, min(first + MAX_LINES, len(lines.items))):
+    for at in range(first, min(first + limit, len(lines.items))):
         line = lines.features(at)
         is_cut = at > first and (lines.starts_page(at) or _follows_table(lines, at))
         if is_cut or _shows_other_paper(line, found, notes):
