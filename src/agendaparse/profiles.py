@@ -12,12 +12,13 @@ from difflib import get_close_matches
 from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import Annotated, Any, NamedTuple, Self
+from typing import Annotated, Any, NamedTuple, Self, cast
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, model_validator
 
 from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.grammar.listed import MAX_HEADING_CHARS
 from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
 from agendaparse.grammar.numbers.examples import example_title
 from agendaparse.grammar.text import fold, normalise
@@ -28,7 +29,6 @@ from agendaparse.readers.source import decode
 MAX_FILE_BYTES = 256 * 1024
 MAX_WORD_CHARS = 60
 MAX_NAME_CHARS = 150
-MAX_HEADING_CHARS = 200
 MAX_WORDS = 100  # in one list
 MAX_NAMES = 500  # members, or committees
 MAX_EXAMPLES = 10
@@ -356,10 +356,7 @@ def vocabulary_of(profile: Profile) -> Vocabulary:
         "headings": profile.headings,
         "example_titles": map(example_title, profile.item_examples),
         "venues": profile.venues,
-        "ignore.headings": profile.ignore.headings,
-        "ignore.people": profile.ignore.people,
-        "ignore.decisions": profile.ignore.decisions,
-        "ignore.rag_columns": profile.ignore.rag_columns,
+        **{cast("ListName", f"ignore.{key}"): texts for key, texts in profile.ignore},
     }
     return Vocabulary(
         {

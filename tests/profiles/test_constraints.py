@@ -3,7 +3,9 @@
 from copy import deepcopy
 
 import pytest
+from reportlab.pdfgen.canvas import Canvas
 
+import agendaparse
 from tests.model_reader import samples
 from tests.profiles.test_effects import AGENDA, BUSINESS, ITEMS, PRESENT, REPORT, TITLE, attendance, check, items, parse
 
@@ -30,6 +32,7 @@ def warnings(pack):
         ("REEVE'S ROUND 12: two stiles were mended.", None, "REEVE'S ROUND 12"),
         ("Reeve's round 1 - Two stiles were mended.", None, "Reeve's round 1"),
         ("**Reeve's round 1** Two stiles were mended.", None, "Reeve's round 1"),
+        ("Reeve's\n\nRound 1", None, "Reeve's Round 1"),
         ("1-A. Reeve's round 1. Two stiles were mended.", "1-A", "Reeve's round 1"),
     ],
 )
@@ -43,7 +46,14 @@ def test_a_listed_heading_starts_an_item_and_takes_its_records(printed, number, 
 
 
 @pytest.mark.parametrize(
-    "printed", ["Trees were felled.", "Trees-related work went on.", "See item 4 Trees.", "Parks: see below."]
+    "printed",
+    [
+        "Trees were felled.",
+        "Trees-related work went on.",
+        "See item 4 Trees.",
+        "Parks: see below.",
+        "RESOLVED that these groups be set up:\n\na) Bins\n\nb) Trees",
+    ],
 )
 def test_listed_words_in_the_text_of_an_item_are_no_heading(printed):
     assert parse(minutes(printed), {"headings": ["Trees", "Parks", "Hazelmoor District Council"]}) == parse(
@@ -100,6 +110,9 @@ def test_a_printed_example_is_an_item_among_numbered_ones():
     [
         (f"{TITLE}Over the Wire\n\n", "Over the Wire"),
         (f"{TITLE}Venue: Town Hall, Mill Lane\n\n", "Town Hall, Mill Lane"),
+        (f"{TITLE}Venue: Oak Room at the Town Hall\n\n", "Oak Room at the Town Hall"),
+        (f"{TITLE}Venue: Alder Town Hall, Mill Lane\n\n", "Alder Town Hall, Mill Lane"),
+        (f"{TITLE}Venue: Scout Hall\n\nCopies are kept at the Town Hall\n\n", "Scout Hall"),
         (f"Town Hall\n\n{TITLE}Venue: Scout Hall\n\n", "Scout Hall"),
     ],
 )
@@ -112,6 +125,7 @@ def test_venues(heading, venue):
     [
         ("Councillors Ash, Planning and Elm", "Planning", "Planning"),
         ("Cllr Ash, Cllr Planning, Cllr Elm", "Planning", "Planning"),
+        ("Cllr Ann Ash, Cllr Robert (Bo) Elm, Cllr Cy Fir", "Robert (Bo) Elm", "Robert (Bo) Elm"),
         ("Ann Ash (Chair), Quill, Bo Elm", "Quill", "Quill"),
         ("Councillors Ann Ash, Eve Lloyd banks and Bo Elm", "Eve Lloyd Banks", "Eve Lloyd banks"),
     ],
@@ -262,3 +276,56 @@ def test_a_printed_example_is_an_item_of_an_agenda():
 def test_a_member_is_not_joined_to_the_next_line():
     text = f"{TITLE}Present: Cllrs A Ash (Chair), B Elm, C Oak\n\nSix residents and the clerk, Fay Box\n\n{BUSINESS}"
     assert attendance(parse(text, {"members": ["Cy Oak"]}))[2] == ("C Oak", "present")
+
+
+def test_the_title_block_of_an_agenda_without_a_heading_has_no_item():
+    text = AGENDA.replace("## Agenda", "Members: Councillors Ann Ash, Bo Elm") + LIST.format("")
+    assert parse(text, {"headings": ["Cabinet"]}) == parse(text)
+
+
+def test_listed_members_in_a_grid_are_kept_without_a_warning():
+    names = ["Ann Ash", "June Park", "Quill", "Will Report"]
+    rows = "".join(f"| {name} | Yes |\n" for name in names)
+    pack = parse(f"{TITLE}| Name | Present |\n|---|---|\n{rows}\n{BUSINESS}", {"members": names})
+    assert [name for name, _ in attendance(pack)] == names
+    assert "value-implausible" not in [one.code for one in pack.diagnostics]
+
+
+@pytest.mark.parametrize("printed", ["Mayor: Councillor Cy Fir\n\n", "Councillor Cy Fir, Mayor; "])
+def test_a_chairs_post_may_be_a_label_or_follow_a_comma(printed):
+    text = f"{TITLE}Present:\n\n{printed}Councillors Ann Ash and Bo Elm\n\n{BUSINESS}"
+    check(text, {"posts": {"chair": ["Mayor"]}}, lambda pack: pack.minutes[0].attendance[0].role, "chair")
+
+
+def test_spaces_around_an_ampersand_do_not_matter():
+    text = minutes(TALK).replace("Cabinet", "P & R")
+    check(text, {"committees": {"Policy": ["P&R"]}}, lambda pack: pack.minutes[0].committee, "Policy")
+
+
+def test_ignored_decisions_cast_no_doubt_on_the_next():
+    text = minutes("RESOLVED:\n\nThat tea be served.\n\nIt was agreed that it be hot.\n\nRESOLVED that he be paid.")
+    pack = parse(text, {"ignore": {"decisions": ["That tea", "It was agreed"]}})
+    assert (decisions(pack)[0], warnings(pack)) == (("Allotments", 1), [])
+
+
+def test_an_attendance_label_above_numbered_items_is_no_heading():
+    text = f"{TITLE}{PRESENT}Apologies: Councillor Di Oak\n\n{BUSINESS}"
+    assert parse(text, {"headings": ["Apologies"]}) == parse(text)
+
+
+def test_a_title_beside_its_time_is_no_second_item():
+    titles = ["Apologies", "Minutes", "Parks"]
+    text = AGENDA + "".join(f"{n}) 1{n}.00 - 1{n}.30\n\n{title}\n\n" for n, title in enumerate(titles, 1))
+    assert [one.title for one in parse(text, {"headings": titles}).agenda] == titles
+
+
+def test_a_listed_heading_below_a_full_line_starts_an_item():
+    canvas = Canvas(None)
+    page = canvas.beginText(72, 760)
+    full = f"{TALK} It will do so again in the spring."
+    page.textLines(minutes(f"{full}\n{full}\nOpen Door: a resident spoke.").replace("#", ""))
+    canvas.drawText(page)
+    pack = agendaparse.parse(canvas.getpdfdata(), profile={"headings": ["Open Door"]})
+    assert any("spring. Open Door" in block.text for block in pack.sections[0].blocks)
+    above, item, _ = pack.minutes[0].items
+    assert (above.paragraphs[-1].text[-7:], item.title) == ("spring.", "Open Door")

@@ -125,8 +125,6 @@ def score(
         def parse_with(other: Profile) -> dict[str, Any]:
             return replace(options, profile=other).parse(file).model_dump(mode="json")
 
-        can_reread = file != "-"
-        if can_reread and (entries := suggest_entries(verdicts, options.profile or Profile(), parse_with)):
-            typer.echo(
-                escape_controls(f"\n# Add to a profile, to repair the same errors in other papers:\n{as_toml(entries)}")
-            )
+        if file != "-" and (entries := suggest_entries(verdicts, options.profile or Profile(), parse_with)):
+            typer.echo("\n# Add to a profile, to repair the same errors in other papers:")
+            typer.echo(escape_controls(as_toml(entries)))

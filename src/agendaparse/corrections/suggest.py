@@ -44,9 +44,9 @@ def suggest_entries(verdicts: Sequence[Verdict], profile: Profile, parse: Callab
 def _candidates(verdict: Verdict) -> Iterator[tuple[str, object]]:
     """The keys and texts that may repair one error."""
     change, record = verdict.change, verdict.found.record if verdict.found else {}
-    *owners, field = ["", *(step for step in steps_of(change.path) if isinstance(step, str))]
+    *_, owner, field = ["", "", *(step for step in steps_of(change.path) if isinstance(step, str))]
     if change.action == "correct":
-        yield from _for_field(owners[-1] if owners else "", field, change.value, record)
+        yield from _for_field(owner, field, change.value, record)
     elif change.action == "add":
         yield "headings", field in ("items", "agenda") and value_at(change.value, ("title",))
         yield "members", value_at(change.value, ("person", "name"))
@@ -59,9 +59,8 @@ def _candidates(verdict: Verdict) -> Iterator[tuple[str, object]]:
 
 def _for_field(owner: str, field: str, value: object, record: Json) -> Iterator[tuple[str, object]]:
     if owner == "reports" and field in ReportLabels.model_fields:
-        yield from (
-            (f"report_labels.{field}", label) for label, text in record.get("header", {}).items() if text == value
-        )
+        header = record.get("header", {})
+        yield from ((f"report_labels.{field}", label) for label in header if header[label] == value)
     if field in _KEY_OF_FIELD:
         yield _KEY_OF_FIELD[field], value
     elif field == "title" and owner in ("items", "agenda"):

@@ -130,8 +130,5 @@ class ProfileComparison:
         lines = [f"The profile changes {len({one.source for one in self.changes}):,} of {self.papers:,} papers parsed."]
         lines += (f"{len(group):>5}  {' '.join(key)}\n{'':7}{group[0]}" for key, group in self.groups.items())
         if self.ineffective_entries:
-            lines += [
-                "\nThese entries are printed but had no effect:",
-                *(f"  {one}" for one in self.ineffective_entries),
-            ]
+            lines.append("\n  ".join(("\nThese entries are printed but had no effect:", *self.ineffective_entries)))
         return "\n".join(lines)

@@ -12,6 +12,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import ListName, WordList, active, cached
 
+MAX_HEADING_CHARS = 200
+
 _TOKEN = regex.compile(r"(?P<number>\d+(?i:st|nd|rd|th)?)|[\p{L}\p{M}]+")
 
 
@@ -30,6 +32,11 @@ class Entries(WordList[str]):
     def starts(self, text: str) -> bool:
         """Whether a text starts with an entry."""
         return any(self.ends(text))
+
+    def is_incomplete(self, text: str) -> bool:
+        """Whether a text is no entry, but the start of one."""
+        key = self.key(text) if len(text) <= MAX_HEADING_CHARS else None
+        return key in self._prefixes() and key not in self.meanings()
 
     def ends(self, text: str) -> Iterator[int]:
         """Yield the end of each entry that a text starts with. The time does not grow with the number of entries."""

@@ -178,4 +178,5 @@ def phrase_pattern(phrases: Iterable[str]) -> regex.Pattern[str]:
 def _any_spelling(phrases: Iterable[str]) -> str:
     """Write a pattern for the phrases with or without their accents, and with any kind of apostrophe or dash."""
     spellings = {spelling.replace("’", "'") for phrase in phrases for spelling in (phrase, fold(phrase))}
+    spellings |= {one.replace(" & ", "&").replace("&", mark) for one in spellings for mark in ("&", " & ")}
     return regex.any_of(spellings).replace("'", "['’]").replace(r"\-", "[-‐–—]")

@@ -118,7 +118,7 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
     failed = sum(one.outcome == "lost" and "resolved" in (one.text or "").lower() for one in item.motions)
     carried = [one for one in item.motions if one.outcome == "carried"]
     outcomes = min(len(carried), sum(text.lower() == "resolved." for text in texts))  # of motions, without wording
-    cued = _cued_paragraphs(texts)
+    cued = [text for text in _cued_paragraphs(texts) if not IGNORED_DECISIONS.find_added(text)]
     cues, found = len(cued) - failed - outcomes, len(item.resolutions)
     unworded = sum(one.text is None for one in carried)  # each may account for one stray clause
     lost = _not_held(item, cued) if cues > found else []
@@ -128,8 +128,7 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
         lost = [text for text in sentences if not is_conduct_of_debate(text)]
     if not (lost or item.applications or any(one.basis == "cue" for one in item.resolutions)):
         lost = _not_held(item, [one for text in texts for one in _agreements(text, item, context)])
-    lead_ins = {above for above, text in pairwise(texts) if IGNORED_DECISIONS.starts(text) and above in cued}
-    if lost := [text for text in lost if text not in lead_ins and not IGNORED_DECISIONS.find_added(text)]:
+    if lost := [text for text in lost if not IGNORED_DECISIONS.find_added(text)]:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
         diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
         yield diagnostic.model_copy(update={"where": next(one.where for one in item.paragraphs if lost[0] in one.text)})
@@ -175,6 +174,7 @@ def _cued_paragraphs(texts: Sequence[str]) -> list[str]:
         text
         for text, below in pairwise([*texts, ""])
         if not text.endswith(("...", "…"))  # an excerpt on a web page
+        and not (IGNORED_DECISIONS.starts(below) and not text.endswith("."))
         and not (_DECISIONS_HEADING.fullmatch(text) and _starts_with_reference(below))  # of the planning authority
     ]
     cued = [bool(count_cues(_DECISION_CUE, [text], _CUE_WORDS)) for text in texts]

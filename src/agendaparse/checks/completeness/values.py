@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.person import is_listed_member
 from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
 
 MAX_BODY_WORDS = 14
@@ -81,7 +82,7 @@ def _with_number_in_title(items: Sequence[AgendaItem | MinuteItem]) -> list[Agen
 
 def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:
     """Report the first name that looks like two names, a post, a label or a heading."""
-    named = [(person.name, person) for person in people if person.name]
+    named = [(person.name, person) for person in people if person.name and not is_listed_member(person.name)]
     mostly_mixed_case = sum(name.isupper() for name, _ in named) <= MAX_UPPER_CASE_SHARE * len(named)
     for name, person in named:
         is_titled = isinstance(person, Person) and starts_with_person(person.raw or "")

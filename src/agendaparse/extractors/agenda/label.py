@@ -22,6 +22,7 @@ from agendaparse.extractors.agenda.readings import choose_items
 from agendaparse.extractors.agenda.subitems import mark_sub_items
 from agendaparse.extractors.common.outlines import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import missing_between
+from agendaparse.extractors.common.repair import regroup_listed_titles
 from agendaparse.grammar.meetings.agenda_words import (
     encloses_late_papers,
     is_agenda_heading,
@@ -98,7 +99,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
         items: Everything on the agenda's own pages, in reading order.
         supplement: Whether it is a supplement to an agenda, which may begin with any number.
     """
-    entries = _in_one_language(_without_repeat(with_running_numbers(entries_of(items))))
+    entries = _in_one_language(_without_repeat(with_running_numbers(regroup_listed_titles(entries_of(items)))))
     heading = _find_heading(entries)
     masthead = takewhile(lambda entry: entry.label is None, entries[:MASTHEAD_ENTRIES])  # "2. Late items" is an item
     supplement = supplement or any(
@@ -113,7 +114,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     if series:
         EntryClassifier(entries, series, heading).mark()
         mark_sub_items(entries, partial=supplement)
-    outline = list_items(with_listed_headings(entries, 0 if heading is None else heading + 1))
+    outline = list_items(with_listed_headings(entries, heading))
     return Agenda(entries, series, supplement, items, outline, choice, None if heading is None else entries[heading])
 
 

@@ -9,20 +9,26 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.agenda.entries import item_number
 from agendaparse.extractors.agenda.listing import ListedItem, list_items
 from agendaparse.extractors.common.outlines.listed import IGNORED, LISTED, listed_title_end, mark_listed_headings
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.listed import HEADINGS, IGNORED_HEADINGS, is_ignored_heading
 from agendaparse.grammar.numbers.pages import without_page_range
+from agendaparse.grammar.numbers.time_slots import TIME_SLOT
 
 _DESCRIPTION = Role(RoleName.DESCRIPTION, "is under one of the profile's headings")
 
 
-def with_listed_headings(entries: Sequence[Block], start: int) -> Sequence[Block]:
-    """Return the entries with the roles that the profile gives them. Items can begin at `start`."""
+def with_listed_headings(entries: Sequence[Block], heading: int | None) -> Sequence[Block]:
+    """Return the entries with the roles that the profile gives them. Items follow the `heading`, or else the date."""
     if not (HEADINGS.added or IGNORED_HEADINGS.added):
         return entries
     positions = [at for at, entry in enumerate(entries) if entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM)]
     items = (one for one in list_items(entries) if isinstance(one, ListedItem))
     titles = {at: item.title for at, item in zip(positions, items, strict=True)}
-    last = max([*positions, *mark_listed_headings(entries, titles, lambda at: at >= start)], default=0)
+    dates = (at for at in range(min(positions, default=len(entries))) if find_dates(entries[at].text))
+    start = next(dates, -1) if heading is None else heading
+    beside_times = {at + 1 for at in positions if TIME_SLOT.fullmatch(entries[at].text)}  # already their items' titles
+    listed = mark_listed_headings(entries, titles, lambda at: at > start and at not in beside_times)
+    last = max([*positions, *listed], default=0)
     found: list[Block] = []
     above: Role | None = None  # that of the open item
     for at, entry in enumerate(entries):

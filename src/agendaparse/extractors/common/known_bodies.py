@@ -22,6 +22,7 @@ _BEFORE_NAME = regex.compile(
 _AFTER_NAME = regex.compile(  # not "Cabinet Room" or "Cabinet Member for Parks"
     r"\s*(?:$|[.,:(–—|\d-]|(?:meeting|minutes|agenda|notes|held|on|at|in|will|which|\w+day)\b)", regex.IGNORECASE
 )
+_BEFORE_VENUE = regex.compile(r"(?:^|, |\b(?:at|in|of) )(?:the )?(?:\p{Lu}\S{1,30} )?$")  # "Room 2 at the Old "
 
 
 def find_known_council(lines: Sequence[Block]) -> tuple[str, Block] | None:
@@ -50,8 +51,9 @@ def find_known_committee(lines: Sequence[Block], found: str | None) -> tuple[str
 
 def find_known_venue(lines: Sequence[Block], found: str | None) -> tuple[str, list[Block]] | None:
     """Return the profile's venue in some lines, unless the venue `found` is a full address with a listed part."""
-    if found in VENUES or any(part in VENUES for part in (found or "").split(",")):
-        return None
+    for part in VENUES.find_added(found or ""):
+        if _BEFORE_VENUE.search(part.string[: part.start()]) and part.string[part.end() :][:1] in ("", ","):
+            return None
     return next(((" ".join(name.group().split()), printed) for name, printed in _printed(VENUES, lines)), None)
 
 

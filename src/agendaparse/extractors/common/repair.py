@@ -10,23 +10,26 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
 from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Line, Position
 from agendaparse.document.rows import start_level
+from agendaparse.extractors.common.outlines.listed import listed_title_end
 from agendaparse.extractors.common.outlines.series import MAX_SMALL_STEP
 from agendaparse.extractors.common.outlines.styles import body_style, style_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.listed import HEADINGS
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.grammar.sentences import has_open_bracket
+from agendaparse.grammar.sentences import has_open_bracket, is_finished
 from agendaparse.grammar.text import join_lines
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.breaks import next_word_fitted
 
 LEFT_EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
@@ -38,6 +41,7 @@ MARGIN_PERCENTILE = 95  # of the right edges of lines, which is taken as the mar
 HEIGHT_TOLERANCE = 3.0  # points by which the heights of two level lines may differ
 MAX_LABEL_OFFSET = 36.0  # points; a label is never this far to the right of its text
 MAX_LABEL_CHARS = 24
+MAX_TITLE_BLOCKS = 5  # over which a listed heading may be printed
 MAX_FRAGMENT_CHARS = 10  # of the part of a number that fits on one line of its cell
 
 Join = Callable[[Block, Block], Block]
@@ -277,6 +281,33 @@ def join_wrapped_titles(blocks: Sequence[Block], never_join: Callable[[Block], b
     return join_consecutive(blocks, continues, _joined)
 
 
+def regroup_listed_titles(blocks: Sequence[Block]) -> list[Block]:
+    """Make each of the profile's headings start one block, if layout ran it into a paragraph or split its lines."""
+    if not HEADINGS.added:
+        return list(blocks)
+    found = [part for block in blocks for part in _split_at_listed(block)]
+    for at in reversed(range(len(found))):
+        if found[at].table is None and HEADINGS.is_incomplete(found[at].text):
+            below = takewhile(_is_plain_text, found[at + 1 : at + MAX_TITLE_BLOCKS])
+            for count, joined in enumerate(accumulate(below, _joined, initial=found[at]), start=1):
+                if listed_title_end(joined) > len(found[at].text):
+                    found[at : at + count] = [joined]
+                    break
+    return found
+
+
+def _split_at_listed(block: Block) -> list[Block]:
+    """Split a paragraph at each line that starts with a listed heading after the end of a sentence."""
+    parts: list[Block] = []
+    for at in reversed(range(1, len(block.lines))):
+        if HEADINGS.starts(block.lines[at].text) and is_finished(block.lines[at - 1].text):
+            part = make_block(block.lines[at:]).copy()
+            if listed_title_end(part) and block.text.endswith(f" {part.text}"):
+                block = replace(block, text=block.text.removesuffix(f" {part.text}"), lines=block.lines[:at])
+                parts.insert(0, part)
+    return [block, *parts]
+
+
 def _right_margin(blocks: Sequence[Block]) -> float:
     """The right edge of the text, ignoring the few lines that stick out."""
     edges = sorted(block.lines[0].segments[-1].box.x1 for block in blocks if block.lines)
@@ -290,6 +321,8 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
         return False
     number = parse_number(title.full_text)
     if number is None or _starts_new_entry(title, block):
+        return False
+    if " " in block.text and block.text in HEADINGS and not ends_mid_phrase(title.text):
         return False
     return not title.text.endswith((":", ":-")) and _wraps_into(title, block, margin)
 

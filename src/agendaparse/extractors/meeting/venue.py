@@ -100,6 +100,7 @@ MAX_WRAPPED_WORDS = 3  # of an address that runs over into the next line
 MAX_VENUE_CHARS, MAX_VENUE_WORDS = 200, 20
 MAX_TIME_LINE_CHARS = 30
 MAX_STATEMENT_CHARS = 900
+_VERB = regex.compile(r"\b(?:is|are|be|please)\b", regex.IGNORECASE)  # of a note: "Copies are kept at the Town Hall"
 
 
 def venue_of(
@@ -120,7 +121,8 @@ def venue_of(
     lines = front.before_items
     if found is not None and is_place(found[0]):  # a listed address above it and the date is that of the letterhead
         stated = [*found[1], *(line for one in mentions[:1] for line in one.lines)]
-        lines = list(dropwhile(lambda line: line not in stated, lines))
+        below = dropwhile(lambda line: line not in stated, lines)
+        lines = [one for one in below if one in stated or MEETING_WORDS.search(one.text) or not _VERB.search(one.text)]
     return chooser.choose("venue", [find_known_venue(lines, found[0] if found else None), found], itemgetter(0))
 
 

@@ -128,12 +128,8 @@ def find_minutes_heading(
         heading.council, heading.committee = _council_and_committee(front, properties, title, heading)
     heading.committee = heading.committee or _committee_in_title(properties, pages)
     is_named = heading.committee and (is_committee(heading.committee.name) or heading.committee.name in COMMITTEES)
-    if (
-        not is_named
-        and pages
-        and pages[0].number in (1, None)
-        and (listed := COMMITTEES.find_added(properties.get("Title", "")))
-    ):
+    listed = COMMITTEES.find_added(properties.get("Title", ""))
+    if listed and not is_named and pages and pages[0].number in (1, None):
         heading.committee = NamedBody(listed[0].group(), "properties")
     return heading
 

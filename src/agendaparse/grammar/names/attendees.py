@@ -8,11 +8,10 @@ from functools import lru_cache
 from itertools import islice, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.boundaries import is_one_long_name, tokenise
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
-from agendaparse.grammar.names.person import MEMBERS, is_job_title, name_shaped
+from agendaparse.grammar.names.person import is_job_title, is_listed_member, name_shaped
 from agendaparse.grammar.names.shared_words import write_out
 from agendaparse.grammar.names.split import is_run_on
 from agendaparse.grammar.names.words import HONORARY, SECOND_SURNAMES
@@ -114,8 +113,7 @@ def is_confirmed(person: PersonText) -> bool:
 
 
 def _is_titled_or_marked(person: PersonText) -> bool:
-    is_listed = person.name in SURNAMES or MEMBERS.is_added(person.name)
-    return bool(person.office or person.role or person.party) or is_listed or is_formal(person)
+    return bool(person.office or person.role or person.party) or is_listed_member(person.name) or is_formal(person)
 
 
 def is_mostly_names(text: str, people: Sequence[PersonText]) -> bool:

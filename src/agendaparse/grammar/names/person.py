@@ -270,6 +270,11 @@ def name_shaped(text: str, *, is_expected: bool = False) -> bool:
     return is_short and len(words[-1].strip(".,'’")) > 1 and has_name_words(words, is_expected=is_expected)
 
 
+def is_listed_member(name: str) -> bool:
+    """Whether the profile lists a name or a surname."""
+    return MEMBERS.is_added(name) or name in SURNAMES
+
+
 def ends_with_member(line: str) -> bool:
     """Whether a line ends with the full name of a listed member, which the next line then cannot continue."""
     return any(one.end() == len(line) for one in MEMBERS.find_added(line))

@@ -330,7 +330,9 @@ def with_remark(text: str, person: PersonText, end: int) -> PersonText:
     """Attach the unknown words between a person and the end of their entry, as a post or else as a note."""
     nickname = _NICKNAME.match(text, person.start + person.raw.find(person.name) + len(person.name), end)
     if nickname is not None and " " not in person.name.removeprefix(f"{person.honorific} ") and not person.role:
-        person = replace(person, name=f"{person.name} {nickname['surname']}", notes=(nickname["nickname"],))
+        printed = person.name + nickname.group()
+        name = printed if MEMBERS.is_added(printed) else f"{person.name} {nickname['surname']}"
+        person = replace(person, name=name, notes=(nickname["nickname"],))
         person = read_trailing(person, text[nickname.end() : end])[0]
         return _with_raw(person, text, person.start, end)
     words = " ".join(text[person.end : end].split()).strip(" .:)]")

@@ -13,11 +13,10 @@ from agendaparse.grammar.listed import (
     IGNORED_DECISIONS,
     IGNORED_HEADINGS,
     REPORT_LABELS,
-    SURNAMES,
     is_ignored_heading,
     is_listed_value,
 )
-from agendaparse.grammar.names.person import MEMBERS, POSTS
+from agendaparse.grammar.names.person import POSTS, is_listed_member
 from agendaparse.grammar.vocabulary import BUILT_IN, active
 from agendaparse.model_reader.ground import Reading
 from agendaparse.model_reader.ground.minutes import ItemDraft
@@ -71,7 +70,7 @@ def _people(ours: Sequence[Listed], rules: Sequence[Listed]) -> Sequence[Listed]
 
 
 def _stated_fields(one: models.Attendance | models.Member, *, has_chair: bool) -> Iterator[tuple[str, object]]:
-    if MEMBERS.is_added(one.person.name) or one.person.name in SURNAMES:
+    if is_listed_member(one.person.name):
         yield "person", one.person
     if isinstance(one, models.Attendance) and POSTS.find_added(one.position or ""):
         yield from (("position", one.position), ("status", one.status))

@@ -197,12 +197,19 @@ def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:
             return
 
 
-def apply_listed_post(roster: Roster) -> None:
+def apply_listed_post(lists: Sequence[Block], roster: Roster) -> None:
     """If the minutes name no chair, take the attendee who holds a post that the profile lists as the chair's."""
     for one in roster.entries if CHAIRS.added and not roster.has_presider else ():
-        if one.status in ("present", "virtual") and is_chairs_post(one.position, one.person.office, *one.person.notes):
+        posts = (one.position, one.person.office, *one.person.notes, *_words_beside(one.person, lists))
+        if one.status in ("present", "virtual") and is_chairs_post(*posts):
             one.role = "chair"
             return
+
+
+def _words_beside(person: PersonText, lists: Sequence[Block]) -> Iterator[str]:
+    """The label before a person and the words after their comma: "Mayor: Cllr Ash", "Cllr Ash, Mayor; Cllr Elm"."""
+    for before, name, after in (block.text.partition(person.raw or person.name) for block in lists):
+        yield from (before, after.partition(";")[0] if after.startswith(",") else "") if name else ()
 
 
 def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:

@@ -126,7 +126,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
-    apply_listed_post(roster)
+    apply_listed_post(outline.preamble, roster)
     apply_civic_office(title, roster)
     remove_absent_chair(title, roster)
     return roster

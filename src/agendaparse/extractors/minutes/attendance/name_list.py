@@ -16,7 +16,13 @@ from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_lis
 from agendaparse.grammar.names.cells import forename_last
 from agendaparse.grammar.names.entries import plural_office, read_as_members, read_entry, without_descriptions
 from agendaparse.grammar.names.parse import PersonText, is_job_title
-from agendaparse.grammar.names.person import HONORARY_POST, MAX_NAME_WORDS, name_shaped, singular_office
+from agendaparse.grammar.names.person import (
+    HONORARY_POST,
+    MAX_NAME_WORDS,
+    is_listed_member,
+    name_shaped,
+    singular_office,
+)
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.models import AttendanceStatus
 
@@ -172,7 +178,8 @@ def _without_stray_words(found: list[ListedPerson]) -> list[ListedPerson]:
 
 
 def _is_unconfirmed_word(person: PersonText) -> bool:
-    return " " not in person.name and not (person.office or person.role or is_job_title(person.position or ""))
+    is_word = " " not in person.name and not is_listed_member(person.name)
+    return is_word and not (person.office or person.role or is_job_title(person.position or ""))
 
 
 def _groups(lines: Sequence[ListLine]) -> list[list[ListLine]]:

@@ -13,7 +13,7 @@ from agendaparse.grammar.attendance.labels import has_only_label_words, names_a_
 from agendaparse.grammar.names.attendees import is_confirmed
 from agendaparse.grammar.names.cells import is_name_cell, is_titled
 from agendaparse.grammar.names.parse import PersonText, find_people, starts_with_person
-from agendaparse.grammar.names.person import is_job_title, name_shaped
+from agendaparse.grammar.names.person import is_job_title, is_listed_member, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.models import AttendanceStatus
@@ -115,7 +115,7 @@ def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float
         if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
     ]
     if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
-        return FRAGMENT
+        return PERSON if is_listed_member(person.name) else FRAGMENT
     return (
         PERSON
         + RUN_TOGETHER * (sum(word[0].isupper() for word in words) > 3)

@@ -11,7 +11,12 @@ from agendaparse.document.position import HANGING
 from agendaparse.document.rows import entry_beside, visual_rows
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.outlines import BlockStyle, body_style
-from agendaparse.extractors.common.repair import join_wrapped_numbers, join_wrapped_titles, with_number
+from agendaparse.extractors.common.repair import (
+    join_wrapped_numbers,
+    join_wrapped_titles,
+    regroup_listed_titles,
+    with_number,
+)
 from agendaparse.extractors.minutes.blocks import pair, table_block, unlabel_title, working_copy
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
@@ -61,6 +66,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     blocks = join_split_blocks(blocks)
     _mark_titles(blocks, body.size)
     blocks = join_wrapped_titles(blocks, lambda block: block.role is not None or is_label_within_item(block.text))
+    blocks = regroup_listed_titles(blocks)
     return_serial_numbers(blocks)
     number_titles(blocks)
     mark_listed_items(blocks)

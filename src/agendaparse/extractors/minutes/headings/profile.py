@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import replace
+from itertools import count, takewhile
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.common.outlines import HeadingCandidate, describe_heading
@@ -14,6 +15,7 @@ from agendaparse.extractors.minutes.headings.business import Business
 from agendaparse.extractors.minutes.headings.features import LIKELY, Candidate
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import split_heading
+from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.listed import (
@@ -24,6 +26,7 @@ from agendaparse.grammar.listed import (
     is_unnumbered_example,
 )
 from agendaparse.grammar.numbers.examples import match_example_number, match_unusual_number
+from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.vocabulary import active
 
 EXAMPLE_ODDS = 2.0  # the factor by which looking like an example raises the odds of a heading
@@ -47,11 +50,8 @@ def with_examples(
         is_outline = len(like) >= len(likely) and all(like[0].index <= one.index for one in likely)
         raised = dict.fromkeys(subheadings if is_outline else (), 0.0) | dict.fromkeys(raised, 1.0)
     found = {EXAMPLE_TITLES.get(one.title) for one in likely}
-    printed = (
-        at
-        for at, one in possible.items()
-        if _is_example(blocks[at], one) and EXAMPLE_TITLES.get(one.title) not in found
-    )
+    missed = (one for one in possible.values() if EXAMPLE_TITLES.get(one.title) not in found)
+    printed = (one.index for one in missed if _is_example(blocks[one.index], one))
     return chance | raised | dict.fromkeys(printed, 1.0)
 
 
@@ -94,15 +94,26 @@ def _title_block_end(blocks: Sequence[Block], first_item: int) -> int:
     return date if any(is_narrative(block.text) for block in blocks[date:attendance]) else attendance
 
 
+def _clauses(blocks: Sequence[Block], records: Set[int]) -> Iterator[int]:
+    """The positions of the plain lettered or bulleted points that a motion or decision introduces with a colon."""
+    points = {at for at, one in enumerate(blocks) if one.label and not (one.emphasised or integers_in(one.label))}
+    for lead_in in (at for at in records if blocks[at].text.endswith((":", ":-"))):
+        yield from takewhile(points.__contains__, count(lead_in + 1))
+
+
 def apply_listed_headings(
     blocks: Sequence[Block], chosen: Set[int], candidates: Set[int], business: Business
 ) -> tuple[dict[int, HeadingCandidate], set[int]]:
     """Give the listed and the ignored headings their roles. Return the first by position, and the others' positions."""
     if not (HEADINGS.added or IGNORED_HEADINGS.added):
         return {}, set()
-    start = _title_block_end(blocks, min(chosen, default=len(blocks)))
+    first = min(chosen, default=len(blocks))
+    start = _title_block_end(blocks, first)
     titles = {at: split_heading(blocks[at])[0] for at in chosen}
-    listed = mark_listed_headings(blocks, titles, lambda at: at >= start and at not in business.contents)
+    in_lists = {*business.contents, *_clauses(blocks, business.records)}
+    if chosen and blocks[first].number:  # "Apologies:" without a number then labels a list of people
+        in_lists |= {at for at in range(start, first) if not blocks[at].label and attendance_label(blocks[at].text)}
+    listed = mark_listed_headings(blocks, titles, lambda at: at >= start and at not in in_lists)
     titles = {at: blocks[at].text for at in candidates} | titles | {at: split_heading(blocks[at])[0] for at in listed}
     ignored = {at for at, title in titles.items() if is_ignored_heading(title, blocks[at].label)}
     for at in ignored & {*chosen, *listed}:
