@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 
@@ -19,6 +20,7 @@ _END = rf"""
       | \s*$
       | (?<=(?:\p{{Ll}}|£[\d,]{{1,11}}\.\d\d)["”’)]?[.!?])\s+\d   # "... was lost. 4 voted for it"
     )"""
+_STOP = re.compile("[.!?]")
 _SENTENCE_END = regex.compile(_END, regex.VERBOSE)
 _SENTENCE_END_BACKWARDS = regex.compile(f"(?r){_END}", regex.VERBOSE)
 
@@ -73,7 +75,8 @@ def ends_in_abbreviation(text: str) -> bool:
 @lru_cache(maxsize=2048)  # each reader of a paragraph splits it into sentences
 def sentence_end(text: str, start: int = 0) -> int:
     """Return the offset just after the sentence that contains `start`, its full stop included."""
-    end = _SENTENCE_END.search(text, start)
+    stop = _STOP.search(text, start)  # several times as fast as the full pattern
+    end = stop and _SENTENCE_END.search(text, stop.start())
     return end.end() if end else len(text)
 
 

@@ -7,7 +7,7 @@ from itertools import pairwise
 from textwrap import shorten
 
 from agendaparse.checks.completeness.findings import implausible, quoted, unclaimed
-from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
+from agendaparse.checks.completeness.printed import Blocks, key_of
 from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
@@ -26,7 +26,7 @@ from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.numbers.labels import follows, parse_label
-from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
@@ -36,7 +36,7 @@ REFERENCE_CHARS = 90  # searched for a planning reference at the start of a titl
 COMPARED_CHARS = 40  # at the start of a clause
 
 _OPEN_ENDINGS = (" be", " a", " an", " subject to", " by", " from", " was", " were", " should", " shall", " its")
-_CUE_WORDS = ("resol", "decided", "decision", "agreed", "recommended", "ordered", "noted:", "pender")
+_CUE_WORDS = ("RESOLVED", "DECIDED", "ORDERED", "PENDERFYNWYD")  # the cues that need not start a text
 _DECISION_CUE = regex.compile(
     r"""
       \b(?:RESOLVED|DECIDED|ORDERED|PENDERFYNWYD)\b
@@ -177,7 +177,10 @@ def _cued_paragraphs(texts: Sequence[str]) -> list[str]:
         and not (IGNORED_DECISIONS.starts(below) and not text.endswith("."))
         and not (_DECISIONS_HEADING.fullmatch(text) and _starts_with_reference(below))  # of the planning authority
     ]
-    cued = [bool(count_cues(_DECISION_CUE, [text], _CUE_WORDS)) for text in texts]
+    cued = [
+        bool(_DECISION_CUE.match(text) or (contains_any(text, _CUE_WORDS) and _DECISION_CUE.search(text)))
+        for text in texts
+    ]
     following = [*cued[1:], False]
     return [text for text, cue, then in zip(texts, cued, following, strict=False) if cue and (" " in text or not then)]
 

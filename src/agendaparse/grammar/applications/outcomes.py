@@ -115,7 +115,7 @@ _FOLLOWS_OFFICERS = regex.compile(
        | \b(?:as\ per|in\ accordance\ with)\ {_RECOMMENDATION} | \bas\ recommended\b""",
     _FLAGS,
 )
-_OVERTURNED = regex.compile(r".*\b(?:not|contrary|against|overturn\w*)\b.*", regex.IGNORECASE)
+_OVERTURNED = regex.compile(r"(?m)^.*\b(?:not|contrary|against|overturn\w*)\b.*", regex.IGNORECASE)
 _RECOMMENDED = regex.compile(
     r"\brecommend(?:ed|ation|ing)\b(?: (?:was|is|remained))?(?= (?:for|to|that|of|\w+al)\b)", regex.I
 )

@@ -32,7 +32,7 @@ _PAYING_STEMS = (
 )  # fmt: skip
 _MONTH = regex.any_of(MONTHS)
 _SUBJECT = regex.compile(
-    rf"""(?ix) \b(?:
+    rf"""(?ix) \m(?:
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
     | (?P<receipts> (?: payments? | cheques? | paid | money | monies ) \s+ (?: (?: was | were | ha[sv]e?\s+been ) \s+ )?
                     (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
@@ -252,7 +252,7 @@ def introduces_list(text: str) -> bool:
 
 def may_introduce_payments(sentence: str) -> bool:
     """Whether a sentence that does not refer to a list may still lead into one: "The cheques were signed"."""
-    match = _ANNOUNCES.search(sentence)
+    match = _ANNOUNCES.search(sentence) if _subjects(sentence) else None
     return match is not None and (match["several"] is not None or not has_money(sentence))
 
 

@@ -7,6 +7,7 @@ headings of the first. After a change here, `make train` must fit the weights ag
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
@@ -25,7 +26,6 @@ from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.extractors.minutes.headings.business import Business, names_movers, starts_wording
 from agendaparse.extractors.minutes.headings.subheadings import labels_decision, states_decision
 from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, emphasis_of, title_end
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
@@ -47,7 +47,7 @@ FAR = 99  # stands for a distance or a step that does not exist
 LIKELY = 0.5  # the probability from which a candidate is taken for a heading
 UNLIKELY = 0.02  # a candidate with a lower probability is not offered to the sequence search
 
-_WORD = regex.compile(r"\p{L}[\p{L}'’]*|\d+|£")
+_WORD = re.compile(r"[^\W\d_]+(?:'[^\W\d_]*)*|\d+|£")
 _NUMBER_KINDS = ("number", "reference", "decimal", "letter", "roman")
 _UNLIKELY_ROLES = (
     RoleName.ATTENDANCE_LABEL, RoleName.ATTENDANCE, RoleName.TITLE, RoleName.CLOSING, RoleName.VALUE,
