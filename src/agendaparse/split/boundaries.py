@@ -135,8 +135,9 @@ class _Scan:
         is_numbered_on = (own_number(lines.places[candidate.first][0]) or 0) > 1 and not self._has_pack_numbers
         is_dated_line = "date" in lines.features(candidate.first) and _OWN_SIGNALS.isdisjoint(signals)
         is_lone_minutes = not is_in_pack and self._paper.is_minutes and (self._paged or "attendance" not in signals)
+        may_quote = not is_in_pack or self._is_quoted(candidate)  # minutes are headed "Report of the Cabinet" too
         tests = {
-            "only a heading": TITLE_ONLY.issuperset(signals),
+            "only a heading": set(signals) - TITLE_ONLY <= ({"author named"} if may_quote else set()),
             "manual page break" if is_manual else "no page break": True,
             "printed page": self._paged,
             "after an agenda": is_in_pack,
