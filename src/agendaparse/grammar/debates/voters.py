@@ -142,8 +142,9 @@ def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
         )
     people = [one for one, _ in without_descriptions(((one, text) for one in people), [text])]
     certain = [one for one in people if is_confirmed(one) or _attends(one, attending)]
-    if len(certain) == 1 and certain[0].office and _attends(certain[0], attending):
-        return certain  # "Cllr Ash, Hazel Moor"
+    has_ward = text.endswith(" Ward") and text.count(",") == 1 and people[:1] == certain
+    if len(certain) == 1 and (certain[0].office or has_ward) and _attends(certain[0], attending):
+        return certain  # "Cllr Ash, Hazel Moor", "Ann Ash, Alder Ward"
     confirmed = sum(is_confirmed(replace(one, position=None)) or is_known(one.name, attending) for one in people)
     return people if 2 * confirmed > len(people) else []
 
