@@ -220,7 +220,9 @@ def _top_of(lines: Lines, candidate: Candidate) -> int:
         names_meeting = {"body", "date"} <= line and known.isdisjoint({"date:", "attendance"})
         if names_meeting or (line & _OWN_LINES and ("appendix" not in line or _heads_enclosure(lines, at))):
             top, known = at, known | line
-    return top - (_lacks_title(lines, Candidate(top, candidate.end, known)) and _is_title(lines, top - 1, known))
+    heads_page = not lines.starts_page(top) and lines.places[top - 1][1] == 0 and "emphasis" in lines.features(top - 1)
+    may_be_title = heads_page or _lacks_title(lines, Candidate(top, candidate.end, known))
+    return top - (may_be_title and _is_title(lines, top - 1, known))
 
 
 def _ends_paper(line: Set[str], below: Set[str]) -> bool:
