@@ -4,6 +4,9 @@ import shlex
 import tomllib
 from importlib import metadata
 
+import pytest
+from packaging.requirements import Requirement
+
 import agendaparse
 from agendaparse.extras import install_command
 from tests.conftest import ROOT
@@ -16,7 +19,7 @@ def requirements(extra):
     for requirement in PROJECT["optional-dependencies"][extra]:
         if nested := re.fullmatch(r"agendaparse\[(\w+)\]", requirement):
             yield from requirements(nested[1])
-        else:
+        elif ";" not in requirement:
             yield requirement
 
 
@@ -25,6 +28,19 @@ def test_each_command_in_a_message_installs_what_pyproject_lists():
     assert calls
     for extra in {call.args[0].value for call in calls}:
         assert sorted(shlex.split(install_command(extra))[2:]) == sorted(requirements(extra))
+
+
+def test_the_pandas_extra_is_enough_for_the_frames_of_a_pack():
+    assert set(requirements("archive")) < set(requirements("pandas"))
+
+
+@pytest.mark.parametrize(
+    ("python", "machine", "required"),
+    [("3.11", "x86_64", True), ("3.14", "AMD64", True), ("3.15", "x86_64", False), ("3.12", "riscv64", False)],
+)
+def test_pystemmer_is_required_only_where_it_has_wheels(python, machine, required):
+    (stemmer,) = [Requirement(line) for line in PROJECT["optional-dependencies"]["archive"] if "pystemmer" in line]
+    assert stemmer.marker.evaluate({"python_version": python, "platform_machine": machine}) is required
 
 
 def test_a_clone_that_is_not_installed_names_the_extra(monkeypatch):

@@ -13,12 +13,12 @@ from types import ModuleType
 
 @cache
 def install_command(extra: str) -> str:
-    """Return the shell command that installs an extra's requirements: `pip install "openpyxl>=3.1"`."""
+    """Return the shell command that installs what an extra needs on every platform: `pip install "openpyxl>=3.1"`."""
     try:
         declared = metadata.requires("agendaparse") or []
     except metadata.PackageNotFoundError:  # imported from a clone that is not installed
         declared = []
-    requirements = [line.partition(";")[0] for line in declared if line.endswith(f"extra == '{extra}'")]
+    requirements = [line.partition(";")[0] for line in declared if line.endswith(f"; extra == '{extra}'")]
     return "pip install " + " ".join(f'"{requirement}"' for requirement in requirements or [f".[{extra}]"])
 
 
