@@ -130,8 +130,10 @@ def test_a_new_start_leaves_the_structure_of_other_papers():
     lines = [line.lstrip("# ").replace("£", "") for line in MINUTES.splitlines() if line]
     pages = [lines, ["Hedges"], ["Ditches"]]
     pdf = make_pdf(*("".join(text(one, y=760 - 40 * n) for n, one in enumerate(page)).encode() for page in pages))
-    first = stages.split_at(stages.split_pack(lay_out_pack(read(pdf))), {1: "minutes", 2: "other"})
+    first = stages.split_at(stages.split_pack(lay_out_pack(read(pdf))), {(1, 0): "minutes", (2, 0): "other"})
     before = stages.read_papers(first)
-    after = stages.read_papers(stages.split_at(first, {1: "minutes", 2: "other", 3: "other"}), before.labelled)
+    after = stages.read_papers(
+        stages.split_at(first, {(1, 0): "minutes", (2, 0): "other", (3, 0): "other"}), before.labelled
+    )
     assert len(after.pack.sections) == 3
     assert after.labelled.minutes[0][1] is before.labelled.minutes[0][1]
