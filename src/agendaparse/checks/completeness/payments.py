@@ -58,11 +58,13 @@ MAX_BLOCKS_TO_AMOUNT = 10  # from a heading; each cell of a header may be a bloc
 MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer applies
 
 _PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
-_ORDERS_PAYMENT = regex.compile(r"(?i)\b(?:(?:agreed|resolved) to pay|(?<!will )be paid(?! in))\b")
+_ORDERS_PAYMENT = regex.compile(
+    r"(?i)\b(?:(?:agreed|resolved) to pay|(?<!will )(?:be|was|were) paid(?! in)|payment of £\S+ to)\b"
+)
 _VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
 _OTHER_MONEY = regex.compile(
     r"""(?ix) \b(?: balances? | (?: bank | account | a/c )\b (?! \ (?: charge | fee | transfer ) ) | reserves | precept
-                  | budget | quot(?:e|ation) | estimate | reclaim
+                  | budget | quot(?:e|ation) | estimate | reclaim | refused | declined | deferred | withheld
                   | (?: per | an? )\ (?: hour | annum | year | month ) )"""
 )
 _LISTED_AMOUNT = regex.compile(r"^£|\d\.\d\d\W*$|£ ?[\d,.]{1,15}(?:\W*$|\t| [-–(])|\t[\d,]{1,9}\.\d\d\t")
@@ -347,7 +349,7 @@ class _Ledger:
         if read_amount(entry.amounts[entry.paid]) is None:  # a range or a misprint
             return False
         is_part = amounts[0] in self._parts and amounts[0] not in self._unused
-        return is_part or amounts[0] in self._others or _is_other_money(" ".join(entry.before + entry.after))
+        return is_part or amounts[0] in self._others or _is_other_money("\t".join(entry.before + entry.after))
 
 
 def _is_other_money(text: str) -> bool:

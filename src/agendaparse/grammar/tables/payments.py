@@ -31,6 +31,7 @@ _PAYING_STEMS = (
     "money spent",
 )  # fmt: skip
 _MONTH = regex.any_of(MONTHS)
+_STILL = r"(?! (?: \ over )? \ (?: last | in | at | from | previously | now )\b )"  # "not paid last month" is paid now
 _SUBJECT = regex.compile(
     rf"""(?ix) \m(?:
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
@@ -40,8 +41,9 @@ _SUBJECT = regex.compile(
     | (?P<other> budgets? | quotes | quotations | tenders | estimates | unpresented | uncleared
                | (?: charges | fees | rents? | allowances ) \s+ payable
                | (?: ^ | (?: payments | invoices | cheques | grants ) \s+ (?: (?: are | were ) \s+ )? )
-                 (?: on \s+ hold | withheld | not \s+ approved )
-               | (?: payments | invoices ) \s+ (?: deferred | refused )
+                 (?: on \s+ hold | withheld | not \s+ approved ) {_STILL}
+               | (?: (?: payments | invoices ) \s+ (?: were \s+ )? (?: deferred | refused | rejected | held )
+                   | ^(?: deferred | refused | rejected ) \s+ (?: payments | invoices ) ) {_STILL}
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
     | (?P<balances> balances? | reconciliations? | reserves )
     | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
@@ -61,7 +63,9 @@ _SUBJECT_STEMS = (  # each match has one, and most paragraphs none
     "withheld approved invoice balance reconcil reserves bills debit disburse spend expen accounts outgoing tali talu"
 ).split()
 _OTHER_PAYER = regex.compile(
-    r"(?i)\b(?:in\s+lieu|developer|applicant\b|commuted|(?:section\s|s\.?\s?)106\s+(?:agree|oblig|contrib))"
+    r"""(?ix) \b(?: in\ lieu\b (?! .{0,30} \b(?: meeting | holiday | leave | notice ) )
+    | (?<! \b(?: to | web | website )\ (?: the\  )? ) (?: developer | applicant\b )
+    | (?<! \bfrom\ (?: the\  )? ) (?: commuted | (?: section\  | s\.?\ ? ) 106\ (?: agree | oblig | contrib ) ) )"""
 )
 _EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
 _BUDGET = regex.compile(r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates)\b")
@@ -106,14 +110,17 @@ _ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bill
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
 _RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^(?:receipt|credit)s?\s*(?:[:–-]|$)")
-_UNPAID = regex.compile(
-    r"""(?ix) \b(?: on\ hold
-                  | not\ (?: to\ )? (?: be\ )? (?: pay | paid | approved | authorised | renew | continue ) \w*
-                    (?! \w | \ (?: last | in | at | previously )\b )            # "not paid last month" is paid now
-                  | (?: withheld | refused | declined | deferred | held\ over ) (?= \W*$ | \ until | \ pending ) )"""
+_UNPAID = regex.compile(  # said of the payment itself, not of its purpose: "Salary (tax withheld)"
+    rf"""(?ix) \b (?<! previously\  ) (?: on\ hold | not\ (?: approved | authorised | agreed )
+      | not\ (?: to\  )? (?: pay | renew | continue | be\ (?: paid | renewed | approved ) )
+      | (?<= (?: ^ | [^\p{{L}}\ ] ) \ ? (?: (?: the | this | it | but | is | was | to | be | payment | cheque | invoice
+                                               | grant | donation | subscription | request ) \  ){{0,4}} )
+        (?: not\ (?: paid | renewed ) | (?: (?:with)?held (?: \ over )? | refused | declined | rejected | deferred
+          | (?<= ^ | \t | cheque\  ) cancelled ) (?= \W*$ | \ until | \ pending | \ to\b ) ) ) \b {_STILL}"""
 )
 _REMARK = regex.compile(  # amounts in a list of payments that are no rows of it
-    r"""(?ix) \b(?: income | receipts | precept | budget ) \ (?: of | was | were | is | at | totall\w+ ) \ £
+    r"""(?ix) \b(?: from | within ) \ (?: \w+\  ){0,2} budget\ of\ £[\d,.]++
+    | \b(?: income | receipts | precept | budget ) \ (?: of | was | were | is | at | totall\w+ ) \ £
                 (?: [^.;:\t] | \.(?!\s) ){0,400}+                               # "income of £90: £50 rent, £40 fees"
     | ^\(? (?: (?: this | which ) \  )? (?: includ(?:es|ing) | incl?\b | of\ which ) [^\t)]{0,200}+ \)? \.? $"""
 )
