@@ -117,6 +117,7 @@ def test_a_file_that_was_published_for_two_meetings_is_found_under_either(tmp_pa
         write_chunk(archive.store, "c2", [twin])
         update_links(archive.store)
         assert [hit.date.month for hit in archive.refresh().search("buttresses")] == [6]
+        assert len(archive.search("buttresses")[0].other_items) == items - 1
         (hit,) = archive.search("buttresses", since="2030-07-01")
         assert (hit.date.month, hit.citation.file) == (7, name)
         assert sum(event.kind == "mention" for event in archive.timeline("buttresses").events) == items

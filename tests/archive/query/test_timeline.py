@@ -93,6 +93,8 @@ PARTS = {
     "maypole": (f"The maypole leans. {AGREED}\n\n{OTHER}", [AGREED]),
     "culvert": ("The culvert is blocked.\n\nRESOLVED: that it be cleared.", ["that it be cleared."]),
     "orchard": (f"(a) Orchard\n\n(i) The trees need pruning. {AGREED}\n\n(b) The printer is dry. {OTHER}", [AGREED]),
+    "pinfold": (f"(a) Pinfold\n\nAsh Ltd – £300\n\nElm Ltd – £400\n\n{AGREED}\n\n(b) Office\n\n{OTHER}", [AGREED]),
+    "jetty": (f"Jetty – It sags. Members raised these points:\n\n- It is old.\n- It is wet.\n\n{AGREED}", [AGREED]),
     "beacon": (f"(h) Beacon – It was lit.\n\n(i) The printer is dry. {OTHER}", []),
     "dovecote": (f"(a) Office – {AGREED}\n\n(b) Dovecote – {AGREED}", [AGREED]),
     "stocks": (f"The stocks are painted. {FILLER}{OTHER}", []),

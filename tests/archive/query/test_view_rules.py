@@ -2,6 +2,7 @@
 
 import pytest
 
+from agendaparse.archive.query.views import plans
 from agendaparse.archive.query.views.outcomes import is_body_of
 from tests.archive.papers import archive_of, minutes, report, saved_page
 from tests.archive.query.test_views import JULY, RECORD, plan
@@ -50,3 +51,29 @@ def test_an_officer_has_no_attendance_rate(archive):
 def test_a_cabinet_member_is_not_the_cabinet():
     names, row = ("The Cabinet", None, "Cabinet Member", "Audit Panel"), {"council": None, "committee": "Cabinet"}
     assert [is_body_of(name, row) for name in names] == [True, True, False, False]
+
+
+def test_a_plan_whose_title_is_only_the_name_of_a_body_is_of_that_body():
+    row = {"plan_title": "Cabinet", "council": None, "committee": "Audit Panel", "decision_taker": None}
+    assert plans._body(row, ["Audit Panel", "Cabinet"]) == "Cabinet"
+
+
+def test_a_title_with_exactly_the_lowest_score_matches(monkeypatch):
+    monkeypatch.setattr(plans, "MIN_SCORE", 1.0)
+    item = {"title": "Tree Strategy", "council": None, "committee": "Cabinet"}
+    assert plans._on_date(plans._Entry(item, "Cabinet"), [item]) is item
+
+
+def test_an_item_is_deferred_unless_its_decision_first_settles_it(tmp_path):
+    cases = {
+        "Quay": ("that the map be formally adopted and the poll be deferred", False),
+        "Lido": ("to note the report and approve the map, with the poll deferred", False),
+        "Pier": ("that Cabinet: Approved the map and deferred the poll", False),
+        "Tram": ("that the request for deferral be approved and the item be deferred", True),
+        "Park": ("that a decision on whether the plan be adopted be deferred", True),
+        "Weir": ("that Cabinet defers the item", True),
+    }
+    text = minutes(*((title, f"RESOLVED {words}.") for title, (words, _) in cases.items()))
+    with archive_of(tmp_path, {"minutes.md": text}) as opened:
+        found = {row["title"] for row in opened.tables["items"].where(deferred=True).rows()}
+    assert found == {title for title, (_, is_deferred) in cases.items() if is_deferred}

@@ -31,9 +31,11 @@ MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was d
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
 _DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments scheme" or "the refuse contract"
     rf"""(?ix) \b (?<! \b(?: an? | the | of | on | for | not | not\ be | not\ to )\  )
-      (?P<defers> defer(?:red)? | postponed? | adjourned | gohirio ) \b
-    | (?: \b(?: be | is | are | was | were | {MEETING_NOUN} | members | (?:agreed|resolved)\ to )
-          \  (?: hereby\  )? | (?: ^ | [).]\  ) (?: to\  )? )
+      (?P<defers> defer(?:s|red)? | postpone[sd]? | adjourned | gohirio ) \b
+    | (?<! \b(?: which | whether\ [^.,;]{{1,60}} | deferral | deferment )\  )
+      (?: \b(?: be | is | are | was | were | {MEETING_NOUN} | members | (?:agreed|resolved)\ to
+              | and (?: \ to )? (?! \ adopt | \ refuse ) ) \  | (?: ^ | [).:;]\s ) (?: to\  )? )
+      (?: (?: hereby | (?!previous)\w+ly )\  )?
       (?: (?: approv | endors | authoris ) e[sd]? | refuse (?: [sd] | \ (?: the | planning | permission ) )
         | adopt (?: s | ed )? | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""
 )

@@ -30,6 +30,7 @@ _LABEL = regex.compile(
     | [•▪●]"""
 )
 _NO_SUBJECT = rf"""(?! (?: For | Against | Abst\w+ | {ANY_TITLE} | Amendment | It )\b
+    | (?: Members | This\ Council | The\ \p{{Lu}}\w+ ) \ \p{{Ll}}+ (?: ed | es ) \b [^.:\n]{{0,60}} :
     | (?i: resol\w+ | agreed | decision | recommend\w+ | actions? | propos\w+ | second\w+ | vot\w+ | reasons? | note
          | comments? | response | location | site | address | applicant | description )
       \ ? (?: [-–—:] | $ | by | that ) )"""
@@ -208,9 +209,13 @@ def _labels(text: str, paragraphs: Sequence[Row]) -> Iterator[tuple[int, str]]:
 
 
 def _parent(part: Part, previous: Part) -> Part | None:
-    """A list is under a label of another style, an application, or a heading that has no text of its own."""
+    """A list is under a label of another style, an application, or a heading that has no text of its own.
+
+    A labelled heading on a line of its own covers the subheadings up to the next label.
+    """
     if not part.label:
-        return next((one for one in previous.path if one.label), None) if part.application else None
+        labelled = (one for one in previous.path if one.label)
+        return next((one for one in labelled if part.application or one.text.partition("\n")[0] == one.heading), None)
     follows_h = number_key(previous.label) + number_key(part.label) == "hi"
     for other in previous.path:
         if _style(other.label) == _style("h" if follows_h else part.label):
