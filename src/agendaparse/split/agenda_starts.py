@@ -13,7 +13,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.split.boundaries import papers_run_on
 from agendaparse.split.pages.cases import CASE_BLOCKS, case_of
 from agendaparse.split.pages.continuity import page_number_continues, part_number_continues, starts_inside_text
-from agendaparse.split.pages.first_pages import heads_item, is_appendix, starts_with_prose
+from agendaparse.split.pages.first_pages import has_prose, heads_item, is_appendix
 from agendaparse.split.pages.last_pages import (
     closes_minutes,
     is_overflow,
@@ -51,11 +51,8 @@ def with_agenda(scored: Sequence[Start], pages: Sequence[PageLayout], titles: Ma
 
 def _continues(page: PageLayout, before: PageLayout) -> bool:
     is_numbered_on = page_number_continues(before, page) or part_number_continues(before, page)
-    return (
-        is_numbered_on
-        or (not page.width and starts_inside_text(page))
-        or (starts_with_prose(page) and not is_placeholder(page))
-    )
+    starts_with_prose = has_prose(page.part(0, 1)) and not is_placeholder(page)
+    return is_numbered_on or starts_with_prose or (not page.width and starts_inside_text(page))
 
 
 def _follows_end(page: PageLayout, before: PageLayout, listed: set[str], is_appended: bool) -> bool:

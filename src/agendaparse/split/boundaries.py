@@ -14,6 +14,7 @@ from agendaparse.grammar.meetings.closing_words import end_time
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_lines import MAIN_LABELS, dates_in
 from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.split.candidates import MAX_LINES, PAGE_LINES, Candidate, Lines, read_candidate, title_blocks
 from agendaparse.split.pages.agenda_pages import last_agenda_page
 from agendaparse.split.pages.cases import case_of
@@ -35,6 +36,7 @@ from agendaparse.split.starts import Start
 
 COVER_WORDS = 60  # a first page with no more words than this is a cover
 MIN_TITLE_SCORE = 2.5  # of the lines of a candidate, below which its context is not examined
+_OWN_TOP = frozenset({"author:", "first section", "form", "enclosure", "kind of paper", "reference:", "chair"})
 _OWN_SIGNALS = frozenset({"attendance", "report labels", "author named"})  # that no running head gives
 
 
@@ -216,17 +218,50 @@ class _Scan:
             return top.number <= self._minutes_end
         if candidate.first < opened.end or not lines.has_text(opened.first, candidate.first):
             return True
-        if "attendance" in found:  # the cover of minutes has their date, and neither attendance nor an agenda
-            cover = {one for at in range(min(candidate.first, PAGE_LINES)) for one in lines.features(at)}
-            return not (opened.first or cover & {"attendance", "agenda", "summons"}) and bool(dates_in(cover & found))
+        if "attendance" in found:
+            return self._has_cover(candidate) or self._cites_meeting(candidate)
         if "enclosure" in found and (names := appendix_names(top)):
             return names <= appendix_names(self._paper.top) or self._is_quoted(candidate)
-        is_entry = (
-            found.isdisjoint({"first section", "enclosure", "form"}) and page_kind(self._paper.top) == "work_plan"
-        )
-        return (is_entry and not lines.starts_page(candidate.first)) or (
-            self._is_quoted(candidate) and not self._starts_with_agenda
-        )
+        tests = self._is_quoted, self._has_cover, self._cites_meeting, self._repeats_title
+        is_inner = not self._starts_with_agenda and any(test(candidate) for test in tests)
+        return is_inner or (not lines.starts_page(candidate.first) and self._is_entry(candidate))
+
+    def _has_cover(self, candidate: Candidate) -> bool:
+        """Whether the first paper has only a candidate's date, and no attendance, agenda or text of a report."""
+        cover = {one for at in range(min(candidate.first, PAGE_LINES)) for one in self._lines.features(at)}
+        if self._paper.candidate.first or cover & {"attendance", "agenda", "summons"}:
+            return False
+        is_bare = candidate.first < MAX_LINES // 2 and cover.isdisjoint({"number", "first section", *MAIN_LABELS})
+        return (is_bare or "attendance" in candidate.features) and bool(dates_in(cover & candidate.features))
+
+    def _cites_meeting(self, candidate: Candidate) -> bool:
+        """Whether the open paper goes on past a meeting that is not the next one: it is earlier, or lacks a title."""
+        own, found, at = self._paper.candidate.features, candidate.features, candidate.first
+        is_earlier = any(date < min(dates_in(own), default="") for date in dates_in(found))
+        if "attendance" not in found:
+            return is_earlier and found.isdisjoint(_OWN_TOP) and not self._lines.starts_page(at)
+        goes_on = "numbering continues" in found and not closes_minutes(self._lines.as_page(max(0, at - MAX_LINES), at))
+        may_cite = self._paper.is_minutes or not self._starts_with_agenda
+        return goes_on and may_cite and (is_earlier or "minutes" in own - found)
+
+    def _repeats_title(self, candidate: Candidate) -> bool:
+        """Whether a report prints its title block again, as it may after a summary."""
+        lines, (first, end, _) = self._lines, self._paper.candidate
+        own = {one.text for one in lines.items[first:end]}
+        new = (lines.features(at) for at in range(candidate.first, candidate.end) if lines.items[at].text not in own)
+        return "title:" in candidate.features and all(one - {"emphasis"} == {"first section"} for one in new)
+
+    def _is_entry(self, candidate: Candidate) -> bool:
+        """Whether a candidate is an entry of a plan, or is under the last item of a list, like one further up."""
+        opened, found, lines = self._paper.candidate.first, candidate.features, self._lines
+        is_lone_plan = not (opened or self._starts_with_agenda) and any(names_plan(one.text) for one in lines.items[:2])
+        own_top = {"enclosure", "form", "numbering restarts" if is_lone_plan else "first section"}
+        if found.isdisjoint(own_top) and (is_lone_plan or page_kind(self._paper.top) == "work_plan"):
+            return True
+        above = map(self._candidates.get, range(max(opened + 1, candidate.first - PAGE_LINES), candidate.first))
+        listed = (one.features for one in above if one and "numbering continues" in one.features)
+        shape = found - dates_in(found) - {"numbering restarts"}  # that may be the numbering of the next paper
+        return bool(lines.number(candidate.first - 1)) and any(shape <= one for one in listed)
 
     def _is_quoted(self, candidate: Candidate) -> bool:
         """Whether the open paper is minutes that close after a candidate, before any other minutes start."""

@@ -218,7 +218,8 @@ def _top_of(lines: Lines, candidate: Candidate) -> int:
         if lines.starts_page(at + 1) or top - at > TITLE_LINES or (_ends_paper(line, known) and not is_value):
             break
         names_meeting = {"body", "date"} <= line and known.isdisjoint({"date:", "attendance"})
-        if names_meeting or (line & _OWN_LINES and ("appendix" not in line or _heads_enclosure(lines, at))):
+        is_label = lines.items[at].text.count(" ") == 1 and above & _TEXT and "end matter" not in above  # "Appendix 1"
+        if names_meeting or (line & _OWN_LINES and ("appendix" not in line or is_label or _heads_enclosure(lines, at))):
             top, known = at, known | line
     heads_page = not lines.starts_page(top) and lines.places[top - 1][1] == 0 and "emphasis" in lines.features(top - 1)
     may_be_title = heads_page or _lacks_title(lines, Candidate(top, candidate.end, known))
@@ -269,13 +270,10 @@ def _follows_table(lines: Lines, at: int) -> bool:
 
 def _heads_enclosure(lines: Lines, at: int) -> bool:
     """Whether a line is the heading of an appendix or a work plan, and not an entry in a list of them."""
-    item, above, below = (
-        lines.items[at],
-        lines.items[max(0, at - NEARBY_LINES) : at],
-        lines.items[at + 1 : at + 1 + NUMBER_LINES],
-    )
+    item = lines.items[at]
     if isinstance(item, Table) or item.label is not None or not item.emphasised or "prose" in lines.features(at):
         return False
+    above, below = lines.items[max(0, at - NEARBY_LINES) : at], lines.items[at + 1 : at + 1 + NUMBER_LINES]
     if not heads_appendix(item.text):
         return names_plan(item.text) and any(isinstance(other, Table) for other in below[:2])
     is_listed = any(lists_appendices(one.text) for one in (item, *above[-1:]))

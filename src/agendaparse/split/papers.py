@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from itertools import takewhile
+from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout, Item, Notice, PageLayout
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in, opening_texts
@@ -44,19 +45,11 @@ _MINUTES_HEADING = regex.compile(
 _FRONT_KINDS: tuple[SectionKind, ...] = ("front_sheet", "supplement_letter")
 
 
-@dataclass(slots=True)
-class Split:
-    """The result of the split.
-
-    Attributes:
-        papers: The papers in order.
-        paging: The mapping from printed pages to PDF pages.
-        notes: Diagnostics, such as a page range that disagrees with the stamps.
-    """
+class Split(NamedTuple):
+    """The papers in order, and diagnostics, such as a page range that disagrees with the stamps."""
 
     papers: list[Paper]
-    paging: Paging
-    notes: list[Notice] = field(default_factory=list)
+    notes: list[Notice]
 
 
 def front_paper(layout: DocumentLayout, unmarked: Sequence[Start], before: int | None = None) -> Paper | None:
@@ -115,7 +108,7 @@ def split(
     assign_items(papers, paging, agenda)
     papers = resume_minutes(papers, paged=layout.paged)
     _link_appendices(papers, paged=layout.paged)
-    return Split(papers, paging, list(reconcile(papers, paging, agenda)))
+    return Split(papers, list(reconcile(papers, paging, agenda)))
 
 
 def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> Iterator[Paper]:

@@ -100,9 +100,10 @@ def score(signals: Iterable[str]) -> float:
 def title_signals(found: frozenset[str]) -> list[str]:
     """The signals in the features of a candidate."""
     main = len(found & MAIN_LABELS)
-    labels = sum(one.endswith(":") for one in found - END_LABELS)
+    labels = main + sum(one.endswith(":") for one in found - END_LABELS)  # the main ones count twice
     names_meeting = {"body", "date"} <= found
     has_attendance = "attendance" in found and not found.isdisjoint({"date", "minutes"})
+    is_addressed = found & {"title:", "committee:", "body"}
     is_titled = names_meeting or main > 1 or "author:" in found
     tests = {
         "kind of paper named": "kind of paper" in found,
@@ -111,12 +112,9 @@ def title_signals(found: frozenset[str]) -> list[str]:
         "council or committee": "issuer" in found or names_meeting,
         "attendance": has_attendance,
         "chair named": "chair" in found and names_meeting and not has_attendance,
-        "author named": "author:" in found and names_meeting and main + labels <= 3,
-        "report labels": main > ("date:" in found) and main + labels > 3 and not has_attendance,
-        "full set of labels": main > 1
-        and main + labels > 4
-        and found & {"title:", "committee:", "body"}
-        and not has_attendance,
+        "author named": "author:" in found and names_meeting and labels <= 3,
+        "report labels": main > ("date:" in found) and labels > 3 and not has_attendance,
+        "full set of labels": main > 1 and labels > 4 and is_addressed and not has_attendance,
         "heading of an enclosure": "enclosure" in found,
         "name of a form": {"emphasis", "decision record"} <= found
         or (names_meeting and "issuer" in found and found & {"agenda", "supplement"}),
@@ -144,14 +142,9 @@ def page_signals(title: list[str], page: PageLayout, before: PageLayout) -> list
         return []
     further = {"salutation": is_enclosed_letter(page), "report labels": title and title_labels(page) >= FEW_LABELS}
     title = [*title, *(signal for signal, holds in further.items() if holds and signal not in title)]
-    if (
-        not title
-        or ends_report(page)
-        or continuity.repeats_form(before, page)
-        or appendix_names(page) & appendix_names(before)
-    ):
+    if not title or ends_report(page) or continuity.repeats_form(before, page):
         return []
-    return [*title, *_breaks(page, before)]
+    return [] if appendix_names(page) & appendix_names(before) else [*title, *_breaks(page, before)]
 
 
 def _objections(title: list[str], page: PageLayout, before: PageLayout) -> Iterator[str]:

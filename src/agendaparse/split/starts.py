@@ -76,11 +76,8 @@ class Start:
 def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = None) -> Iterator[Start]:
     """Starts from the bookmarks, if they are those of a pack: "Agenda" first, then one for each item or file.
 
-    In packs of other publishers bookmarks are headings inside papers, which start nothing.
-
-    Args:
-        layout: The document after layout.
-        titles: Title of each agenda item, where the agenda has been read.
+    In packs of other publishers bookmarks are headings inside papers, which start nothing. `titles` has the title of
+    each agenda item, once the agenda has been read.
     """
     entries = [entry for entry in layout.source.outline if entry.page is not None]
     top = [entry for entry in entries if entry.level == 0]

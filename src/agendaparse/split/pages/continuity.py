@@ -42,14 +42,9 @@ def part_number_continues(before: PageLayout, page: PageLayout) -> bool:
     if not last or not first:
         return False
     previous, following = last[0], first[0]
-    step = (parse_int(following[0]) or 0) - (parse_int(previous[0]) or 0)
-    if step == 0:
-        return len(following) == len(previous) and _as_integers(following) > _as_integers(previous)
-    return step == 1 and following[1] in "01"
-
-
-def _as_integers(parts: list[str]) -> list[int]:
-    return [parse_int(part) or 0 for part in parts]
+    if following[0] == previous[0]:
+        return len(following) == len(previous) and following > previous
+    return following[0] == previous[0] + 1 and following[1] <= 1
 
 
 def starts_inside_text(page: PageLayout) -> bool:
@@ -110,9 +105,9 @@ def body_font(page: PageLayout) -> tuple[str, int] | None:
 
 
 @cached_on_page
-def _decimal_numbers(page: PageLayout) -> list[list[str]]:
+def _decimal_numbers(page: PageLayout) -> list[list[int]]:
     labels = (block.label or "" for block in blocks_in(page.items))
-    return [label.strip("().:").split(".") for label in labels if _DECIMAL_NUMBER.fullmatch(label)]
+    return [list(map(int, label.strip("().:").split("."))) for label in labels if _DECIMAL_NUMBER.fullmatch(label)]
 
 
 def _row_labels(page: PageLayout) -> set[tuple[str, ...]]:

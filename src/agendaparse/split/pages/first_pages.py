@@ -135,11 +135,6 @@ def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
     return any(len(text.split()) <= SHORT_WORDS and _DISTRIBUTION_LIST.search(text) for text in titles)
 
 
-def is_interests_guidance(page: PageLayout) -> bool:
-    """Whether a page is the standing advice on declaring interests, whose questions look like a report's labels."""
-    return any(map(is_interests_title, opening_texts(page)[:1])) and not names_report(page)
-
-
 def is_standing_notice(pages: Sequence[PageLayout], title: str | None) -> bool:
     """Whether a paper is part of the pack's routine and reports nothing, although it may be titled as a report.
 
@@ -147,11 +142,11 @@ def is_standing_notice(pages: Sequence[PageLayout], title: str | None) -> bool:
     its item ("Chair's report: verbal").
     """
     first, *others = [page for page in pages if page.items] or pages
-    if is_distribution_list(first, title) or is_interests_guidance(first):
+    texts = opening_texts(first)
+    if is_distribution_list(first, title) or (any(map(is_interests_title, texts[:1])) and not names_report(first)):
         return True
     if others or len(first.items) > OPENING_BLOCKS or has_report_title_block(first):
         return False
-    texts = opening_texts(first)
     is_divider = sum(len(text.split()) for text in texts) <= MAX_DIVIDER_WORDS and any(map(_NO_PAPER.match, texts))
     return is_divider or any(map(mentions_exclusion, texts[:1]))
 
@@ -199,11 +194,6 @@ def is_motion_form(page: PageLayout) -> bool:
     return any(text.lower().endswith(" form") and has_cue(text, "motion form") for text in opening_texts(page)[:1])
 
 
-def starts_with_prose(page: PageLayout) -> bool:
-    """Whether a page starts with a long paragraph."""
-    return isinstance(first := page.items[0], Block) and first.word_count >= MIN_PROSE_WORDS
-
-
 @cached_on_page
 def appendix_names(page: PageLayout) -> set[str]:
     """The appendices that the top of a page or its running head names, folded: "appendix a"."""
@@ -239,12 +229,7 @@ def has_prose(page: PageLayout) -> bool:
 
 
 def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
-    """The agenda item whose number or title heads a page.
-
-    Args:
-        page: The page.
-        known: Item numbers by folded title.
-    """
+    """The agenda item whose number or title heads a page. `known` has the item numbers by folded title."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
     for text, following in zip_longest(texts, texts[1:], fillvalue=""):
         if (item := named_item(text, following)) is not None:

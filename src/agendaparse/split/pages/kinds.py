@@ -26,10 +26,7 @@ FIRST_ONLY_KIND = "supplement_letter"  # a letter inside a pack is not its cover
 def kinds_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> list[tuple[SectionKind, float]]:
     """Every kind with its probability for a run of pages, the likeliest first.
 
-    Args:
-        pages: The pages in order.
-        first: Whether they start the document.
-        title: Their bookmark, or None.
+    `first` says whether they start the document, and `title` is their bookmark.
     """
     found = features(pages, first=first, title=title)
     if not found:
@@ -69,13 +66,7 @@ def kind_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = Non
 
 
 def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
-    """The likeliest kind of a run of pages with its probability, and the runner-up if it is close.
-
-    Args:
-        pages: The pages in order.
-        first: Whether they start the document.
-        title: Their bookmark, or None.
-    """
+    """The likeliest kind of a run of pages with its probability, and the runner-up if it is close."""
     best = kinds_of(pages, first=first, title=title)[:2]
     if first and best[0][0] != FIRST_ONLY_KIND and are_minutes(pages):
         return {"minutes": 1.0}  # they have a time, a venue and a list of items too, and may quote reports
