@@ -3,26 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import islice
+from itertools import islice, takewhile
 
-from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.agenda.records import extract_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_front_sheet, with_supplements
 from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.paper_lines import line_features
 from agendaparse.grammar.reports.labels import split_labels
-from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
 from agendaparse.matching import papers as described
 from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
 from agendaparse.matching.items import ItemList
-from agendaparse.models import Report, Section
+from agendaparse.models import Minutes, Report, Section
 from agendaparse.split import Paper, Place
 
-TITLE_ITEMS = 40  # blocks and tables at the start of a paper that hold its title block
+TITLE_ITEMS = 24  # blocks and tables at the start of a paper that hold its title block
 TITLE_LINES = 16  # among which a title or an application number may be printed without a label
 _WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
 
@@ -46,7 +48,7 @@ def match_items(
         places = {
             one: paper.place
             for paper in unmatched
-            if paper.place not in found and (one := ctx.guarded(describe, paper, ctx))
+            if paper.place not in found and (one := ctx.guarded(describe, paper))
         }
         matches = assign_papers(list(places), items, name, {}, complete=True)
         found |= {places[paper]: match.item.number for paper, match in matches.items() if match.item.number}
@@ -59,15 +61,21 @@ def match_items(
     return found
 
 
-def _by_title_block(paper: Paper, ctx: Context) -> described.Paper:
-    """Describe a paper by the title, numbers, body and date that the extractors read at its top."""
-    from agendaparse.extractors.minutes import label_minutes  # slow to import
-    from agendaparse.extractors.minutes.records import extract_minutes
-    from agendaparse.extractors.reports import label_report
+def _by_title_block(paper: Paper) -> described.Paper:
+    """Describe a paper by the title, numbers, body and date at its top."""
+    from agendaparse.extractors.reports import label_report  # slow to import
 
-    top, lines = paper.items[:TITLE_ITEMS], _lines(paper)
+    lines = _lines(paper, TITLE_LINES if paper.kind == "report" else 2 * described.HEADING_BLOCKS)
     if paper.kind == "minutes":
-        minutes = extract_minutes(label_minutes(top[:TITLE_LINES], paper.pages[:1]), paper, ctx)
+        texts = list(
+            takewhile(
+                lambda text: not starts_present_list(text),
+                (block.full_text for block in islice(paper.blocks, TITLE_LINES)),
+            )
+        )
+        bodies = (read_meeting_line(text)[0] for text in texts if not is_council_name(text))
+        date = next((found.date for found in find_dates(" ".join(texts))), None)
+        minutes = Minutes(committee=next(filter(None, bodies), None), date=date)
         return described.Paper(
             titles=lines[: described.HEADING_BLOCKS], number=paper.named_item, minutes=minutes, is_bound=True
         )
@@ -78,7 +86,7 @@ def _by_title_block(paper: Paper, ctx: Context) -> described.Paper:
             sections=(Section(kind=paper.kind),),
             is_bound=True,
         )
-    block = label_report(top, paper.running_heads).title_block
+    block = label_report(paper.items[:TITLE_ITEMS], paper.running_heads).title_block
     titles = (
         block.title,
         block.site,
@@ -94,7 +102,7 @@ def _by_title_block(paper: Paper, ctx: Context) -> described.Paper:
     )
 
 
-def _by_first_lines(paper: Paper, _: Context) -> described.Paper | None:
+def _by_first_lines(paper: Paper) -> described.Paper | None:
     """Describe a paper whose title was not recognised. Any line above a report's text may be its title."""
     values = (value for line in _lines(paper) for _, value in split_labels(line) if line_kind(value) == "subject")
     return (
@@ -104,7 +112,7 @@ def _by_first_lines(paper: Paper, _: Context) -> described.Paper | None:
     )
 
 
-def _lines(paper: Paper) -> tuple[str, ...]:
+def _lines(paper: Paper, count: int = TITLE_LINES) -> tuple[str, ...]:
     """The texts at the top of a paper, except its prose and the headings of its sections."""
-    texts = (block.text for block in islice(blocks_in(paper.items), TITLE_LINES) if not block.numeral)
+    texts = (block.text for block in islice(paper.blocks, count) if not block.numeral)
     return tuple(text for text in texts if line_features(text).isdisjoint({"first section", "prose"}))

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from itertools import groupby, islice
 
 from agendaparse.document import Block, Item, Table
-from agendaparse.document.texts import blocks_in
+from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
 from agendaparse.extractors.agenda import Agenda, read_agenda
 from agendaparse.extractors.meeting.announcement import Announcement, find_announcement
 from agendaparse.extractors.meeting.lines import FrontMatter, front_matter, lines_of_items
 from agendaparse.extractors.membership.label import ListedMember, find_members
 from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import folded_words
 from agendaparse.split import Paper
 
@@ -46,6 +48,7 @@ def with_supplements(agenda: Agenda, papers: Sequence[Paper]) -> Agenda:
     A front sheet of another date or committee is an attachment, and adds nothing.
     """
     runs = list(_front_sheets(papers))
+    runs[1:] = [sheets for sheets in runs[1:] if _dates_on(sheets) & _dates_on(runs[0])]  # cheaper than labelling them
     if len(runs) < 2 or agenda.supplements:
         return agenda
     fronts = [label_front_sheet(sheets, {}) for sheets in runs]
@@ -89,6 +92,14 @@ def _front_sheets(papers: Sequence[Paper]) -> Iterator[list[Paper]]:
 
 def _items_of(sheets: Sequence[Paper]) -> list[Item]:
     return [item for paper in sheets for item in paper.items]
+
+
+def _dates_on(sheets: Sequence[Paper]) -> set[date]:
+    return {
+        found.date
+        for block in islice(blocks_in(_items_of(sheets)), OPENING_BLOCKS)
+        for found in find_dates(block.full_text)
+    }
 
 
 def _is_same_meeting(a: Announcement | None, b: Announcement | None) -> bool:
