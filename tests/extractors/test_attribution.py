@@ -10,8 +10,8 @@ from tests.extractors.short_papers import minutes, parse, report, sheet
     ("post", "role"),
     [
         (" (Chair, Housing Panel)", None),
-        (" (Chair - Planning)", None),
-        (" - Vice-Chair, Planning Committee", None),
+        (" (Chair - Licensing)", None),
+        (" - Vice-Chair, Licensing Committee", None),
         (", Chair, Audit and Governance Committee", None),
         (" (Chairman of the Council)", None),
         (" (Vice-Chair of the Council)", None),
@@ -93,3 +93,21 @@ def test_voters_whose_columns_are_lost_are_on_no_side():
     pack = parse(minutes(VOTE.format("For\nAgainst\nAbstain\nCllr Ash\nCllr Oak\nCllr Yew\nCllr Elm")))
     assert not any(one.vote and one.vote.abstentions.people for one in pack.minutes[0].items[0].motions)
     assert pack.quality.needs_review
+
+
+@pytest.mark.parametrize("line", ["Venue: The Forum", "In the Boardroom", "Chief Executive: Al Fir", "Public Forum"])
+def test_a_venue_or_post_does_not_make_the_council_a_committee(line):
+    people = "Councillors Bo Elm (Chairman of the Council), Cy Oak and Di Yew"
+    agenda = sheet(f"{line}\nMembership: {people}").replace("Planning Committee", "Full Council")
+    record = minutes(present=f"{line}\nPresent: {people}").replace("Cabinet", "Council")
+    assert parse(agenda).membership[0].role == parse(record).minutes[0].attendance[0].role == "chair"
+
+
+@pytest.mark.parametrize(
+    "rest", [" (Chair, Planning Committee), Cy Oak", " (Chair - Planning), Cy Oak", ", Chair, Cy Board"]
+)
+def test_the_chair_of_the_body_that_meets_keeps_the_role(rest):
+    people = f"Councillors Bo Elm{rest}, Di Yew"
+    record = minutes(present=f"Present: {people}").replace("Cabinet", "Planning Committee")
+    assert [one.role for one in parse(sheet(f"Membership: {people}")).membership] == ["chair", "member", "member"]
+    assert [one.role for one in parse(record).minutes[0].attendance] == ["chair", None, None]

@@ -27,6 +27,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
+    COMMITTEE_MET,
     chairs_only_council,
     ends_list,
     has_initials,
@@ -39,6 +40,7 @@ from agendaparse.grammar.names.members import (
     members_in,
     mentions_wards,
     role_of,
+    with_role_in,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.words import SURNAMES_TOO
@@ -121,16 +123,20 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
         members = _members(found)
         is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
         if is_long_enough and _is_plausible(found, members):
-            return [one._replace(role="member") if _chairs_other_body(one, members, lines) else one for one in members]
+            bodies = [line.text for line in lines if is_before_items(line) and is_committee(line.text)]
+            return [_in_body(one, members, bodies) for one in members]
     return []
 
 
-def _chairs_other_body(member: ListedMember, members: Sequence[ListedMember], lines: Sequence[Block]) -> bool:
-    """Whether the council's chair is on a committee: another member has that role, or a heading names one."""
-    return chairs_only_council(member.person) and (
-        sum(one.role == member.role for one in members) > 1
-        or any(is_before_items(line) and is_committee(line.text) and "council" not in fold(line.text) for line in lines)
-    )
+def _in_body(member: ListedMember, members: Sequence[ListedMember], bodies: Sequence[str]) -> ListedMember:
+    """Give the chair of the council or of a named body a role only if that body meets, and no other member has it."""
+    roles = [one.role for one in members]
+    if chairs_only_council(member.person):
+        on_committee = any(COMMITTEE_MET.search(body) and "council" not in fold(body) for body in bodies)
+        return member._replace(role="member") if on_committee or roles.count(member.role) > 1 else member
+    role = with_role_in("\n".join(bodies), member.person).role if member.role == "member" else None
+    is_vacant = role in ("chair", "vice_chair") and role not in roles
+    return member._replace(role="chair" if role == "chair" else "vice_chair") if is_vacant else member
 
 
 def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:

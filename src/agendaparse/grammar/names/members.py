@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
@@ -34,6 +35,11 @@ _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
 _AFTER_NAMES = regex.compile(  # "... and one vacancy", "... Quorum: 3"
     r"(?i)(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$|\squorum\s?[:=–-].{1,30}$"
 )
+COMMITTEE_MET: regex.Pattern[str] = regex.compile(  # in a title, but not in a post, an item or a venue ("The Forum")
+    rf"""(?ix) \b (?<! \b(?:chief|public|open)\s ) (?! (?<=(?<!of\s)the\s) forum )
+    (?:{COMMITTEE_OR_CABINET}|executive|working) s?\b (?! \s+(?:room|suite|men) )"""
+)
+_ROLE_AND_BODY = regex.compile(r"(?P<role>[^,]+?)(?:,|\s[-–—])\s(?P<body>.+)")
 _CHAIRS = regex.compile(rf"(?i){CHAIR}(\s+of\s+(?:the\s+)?council)?")
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
     rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
@@ -119,6 +125,14 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
 def chairs_only_council(person: PersonText) -> bool:
     """Whether a person is "(Vice-)Chair of the Council" and no other chair, which is no role on a committee."""
     return person.role is not None and all(_CHAIRS.findall(person.raw) or [""])
+
+
+def with_role_in(title: str, person: PersonText) -> PersonText:
+    """Give "Ann Ash (Chair, Housing Panel)" her role if the lines of a title name that body."""
+    if person.role or not (post := _ROLE_AND_BODY.fullmatch(person.position or "")):
+        return person
+    own = rf"(?im)(?:^|\b(?:the|of|council)\s){regex.escape(post['body'])}(?:\scommittee)?(?:$|\s(?:held|meeting|on)\b)"
+    return replace(person, role=parse_role(post["role"])) if regex.compile(own).search(title) else person
 
 
 def _only_attends(post: str) -> bool:

@@ -26,6 +26,7 @@ from agendaparse.grammar.names.person import (
     POSTS,
     TITLED_NAME,
     ends_with_member,
+    has_name_words,
     is_job_title,
     is_post_nominal,
     name_shaped,
@@ -172,7 +173,8 @@ def initials_after_surname(text: str, at: int) -> str | None:
 def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
     """Whether a comma is inside a post: "Chair, Housing Panel", "Director, Support Services (Ms B Fir)"."""
     if chaired := _CHAIRED.match(text, comma.start()):
-        return names_other_body(chaired["body"]) and not TITLED_NAME.search(chaired["body"])
+        body = chaired["body"]
+        return names_other_body(body) and not (TITLED_NAME.search(body) or has_name_words(body.split()))
     field = _FIELD.match(text, comma.end())
     return field is not None and is_job_title(text[start : comma.start()]) and not is_job_title(field["field"])
 

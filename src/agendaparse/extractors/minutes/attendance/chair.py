@@ -11,10 +11,9 @@ from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
-from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.members import chairs_only_council
+from agendaparse.grammar.names.members import COMMITTEE_MET, chairs_only_council, with_role_in
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import OFFICE
 from agendaparse.grammar.names.titles import CIVIC_STYLE
@@ -71,7 +70,6 @@ _MAYOR = regex.compile(
 )
 _COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|president|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
-_COMMITTEE = regex.compile(rf"(?:{COMMITTEE_OR_CABINET}|executive|working)(?!\s+room)", regex.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,11 +139,19 @@ def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[
         yield Election(people[-1], "vice_chair" if role["vice"] else "chair")
 
 
+def apply_chair_of_body(title: Sequence[Block], roster: Roster) -> None:
+    """Give a vacant role to the person present whose post names the body that met."""
+    for entry in [one for one in roster.entries if one.status == "present" and not (one.role or one.person.role)]:
+        person = with_role_in("\n".join(block.text for block in title), entry.person)
+        if person.role in ("chair", "vice_chair") and all(one.role != person.role for one in roster.entries):
+            entry.role, entry.person = person.role, person
+
+
 def remove_council_chair(title: Sequence[Block], roster: Roster) -> None:
     """Take the role from the chair or vice-chair of the council if a committee met, or if another has it."""
     for entry in [one for one in roster.entries if chairs_only_council(one.person)]:
         has_rival = sum(one.role == entry.role for one in roster.entries) > 1
-        if has_rival or any(_COMMITTEE.search(block.text) for block in title):
+        if has_rival or any(COMMITTEE_MET.search(block.text) for block in title):
             entry.role, entry.person = None, replace(entry.person, role=None)
 
 
@@ -153,7 +159,7 @@ def remove_absent_chair(title: Sequence[Block], roster: Roster) -> None:
     """Take the role from an absent chair if another presided, or if they chair the council and a committee met."""
     for entry in [one for one in roster.entries if one.is_absent_chair]:
         chairs_council = any(_COUNCIL_CHAIR.search(block.text) for block in entry.sources)
-        if roster.has_presider or (chairs_council and any(_COMMITTEE.search(block.text) for block in title)):
+        if roster.has_presider or (chairs_council and any(COMMITTEE_MET.search(block.text) for block in title)):
             entry.role, entry.person = None, replace(entry.person, role=None)
 
 
@@ -219,7 +225,7 @@ def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:
         title: The blocks above the attendance list.
         roster: The people.
     """
-    if not roster.entries or roster.has_presider or _COMMITTEE.search(" ".join(one.text for one in title)):
+    if not roster.entries or roster.has_presider or COMMITTEE_MET.search(" ".join(one.text for one in title)):
         return
     first = roster.entries[0]
     offices = (first.position or "", first.person.office or "", *first.person.notes)

@@ -14,6 +14,7 @@ from agendaparse.extractors.minutes.attendance.chair import (
     Election,
     apply_chair_from_welcome,
     apply_chair_label,
+    apply_chair_of_body,
     apply_civic_office,
     apply_elections,
     apply_listed_post,
@@ -122,6 +123,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
     title = list(takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS]))
     remove_council_chair(title, roster)
+    apply_chair_of_body(title, roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
