@@ -32,10 +32,12 @@ def messages(pack, code):
         ("Repairs to the Pier – Report by the Director of Place", "4"),
         ("Seafront (Report attached)", "4"),  # the only item between the others that promises a paper
         ("Seafront", None),
+        ("Libraries (Report attached)", None),  # the report does not mention them
     ],
 )
 def test_a_report_gets_its_own_item_or_none(listed, item):
-    papers = front(*STANDING, "Market Fees", listed), MINUTES, report("Market Fees"), report("Pier Repairs")
+    last = report("Pier Repairs", "1.2 That the seafront be closed during the work.")
+    papers = front(*STANDING, "Market Fees", listed), MINUTES, report("Market Fees"), last
     assert [one.agenda_item for one in agendaparse.parse(markdown(*papers)).sections] == [None, "2", "3", item]
 
 
@@ -75,8 +77,11 @@ def test_a_bound_supplement_adds_its_item_and_paper(join, order):
         ["# Audit Trail", "Report author: Ann Ash", "Date: 1 May 2035", "Key decision: No", "Wards: All"],
         ["# Appendices", "# Appendix 1 - Fees", "# Appendix 2 - Map of the market"],
         ["# Scrutiny Committee - 8 May 2035", "# 2. Summary", "2.1 The Committee supported the new fees."],
+        ["# Impact Assessment", "Title: Market Fees", "Date: 1 May 2035", "Wards: All", "# Summary", "There is none."],
+        ["# 2. Pier", "Report of the Director of Place", "Wards: All", "Key decision: Yes", "Purpose: To let it."],
+        ["# Minutes of the Market Forum held on 2 April 2035", "Attendance at the meeting was poor because of snow."],
     ],
-    ids=["a heading", "end matter", "a list of appendices", "numbers continue"],
+    ids=["a heading", "end matter", "a list of appendices", "numbers continue", "a form", "an item", "a remark"],
 )
 @pytest.mark.parametrize("join", [markdown, pdf, flowed])
 def test_lines_inside_a_report_start_no_paper(join, inner):
@@ -106,3 +111,10 @@ class TestPapersOnOnePage:
         )
         assert output.count("is needed") == 3
         assert "attendance +3" in output
+
+
+def test_a_plan_of_labelled_entries_is_one_paper():
+    labels = ["Decision maker: Cabinet", "Date: 9 July 2035", "Lead officer: Ann Ash", "To let it for five more years."]
+    plan = ["# Forward Plan of Key Decisions", *(one for n in "ABC" for one in (f"Title: Contract {n}", *labels))]
+    pack = agendaparse.parse(markdown(front(*STANDING, "Forward Plan"), plan))
+    assert [(one.kind, one.agenda_item) for one in pack.sections] == [("front_sheet", None), ("work_plan", "3")]

@@ -80,7 +80,8 @@ def line_features(text: str) -> frozenset[str]:
     heading = line.partition(":")[0].strip()
     if len(heading) <= MAX_HEADING_CHARS and _starts_report_text(heading):
         found.add("first section")
-    if line[:1].isupper() and (starts_present_list(line) or _PRESENT_INSIDE.search(line)):
+    is_remark = is_prose and line.startswith("Attend") and ":" not in line  # "Attendance was poor."
+    if line[:1].isupper() and not is_remark and (starts_present_list(line) or _PRESENT_INSIDE.search(line)):
         found.add("attendance")
     elif _CHAIR_LISTED.search(line):
         found.add("chair")

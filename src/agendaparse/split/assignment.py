@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import fold, folded_words
 from agendaparse.split.pages.first_pages import is_distribution_list
 from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.paging import Paging
@@ -61,7 +61,10 @@ def _fill_gaps(papers: Sequence[Paper], agenda: Listing) -> None:
         between = [paper for paper in papers[first + 1 : end] if paper.kind in ("report", "minutes")]
         items = [number for number in free if low < order[number] < high]
         if len(between) == len(items) == 1 and between[0].kind == "report":
-            between[0].agenda_item = between[0].agenda_item or items[0]
+            text = set(folded_words(" ".join(item.text for one in papers[first + 1 : end] for item in one.items)))
+            title = {word for word in folded_words(agenda.titles[items[0]].partition("(")[0]) if len(word) > len("and")}
+            if 2 * len(title & text) >= len(title):  # else it may be a late report, and the item's own is missing
+                between[0].agenda_item = between[0].agenda_item or items[0]
 
 
 def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:

@@ -37,6 +37,7 @@ from agendaparse.split.starts import Start
 COVER_WORDS = 60  # a first page with no more words than this is a cover
 MIN_TITLE_SCORE = 2.5  # of the lines of a candidate, below which its context is not examined
 _OWN_TOP = frozenset({"author:", "first section", "form", "enclosure", "kind of paper", "reference:", "chair"})
+_NAMES_ISSUER = frozenset({"committee:", "author:", "body", "form", "enclosure"})
 _OWN_SIGNALS = frozenset({"attendance", "report labels", "author named"})  # that no running head gives
 
 
@@ -131,13 +132,15 @@ class _Scan:
         may_be_report = opened or "first section" in candidate.features  # an agenda lists applications too
         if "reference:" in candidate.features and may_be_report and self._is_new_case(top, before):
             signals.append("new application")
-        if score(signals) < MIN_TITLE_SCORE:
-            return signals
+        if score(signals) < MIN_TITLE_SCORE or (self._paged and TITLE_ONLY.issuperset(signals)):
+            return []
         is_in_pack, is_manual = self._starts_with_agenda, lines.starts_page(candidate.first) and not self._paged
         is_numbered_on = (own_number(lines.places[candidate.first][0]) or 0) > 1 and not self._has_pack_numbers
         is_dated_line = "date" in lines.features(candidate.first) and _OWN_SIGNALS.isdisjoint(signals)
         is_lone_minutes = not is_in_pack and self._paper.is_minutes and (self._paged or "attendance" not in signals)
         may_quote = not is_in_pack or self._is_quoted(candidate)  # minutes are headed "Report of the Cabinet" too
+        found, above = candidate.features, before.items[-1].text
+        is_under_item = "number" in lines.features(candidate.first - 1) and not (is_manual or above.endswith("."))
         tests = {
             "only a heading": set(signals) - TITLE_ONLY <= ({"author named"} if may_quote else set()),
             "manual page break" if is_manual else "no page break": True,
@@ -147,6 +150,8 @@ class _Scan:
             "papers start on new pages": not is_manual and opened and lines.starts_page(opened),
             "page number continues": self._paged and is_numbered_on and "attendance" not in signals,
             "under a heading of end matter": "end matter" in lines.features(candidate.first - 1) and not is_manual,
+            "undated, under a numbered heading": is_under_item and found.isdisjoint({"date", "enclosure", "minutes"}),
+            "names no body or author": "report labels" in signals and found.isdisjoint(_NAMES_ISSUER),
             "running head continues": is_dated_line and top.items[0].text in (one.text for one in before.items[1:]),
             "previous paper has ended": ends_paper(before),
             "minutes have not closed": self._is_quoted(candidate) or (is_lone_minutes and not closes_minutes(before)),

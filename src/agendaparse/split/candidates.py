@@ -34,6 +34,7 @@ _TEXT = frozenset({"prose", "number", "table"})  # the features of the text of a
 _OWN_LINES = MAIN_LABELS | {"issuer", "minutes", "form", "appendix", "supplement", "decision record", "agenda_item:"}
 _FIRST_LINES = _OWN_LINES | {"date", "body", "reference:"}  # from which one is read
 _TITLE = frozenset({"issuer", "minutes", "form", "title:", "committee:", "reference:", "date"})  # that identify a paper
+_NOT_IN_CELLS = frozenset({"prose", "closing", "awaits value", "appendix", "end matter", "agenda"})
 _TITLE_WORD = regex.compile(
     rf"\b(?:(?:19|20)\d\d|minutes?|report|{APPENDIX}|schedule|plan|programme|agenda)\b|:", regex.I
 )
@@ -90,9 +91,10 @@ class Lines:
         if isinstance(item, Table):
             cells = {one for block in islice(blocks_in([item]), MAX_LINES) for one in line_features(block.text)}
             is_list = is_register(item) or item.width > MAX_FORM_COLUMNS or _same_header(self.items[at - 1 : at], item)
+            is_list = is_list or sum(row[0].text.rstrip(".").isdecimal() for row in item.rows if row) > 2
             needed = _OWN_LINES if len(item.rows) <= NEARBY_LINES else MAIN_LABELS | {"reference:"}
             is_form = "attendance" in cells or (not is_list and not cells.isdisjoint(needed))
-            yield from cells - {"prose", "closing", "awaits value", "appendix", "end matter"} if is_form else ["table"]
+            yield from cells - _NOT_IN_CELLS if is_form else ["table"]
         elif self.number(at) is not None or (item.numeral and item.numeral.isalpha()):
             yield "number"
             if (heading := item.lead or item.text).count(" ") < 2 * TITLE_LINES:
@@ -172,7 +174,7 @@ def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidat
 
 def _shows_other_paper(line: Set[str], above: Set[str], notes: int) -> bool:
     """Whether a line shows that those above it are the end of a paper: it is their contact, or a new title."""
-    if notes and "emphasis" in line and line & {"issuer", "minutes", "form"}:
+    if notes and ("title:" in line & above or ("emphasis" in line and line & {"issuer", "minutes", "form"})):
         return True
     return "contact" in line and above.isdisjoint(_TITLE)
 
@@ -246,10 +248,8 @@ def _lacks_title(lines: Lines, candidate: Candidate) -> bool:
         return False
     if "attendance" in found:
         return found.isdisjoint({"issuer", "minutes"})
-    is_displayed = any(
-        lines.features(at) - {"body"} == {"emphasis"} for at in range(first, min(end, first + NEARBY_LINES))
-    )
-    return found.isdisjoint({"title:", "minutes"}) and not is_displayed
+    top = (lines.features(at) - {"body"} for at in range(first, min(end, first + NEARBY_LINES)))
+    return found.isdisjoint({"title:", "minutes"}) and {"emphasis"} not in top
 
 
 def _is_title(lines: Lines, at: int, below: Set[str]) -> bool:
@@ -275,7 +275,8 @@ def _heads_enclosure(lines: Lines, at: int) -> bool:
         return False
     above, below = lines.items[max(0, at - NEARBY_LINES) : at], lines.items[at + 1 : at + 1 + NUMBER_LINES]
     if not heads_appendix(item.text):
-        return names_plan(item.text) and any(isinstance(other, Table) for other in below[:2])
+        entries = (isinstance(one, Table) or "title:" in lines.features(n) for n, one in enumerate(below[:2], at + 1))
+        return names_plan(item.text) and any(entries)
     is_listed = any(lists_appendices(one.text) for one in (item, *above[-1:]))
     has_neighbour = any(heads_appendix(other.text.lstrip("• ")) for other in (*above, *below[:NEARBY_LINES]))
     return not is_listed and not has_neighbour and any(" " in other.text for other in below)

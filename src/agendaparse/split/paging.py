@@ -55,9 +55,5 @@ def _is_numbered_through(pages: Sequence[PageLayout], ranges: Mapping[str, tuple
     """Whether most pages have a number of their own, and each is that of the PDF page: "Page 3 of 13"."""
     shifts = [page.number - number for page in pages if (number := own_number(page)) is not None]
     firsts = [first for first, _ in ranges.values()]  # those of a front sheet alone are in another file
-    return (
-        min(firsts) > 1
-        and 2 * sum(first <= len(pages) for first in firsts) > len(firsts)
-        and 2 * len(shifts) > len(pages)
-        and not any(shifts)
-    )
+    fits = min(firsts) > 1 and 2 * sum(first <= len(pages) for first in firsts) > len(firsts)
+    return fits and 2 * len(shifts) > len(pages) and not any(shifts)

@@ -143,29 +143,23 @@ def _as_front_sheet(kinds: dict[SectionKind, float]) -> dict[SectionKind, float]
 
 
 def _paper(
-    pages: list[PageLayout],
-    own_starts: Sequence[Start],
-    *,
-    first: bool,
-    paged: bool,
-    has_agenda: bool,
-    heads_items: bool,
+    pages: list[PageLayout], starts: Sequence[Start], *, first: bool, paged: bool, has_agenda: bool, heads_items: bool
 ) -> Paper:
     """Classify and name a run of pages."""
-    bookmark = next((start.title for start in own_starts if start.source == "outline"), None)
-    sample = _pages_to_classify(pages, paged and not any(start.index for start in own_starts))
+    bookmark = next((start.title for start in starts if start.source == "outline"), None)
+    sample = _pages_to_classify(pages, paged and not any(start.index for start in starts))
     if not first and is_distribution_list(pages[0], bookmark):
         return Paper("other", bookmark or main_heading(sample, "other"), None, pages, bookmarked=bookmark is not None)
     stated = _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
     kinds: dict[SectionKind, float] = {stated: 1.0} if stated else likely_kinds(sample, first=first, title=bookmark)
     kinds = _as_front_sheet(kinds) if has_agenda or (heads_items and "front_sheet" not in kinds) else kinds
-    follows_first_paper = any(start.child for start in own_starts)
+    follows_first_paper = any(start.child for start in starts)
     kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
     is_certain_report = kind == "report" and ("work_plan" in kinds or kind != next(iter(kinds)))
     return Paper(
         kind,
         bookmark or main_heading(sample, kind, ranked=paged),
-        None if first and kind in _FRONT_KINDS else _marked_item(pages, own_starts),
+        None if first and kind in _FRONT_KINDS else _marked_item(pages, starts),
         pages,
         bookmarked=bookmark is not None,
         kind_probabilities={kind: 1.0} if is_certain_report else kinds,

@@ -53,6 +53,8 @@ WEIGHTS = {
     # The text around it
     "first section of a report": 1.5,
     "under a heading of end matter": -3.0,
+    "undated, under a numbered heading": -6.0,
+    "names no body or author": -2.0,
     "numbering restarts": 0.5,
     "numbering continues": -2.0,
     "previous paper has ended": 1.0,
@@ -103,7 +105,7 @@ def title_signals(found: frozenset[str]) -> list[str]:
     labels = main + sum(one.endswith(":") for one in found - END_LABELS)  # the main ones count twice
     names_meeting = {"body", "date"} <= found
     has_attendance = "attendance" in found and not found.isdisjoint({"date", "minutes"})
-    is_addressed = found & {"title:", "committee:", "body"}
+    is_addressed = found & {"committee:", "body"} or {"title:", "author:"} <= found
     is_titled = names_meeting or main > 1 or "author:" in found
     tests = {
         "kind of paper named": "kind of paper" in found,

@@ -85,9 +85,8 @@ def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: 
         ]
         last = min((*ends, *(start.page for start in unmarked if start.page > cover)), default=len(pages))
         unmarked = [*unmarked, *with_agenda(unmarked, pages[:last], {})]
-    return min(
-        (*((page, 0) for page in ends), *(one.place for one in unmarked if one.place > (cover, 0))), default=None
-    )
+    places = [(page, 0) for page in ends] + [one.place for one in unmarked if one.place > (cover, 0)]
+    return min(places, default=None)
 
 
 def cut_pages(pages: Sequence[PageLayout], places: Iterable[Place]) -> dict[Place, list[PageLayout]]:
