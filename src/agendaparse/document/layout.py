@@ -25,7 +25,6 @@ class PageLayout:
         marks: Its coloured fills and icons, which may rate the text that is outside tables.
         opening: The cached result of `opening_texts`.
         features: What the split has found out about the page, cached.
-        starts_paper: For a source without pages, whether the page was made because a paper starts here; otherwise None.
     """
 
     number: int
@@ -40,7 +39,6 @@ class PageLayout:
     marks: list[Shape] = field(default_factory=list)
     opening: list[str] | None = field(default=None, init=False, repr=False, compare=False)
     features: dict[object, object] = field(default_factory=dict, init=False, repr=False, compare=False)
-    starts_paper: bool | None = field(default=None, init=False, repr=False, compare=False)
 
     @property
     def landscape(self) -> bool:

@@ -13,6 +13,7 @@ from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.grammar.numbers.item_numbers import named_item
+from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.reports.decision_records import names_decision_record
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
@@ -114,6 +115,8 @@ def _starts_report_text(heading: str) -> bool:
 
 
 def _title_features(line: str) -> Iterator[str]:
+    if counted_page(line) and line.count(" ") < MIN_SENTENCE_WORDS:
+        return  # "Page 4 of 4" is the foot of the paper before
     cues = cues_in(line)
     if "closed" in cues or "next meeting" in cues or _CLOSING.match(line):
         yield "closing"

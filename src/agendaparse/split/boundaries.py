@@ -37,7 +37,7 @@ from agendaparse.split.starts import Start
 COVER_WORDS = 60  # a first page with no more words than this is a cover
 MIN_TITLE_SCORE = 2.5  # of the lines of a candidate, below which its context is not examined
 _OWN_TOP = frozenset({"author:", "first section", "form", "enclosure", "kind of paper", "reference:", "chair"})
-_NAMES_ISSUER = frozenset({"committee:", "author:", "body", "form", "enclosure"})
+_NAMES_ISSUER = frozenset({"committee:", "author:", "body", "form", "enclosure", "appendix"})
 _OWN_SIGNALS = frozenset({"attendance", "report labels", "author named"})  # that no running head gives
 
 

@@ -91,7 +91,7 @@ class Lines:
         if isinstance(item, Table):
             cells = {one for block in islice(blocks_in([item]), MAX_LINES) for one in line_features(block.text)}
             is_list = is_register(item) or item.width > MAX_FORM_COLUMNS or _same_header(self.items[at - 1 : at], item)
-            is_list = is_list or sum(row[0].text.rstrip(".").isdecimal() for row in item.rows if row) > 2
+            is_list = is_list or sum(row[0].text.rstrip(".").isdecimal() for row in item.rows[:TITLE_LINES] if row) > 2
             needed = _OWN_LINES if len(item.rows) <= NEARBY_LINES else MAIN_LABELS | {"reference:"}
             is_form = "attendance" in cells or (not is_list and not cells.isdisjoint(needed))
             yield from cells - _NOT_IN_CELLS if is_form else ["table"]
@@ -249,7 +249,7 @@ def _lacks_title(lines: Lines, candidate: Candidate) -> bool:
     if "attendance" in found:
         return found.isdisjoint({"issuer", "minutes"})
     top = (lines.features(at) - {"body"} for at in range(first, min(end, first + NEARBY_LINES)))
-    return found.isdisjoint({"title:", "minutes"}) and {"emphasis"} not in top
+    return found.isdisjoint({"title:", "minutes"}) and frozenset({"emphasis"}) not in top
 
 
 def _is_title(lines: Lines, at: int, below: Set[str]) -> bool:

@@ -105,7 +105,7 @@ def title_signals(found: frozenset[str]) -> list[str]:
     labels = main + sum(one.endswith(":") for one in found - END_LABELS)  # the main ones count twice
     names_meeting = {"body", "date"} <= found
     has_attendance = "attendance" in found and not found.isdisjoint({"date", "minutes"})
-    is_addressed = found & {"committee:", "body"} or {"title:", "author:"} <= found
+    is_addressed = found & {"committee:", "body", "appendix"} or {"title:", "author:"} <= found
     is_titled = names_meeting or main > 1 or "author:" in found
     tests = {
         "kind of paper named": "kind of paper" in found,
