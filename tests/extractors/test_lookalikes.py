@@ -16,6 +16,10 @@ def test_a_labelled_venue_may_read_like_a_body(venue):
     assert parse(sheet(f"Venue: {venue}")).meeting.venue == venue
 
 
+def test_a_council_is_not_a_venue():
+    assert parse(sheet("Venue: Ambry District Council")).meeting.venue is None
+
+
 def test_a_ward_may_have_the_number_of_the_item():
     assert parse(report("Agenda Item: 7\nWards affected: 7")).reports[0].wards == "7"
 
@@ -30,6 +34,8 @@ def test_a_sentence_is_not_a_committee():
         ("Vacancy for a Parish Councillor", " – The post was advertised."),
         ("County Councillor’s Report", " – Cllr. Fir had sent it."),
         ("District Councillor Reports", ": There were none."),
+        ("Precept", " Councillors RESOLVED: that it was to stay the same."),
+        ("Allotments", " Cllr’s agreed that the rent was too low."),
         ("Footpaths", " Councillor Fir said that the stile – a new one – was broken."),
     ],
 )
@@ -46,6 +52,7 @@ def test_items_in_confidence_are_exempt(heading):
 def test_a_range_in_brackets_is_not_a_vote():
     assert parse_vote("It was agreed to mow for one more year (30-31)") is None
     assert parse_vote("The motion was lost (30-31)").counts == {"ayes": 30, "noes": 31}
+    assert parse_vote("The application was refused (3-5)").counts == {"ayes": 3, "noes": 5}
 
 
 def test_an_objection_is_a_comment_and_its_withdrawal_is_no_outcome():
@@ -67,6 +74,14 @@ def test_a_list_of_contents_starts_no_section(entry):
     (found,) = parse(report(f"## Contents\n{contents}", "## 3. Legal Implications\nA lease is needed.")).reports
     assert [one.text for one in found.recommendations] == ["That the plan be approved."]
     assert [one.text for one in found.implications] == ["A lease is needed."]
+
+
+@pytest.mark.parametrize(
+    ("entry", "text"), [("Appendix A Map", "To approve the plan"), ("Recommendation page 2", "Approve the plan")]
+)
+def test_a_recommendation_without_a_full_stop_ends_the_contents(entry, text):
+    (found,) = parse(report(f"## Contents\n{entry}").replace("That the plan be approved.", text)).reports
+    assert [one.text for one in found.recommendations] == [text]
 
 
 def test_a_table_inside_a_commentary_is_part_of_it():

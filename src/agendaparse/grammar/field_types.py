@@ -44,7 +44,7 @@ _PAPER_LETTER = regex.compile(r"(?:document|paper|enclosure|report|item)\s+(?:\p
 _ADDRESSEES = regex.compile(r"(?:(?:to|all|the)\s+){0,3}(?:members|councillors)\s+of\s", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|are|was|were|has)\s")  # "This meeting will be streamed"
 _ADDRESS_PARTS = regex.compile(r",\s|\s[-–—]\s|\s(?:at|of)\s")
-_NEVER_A_BUILDING = regex.compile(rf"(?i)\b(?!forum){COMMITTEE_OR_CABINET}(?:$|\s[-–—(])")
+_NEVER_A_BUILDING = regex.compile(rf"(?i)\b(?!forum){COMMITTEE_OR_CABINET}(?:$|\s[-–—(])|^[^,]*\scouncil$")
 _HONORIFICS = regex.compile(rf"^(?:{HONORIFIC}\s){{1,3}}")
 _STRAY_WORD = regex.compile(  # of a label, a party or a post. "Head" and "Board" are surnames if they come last
     r"""(?ix) \d | \b (?: absence | against | clerk | cllrs? | conservative | convener | enquiries | from | independent

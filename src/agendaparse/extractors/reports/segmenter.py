@@ -51,7 +51,7 @@ _SUPPORTS = regex.compile(
     """,
     regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
 )
-_SENTENCE_END = regex.compile(r"\w[.:;]$")
+_SENTENCE = regex.compile(r"\w[.:;]$|^(?:That\s|To\s\p{Ll})|\b(?:is|are)\s(?:asked|recommended|requested)\b")
 _SUB_NUMBER = regex.compile(r"\d+\.\d*[1-9]")
 _MAY_HOLD_FORMS = frozenset(("body", "implications", "implication", "contacts"))
 _MAY_HAVE_SUBHEADINGS = frozenset(("body", "implications", "implication", "topic"))
@@ -380,13 +380,11 @@ def _is_emphasised_start(block: Block, heading: str) -> bool:
 
 
 def _contents_entry(block: Block) -> str:
-    return fold(block.text).strip(" .:…0123456789")
+    return fold(block.text).strip(" .:…0123456789").removesuffix(" page").rstrip(" .…")
 
 
 def _is_prose(item: Block | Table | None) -> bool:
-    return (
-        not isinstance(item, Block) or item.word_count > _MAX_LINE_WORDS or _SENTENCE_END.search(item.text) is not None
-    )
+    return not isinstance(item, Block) or item.word_count > _MAX_LINE_WORDS or _SENTENCE.search(item.text) is not None
 
 
 def _is_body_text(block: Block) -> bool:

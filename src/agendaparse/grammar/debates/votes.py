@@ -265,7 +265,8 @@ def _score(text: str) -> dict[Side, int] | None:
     first, second = parse_number(match["first"]), parse_number(match["second"])
     if first is None or second is None:
         return None
-    if match.group().startswith("(") and first < second and outcome_of(text) != "lost" and "vot" not in text.lower():
+    may_be_lost = outcome_of(text) == "lost" or contains_any(text.lower(), ("vot", "refused"))
+    if match.group().startswith("(") and first < second and not may_be_lost:
         return None  # a range of years or pages: "(30-31)"
     is_outvoted = outcome_of(text) == "lost" and not names_special_majority(text)
     if first > second and (is_outvoted or text[match.end() :].lstrip().startswith("against")):

@@ -66,7 +66,8 @@ _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB N
     regex.VERBOSE,
 )
 _ENDS_TITLE = regex.compile(  # "Parish Councillor – The ...", "County Councillor’s Report: The ..."
-    r"""(?x) \w++ (?: ['’] | (?: \s (?:\p{Lu}[\w-]*+|reports?|updates?|vacanc\w+|and|for) ){0,4}
+    r"""(?x) (?! \S++ \s (?i:resolved|agreed|noted|approved)\b )
+             \w++ (?: ['’] | (?: \s (?:\p{Lu}[\w-]*+|reports?|updates?|vacanc\w+|and|for) ){0,4}
                              (?: \s?[:–—] | \s?-\s | (?<=\w{6})\.\s ) )"""
 )
 _EXCLUSION_TITLE = regex.compile(
