@@ -8,6 +8,7 @@ from agendaparse.extractors.minutes.headings.titles import title_end
 from agendaparse.grammar.applications.outcomes import read_comment, read_outcome
 from agendaparse.grammar.debates.votes import parse_vote
 from agendaparse.grammar.field_types import is_plausible_body
+from agendaparse.grammar.names.attendees import people_listed
 from tests.extractors.short_papers import minutes, parse, report, sheet
 
 
@@ -105,3 +106,20 @@ def test_a_table_inside_a_commentary_is_part_of_it():
 )
 def test_an_agreement_of_this_meeting_that_gives_no_decision_is_flagged(text, is_flagged):
     assert ("decision-unclaimed" in parse(minutes(text)).quality.reasons) is is_flagged
+
+
+def test_a_side_without_voters_is_not_the_column_of_the_next_names():
+    text = (
+        "Minutes of the meeting of the Council held on 4 May 2031\n\n"
+        "Present: Councillors Ann Ash (Chair), Bo Elm, Cy Oak and Di Yew\n\n1. Pier\n\n"
+        "Councillor Ash moved, seconded by Councillor Elm, that the pier be let. A recorded vote was taken.\n\n"
+        "For: Councillors Ann Ash and Bo Elm\n\nAgainst: None\n\n      Abstained:\n\n"
+        "Councillors Cy Oak and Di Yew\n\nThe motion was carried.\n\n2. Close\n"
+    )
+    vote = agendaparse.parse_text(text).minutes[0].items[0].motions[0].vote
+    assert [one.name for one in vote.abstentions.people] == ["Cy Oak", "Di Yew"]
+
+
+def test_lines_with_several_names_hold_no_long_name():
+    people = people_listed("Cllrs. Ann Ash (in the Chair) Peter Elm Kate Oak\nChris Yew Jenny Fir Jeff Pine")
+    assert [one.name.split()[-1] for one in people] == ["Ash", "Elm", "Oak", "Yew", "Fir", "Pine"]

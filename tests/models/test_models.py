@@ -264,7 +264,7 @@ class TestConveniences:
 
     def test_rag_frame_without_pandas(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setitem(sys.modules, "pandas", None)
-        with pytest.raises(ImportError, match='pip install .*"pandas>='):
+        with pytest.raises(ImportError, match=r'pip install .*"pandas>='):
             example.rag_table().to_frame()
 
     def test_page_range(self) -> None:

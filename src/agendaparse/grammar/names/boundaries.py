@@ -102,7 +102,8 @@ class ListStyle:
         """Whether its names are mostly a first name and a surname, and have no line, title or bracket each."""
         classes = [tokenise(part).classes for part in self._parts]
         is_marked = all(one[:1] == "T" for one in classes) or all(one[-1:] == "B" for one in classes)
-        if self.has_commas and (is_marked or self._in_lines):
+        has_line_each = self._in_lines and all(len(tokenise(part).names) < 2 for part in self._parts)
+        if self.has_commas and (is_marked or has_line_each):
             return False
         shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, self._parts) for start, end in one.names]
         lengths = [len(shape) for shape in shapes if "I" not in shape]

@@ -44,9 +44,9 @@ class RollSide:
     def is_beside(self, other: RollSide) -> bool:
         """Whether two headings are in one row. Plain text keeps only indents, so there no voter is between them."""
         own, theirs = (one.block.first_line_box if one.block else None for one in (self, other))
-        return (
-            abs(own.top - theirs.top) <= ROW_TOLERANCE if own and theirs else self.voters_before == other.voters_before
-        )
+        is_open = self is other or self.heading.count != 0  # unlike "Against: None"
+        is_next = is_open and self.voters_before == other.voters_before
+        return abs(own.top - theirs.top) <= ROW_TOLERANCE if own and theirs else is_next
 
 
 @dataclass(slots=True)
