@@ -118,3 +118,10 @@ def test_a_plan_of_labelled_entries_is_one_paper():
     plan = ["# Forward Plan of Key Decisions", *(one for n in "ABC" for one in (f"Title: Contract {n}", *labels))]
     pack = agendaparse.parse(markdown(front(*STANDING, "Forward Plan"), plan))
     assert [(one.kind, one.agenda_item) for one in pack.sections] == [("front_sheet", None), ("work_plan", "3")]
+
+
+def test_a_supplement_starts_under_the_letterhead_of_the_paper_before():
+    head = {"running_head": "Orlemoor District Council"}
+    late = page(3, "Tuesday 4 June 2035", "SUPPLEMENTARY AGENDA", "6. Flood Grants", heading="Cabinet", **head)
+    papers = split(document(page(1, *AGENDA), page(2, *REPORT, **head), late), {}).papers
+    assert [one.first_page for one in papers] == [1, 2, 3]

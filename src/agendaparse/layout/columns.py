@@ -17,6 +17,7 @@ from agendaparse.layout.lines import segments_of
 from agendaparse.layout.tolerances import COLUMN_EDGE_PT, MAX_COLUMN_LEADING_EM, MIN_COLUMN_WIDTH_PT, MIN_GUTTER_PT
 
 MIN_LINES = 6  # in each column
+PAGE_LINES = 100  # more than most printed pages have
 MIN_WORDS = 3.5  # in an average line of prose
 MIN_MID_SENTENCE_SHARE = 0.3  # of the lines of prose start in lower case; lists and labels start with capitals
 _WORD = regex.compile(r"\p{L}{2,}")
@@ -71,6 +72,10 @@ def blocks_in_columns(columns: Sequence[Band], page: int) -> list[Block]:
 def _edges(lines: Sequence[Line]) -> Iterator[float]:
     """The left edges that many lines share and that leave space for a column on either side."""
     if len(lines) < MIN_LINES:
+        return
+    if len(lines) > 2 * PAGE_LINES:  # in a long text, lines that are far apart share every edge by chance
+        windows = (lines[first : first + 2 * PAGE_LINES] for first in range(0, len(lines) - PAGE_LINES, PAGE_LINES))
+        yield from sorted({edge for window in windows for edge in _edges(window)})
         return
     edges = Counter(round(run.box.x0) for line in lines for run in line.runs)
     low = min(edges) + MIN_COLUMN_WIDTH_PT

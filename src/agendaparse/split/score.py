@@ -146,7 +146,8 @@ def page_signals(title: list[str], page: PageLayout, before: PageLayout) -> list
     title = [*title, *(signal for signal, holds in further.items() if holds and signal not in title)]
     if not title or ends_report(page) or continuity.repeats_form(before, page):
         return []
-    return [] if appendix_names(page) & appendix_names(before) else [*title, *_breaks(page, before)]
+    breaks = (one for one in _breaks(page, before) if WEIGHTS[one] > 0 or "name of a form" not in title)  # a letterhead
+    return [] if appendix_names(page) & appendix_names(before) else [*title, *breaks]
 
 
 def _objections(title: list[str], page: PageLayout, before: PageLayout) -> Iterator[str]:

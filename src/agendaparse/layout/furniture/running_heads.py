@@ -108,9 +108,11 @@ def _title_copies(copies: Sequence[MarginStrip], pages: Mapping[int, Page], word
     """The pages on which a repeated line is part of a title block, and no page beside them has it as a head."""
     if len(copies) < 2 or not copies[0].at_top or copies[0].on_tagged_page:
         return set()
-    titles = {strip.page for strip in copies if _is_in_title_block(strip, pages, wording)}
-    heads = {strip.page for strip in copies} - titles
-    return {page for page in titles if page + 1 not in heads and not heads >= {page - 2, page - 1}}
+    heads: set[int] = set()
+    for strip in sorted(copies, key=lambda one: -one.page):  # so only the last page of a run is examined
+        if strip.page + 1 in heads or not _is_in_title_block(strip, pages, wording):
+            heads.add(strip.page)
+    return {one.page for one in copies if one.page not in heads and not heads >= {one.page - 2, one.page - 1}}
 
 
 def _is_in_title_block(strip: MarginStrip, pages: Mapping[int, Page], wording: Wording) -> bool:
