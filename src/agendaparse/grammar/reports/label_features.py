@@ -82,11 +82,6 @@ REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
 SUBJECT_LABEL = regex.either(r"^(?:(?:report )?(?:subject|title)|pwnc|teitl)\s*(?::|$)")
 
 
-def title_label(text: str) -> int | None:
-    """The index of the title block label that a text starts with, or None."""
-    return next((i for i, pattern in enumerate(TITLE_LABELS) if pattern.match(text)), None)
-
-
 def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] = ()) -> int:
     """The number of different report labels that texts start with, not counting those in `besides`."""
     return len({label for text in texts for label in _labels_at_start(text)}.difference(besides))
