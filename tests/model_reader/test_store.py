@@ -1,5 +1,6 @@
 """Stored answers, request files, and the options."""
 
+import hashlib
 import inspect
 import json
 
@@ -7,9 +8,9 @@ import pytest
 
 import agendaparse
 from agendaparse import UsageError
-from agendaparse.model_reader import text
+from agendaparse.model_reader import Request, text
 from agendaparse.model_reader.settings import ModelSettings
-from agendaparse.model_reader.store import LocalFiles
+from agendaparse.model_reader.store import AnswerStore, LocalFiles
 from agendaparse.pipeline.model_options import ModelOptions
 from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, codes, parse, pointed, records
 
@@ -50,7 +51,7 @@ def test_answers_are_in_the_users_cache_by_default(tmp_path, monkeypatch):
     assert len(list(tmp_path.glob("agendaparse/answers/*.stored.json"))) == 1
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
 def test_manual_answers(tmp_path, monkeypatch, encoding):
     def run():
         return agendaparse.parse(PAPER, form="markdown", model="manual", answers=tmp_path / "manual")
@@ -112,3 +113,10 @@ def test_every_entry_point_has_the_same_options():
     names = list(ModelOptions.__annotations__)
     assert list(inspect.signature(ModelSettings).parameters) == names
     assert set(names) <= set(inspect.signature(agendaparse.parse).parameters)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_an_answer_file_keeps_the_digest_that_earlier_releases_stored(tmp_path, encoding):
+    (tmp_path / "key.answer.json").write_bytes('{\r\n"title": "£"\r}'.encode(encoding))
+    stored = AnswerStore([LocalFiles(tmp_path)]).get(Request("key", "Read this."))
+    assert stored.digest == hashlib.sha256('{\n"title": "£"\r}'.encode()).hexdigest()[:16]

@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from pydantic import BaseModel
 
 from agendaparse.atomic import write_bytes
+from agendaparse.encoding import detect_encoding
 from agendaparse.errors import SourceError
 from agendaparse.model_reader.answer import pointers_in, read_answer
 from agendaparse.model_reader.pointers import Selector, anchor
@@ -148,8 +149,7 @@ class AnswerStore:
             data = self.folders[0].read(name)
         except OSError:
             return None
-        encoding = "utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig"
-        return data.decode(encoding, errors="replace").replace("\r\n", "\n")
+        return data.decode(detect_encoding(data), "replace").replace("\r\n", "\n")  # stored digests are of this text
 
     @staticmethod
     def _stored(folder: Files, request: Request) -> StoredAnswer | None:

@@ -13,6 +13,7 @@ from typing import BinaryIO
 from unicodedata import category
 
 from agendaparse import limits
+from agendaparse.encoding import BYTE_ORDER_MARKS, detect_encoding
 from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf8
@@ -44,7 +45,6 @@ _SIGNATURES: tuple[tuple[bytes, str], ...] = (
     (b"BEGIN:VCARD", "text/calendar"),
 )
 _MP4_BRANDS = ((b"heic", "image/heic"), (b"mif1", "image/heif"), (b"avif", "image/avif"), (b"M4A ", "audio/mp4"))
-_BYTE_ORDER_MARKS = ((b"\xef\xbb\xbf", "utf-8"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
 _LINE_ENDING = regex.compile(r"\r\n?")  # Windows and classic Mac line endings
 _CONTROLS = [letter for letter in map(chr, range(0xA0)) if category(letter) == "Cc" and not letter.isspace()]
 _JSON = regex.compile(r"\{\s*\"[^\"\n]{1,200}\"\s*:|\[\s*(?:\{\s*\"|\[\s*[\"\d\[])")
@@ -101,10 +101,9 @@ def identify(head: bytes) -> str:
 
 def decode(data: bytes) -> str | None:
     """Decode bytes, which may be truncated, as text. Return None if they are binary."""
-    for mark, name in _BYTE_ORDER_MARKS:
-        if data.startswith(mark):
-            return data.decode(name, "ignore").removeprefix("\ufeff")
-    text = data.decode(_guess_encoding(data), _WINDOWS_FALLBACK)
+    if data.startswith(tuple(BYTE_ORDER_MARKS)):
+        return _LINE_ENDING.sub("\n", data.decode(detect_encoding(data), "ignore").removeprefix("\ufeff"))
+    text = data.decode(detect_encoding(data), _WINDOWS_FALLBACK)
     if sum(map(text.count, _CONTROLS)) > 0.02 * len(text):
         return None
     return _LINE_ENDING.sub("\n", text.replace("\0", ""))
@@ -115,14 +114,6 @@ def decode_page(data: bytes, name: str) -> str | None:
     if is_web_archive(decode(data[:SAMPLE]) or ""):
         return decode(to_utf8(*page_in(data, name)))
     return decode(to_utf8(data))
-
-
-def _guess_encoding(data: bytes) -> str:
-    """Guess the encoding of a text without a byte order mark. In UTF-16, every other byte of ASCII is 0."""
-    for name, high in (("utf-16-le", data[1:HEAD_SIZE:2]), ("utf-16-be", data[0:HEAD_SIZE:2])):
-        if high and high.count(0) > 0.7 * len(high) and data[:HEAD_SIZE].count(0) < 1.1 * high.count(0):
-            return name
-    return "utf-8"
 
 
 def _as_windows(error: UnicodeError) -> tuple[str, int]:
