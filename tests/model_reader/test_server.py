@@ -336,7 +336,11 @@ def test_endless_reasoning_is_stopped(ask, field):
     "ending",
     [
         b"",
+        b"data: [DONE]\n\n",
+        b"data: {",
         b'data: {"choices": [{"del',
+        b'data: {"choices": [{"delta": {"content": ": null}, or perhaps"}}]}\n\n',
+        b'event: error\ndata: {"message": "the runner stopped"}\n\ndata: [DONE]\n\n',
         b'data: {"choices": [{"finish_reason": "abort"}]}\n\ndata: [DONE]\n\n',
         b'error: {"code": 500, "message": "the runner stopped"}\n\ndata: [DONE]\n\n',
     ],
@@ -346,6 +350,34 @@ def test_a_broken_stream_is_retried_and_reported_as_the_servers(ask, ending):
     with chat_server(lambda body: (status, headers, iter([start, ending]))) as server:
         assert "server's log" in failure(ask(server))
     assert len(server.seen) == 1 + client.RETRIES
+
+
+@pytest.mark.parametrize(("form", "ending"), [("{}", b""), ("```json\n{}\n```", b""), ("{} Done.", b"data: [DONE]")])
+def test_a_whole_answer_needs_no_finish_reason(ask, form, ending):
+    def respond(body):
+        status, headers, events = streamed([form.format(answering(body)[2]["choices"][0]["message"]["content"])])
+        return status, headers, iter([next(events), ending])
+
+    with chat_server(respond) as server:
+        assert ask(server).sections[0].model.parts
+    assert len(server.seen) == 1
+
+
+@pytest.mark.parametrize(
+    ("headers", "body"),
+    [
+        ({}, b"\n \n"),  # sent to keep the connection open
+        ({}, b'{\n  "choices": ['),
+        ({"Content-Length": 999}, b'{"choices": ['),
+        ({"Content-Type": "text/event-stream", "Transfer-Encoding": "chunked"}, b"ff\r\ndata: {"),
+        ({}, [{"error": {"code": 503, "message": "overloaded"}}]),
+        ({}, {"object": "error", "message": "the runner stopped", "code": 500}),
+    ],
+)
+def test_a_failure_with_status_200_is_retried(ask, headers, body):
+    with chat_server(lambda sent: answering(sent) if server.seen[1:] else (200, headers, body)) as server:
+        assert ask(server).sections[0].model.parts
+    assert len(server.seen) == 2
 
 
 @pytest.mark.parametrize("opening", ["<think>", ""])  # a template may put the tag in the prompt

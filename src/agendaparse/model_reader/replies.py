@@ -20,7 +20,7 @@ MIN_TOKENS_PER_PIECE = 0.9  # a word, a number or a run of punctuation is nearly
 
 Cause = Literal["key", "model", "credit", "filter", "quota", "size", "rate", "loading", "crowded", "context", "other"]
 
-_INTERRUPTED = "the reply was interrupted"
+_ENDED = "ended"  # the finish of a reply whose server marks its end, but gives no reason
 _PIECE = regex.compile(r"\p{L}+|\p{N}+|[^\s\p{L}\p{N}]+")
 _FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
 _KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
@@ -32,9 +32,7 @@ _CREDIT = regex.compile(r"insufficient_quota|credit balance", regex.I)
 _DAILY = regex.compile(r"per ?day", regex.I)
 _TOO_LARGE = regex.compile(r"request too large", regex.I)
 _LOADING = regex.compile(r"\b(?:loading|being loaded|starting|warming up)\b", regex.I)
-_CROWDED = regex.compile(
-    r"context size has been exceeded", regex.I
-)  # llama.cpp, when its slots fill the shared context
+_CROWDED = regex.compile(r"context size has been exceeded", regex.I)  # llama.cpp's slots fill their shared context
 _CONTEXT = regex.compile(
     r"context[ _](?:length|size|window)|(?:prompt|input|request) is too (?:long|large)|too many tokens|max.model.len",
     regex.I,
@@ -71,7 +69,15 @@ class Reply:
     def followed_by(self, part: Reply) -> Reply:
         """Add the next part of a streamed reply."""
         tokens = part.input_tokens or self.input_tokens, part.output_tokens or self.output_tokens
-        return Reply(self.text + part.text, *tokens, part.finish or self.finish, self.reasoning + part.reasoning)
+        return Reply(self.text + part.text, *tokens, self.finish or part.finish, self.reasoning + part.reasoning)
+
+    @property
+    def is_interrupted(self) -> bool:
+        """Whether the server stopped halfway. Some never give a finish reason, so then the JSON has to show it."""
+        is_open = self.text.count("{") > self.text.count("}")
+        if self.finish:
+            return self.finish == _ENDED and is_open
+        return is_open or not self.text.rstrip("` \r\n").endswith("}")
 
     def missed_part_of(self, prompt: str) -> bool:
         """Whether the server cut the request to fit its context, as Ollama does without saying so.
@@ -89,7 +95,7 @@ class Failure:
     """An error that a server reported.
 
     Attributes:
-        status: The HTTP status, or the one inside the body of a reply with status 200.
+        status: The HTTP status, or the one inside the body of a reply with status 200; 0 if the connection failed.
         text: The whole error.
         message: Its explanation for people.
         delay: The seconds that the server asks to wait; None if it does not say.
@@ -137,6 +143,9 @@ class Failure:
         return "context" if status == 413 or _CONTEXT.search(text) else "other"
 
 
+INTERRUPTED = Failure(500, "", "the reply was interrupted")
+
+
 def read_parts(chunks: Iterable[bytes], headers: Mapping[str, str]) -> Iterator[Reply | Failure]:
     """Read the body of a reply with status 200: a part for each server-sent event, or else the whole as one part.
 
@@ -146,20 +155,16 @@ def read_parts(chunks: Iterable[bytes], headers: Mapping[str, str]) -> Iterator[
     if "text/event-stream" not in headers.get("content-type", ""):
         yield _read_part(_json_or_text(b"".join(chunks)), headers, is_event=False)
         return
-    rest, is_finished = bytearray(), False
+    rest = bytearray()
     for chunk in chain(chunks, [b"\n"]):
         rest += chunk
         *lines, rest = rest.split(b"\n") if b"\n" in chunk else [rest]
         for name, _, data in (bytes(line).strip().partition(b":") for line in lines):
             if data.strip() == b"[DONE]":
-                is_finished = True
+                yield Reply("", finish=_ENDED)
             elif name in (b"data", b"error") and data:  # llama.cpp sends the second
                 body = _json_or_text(data)
-                part = Failure.of(200, body, headers) if name == b"error" else _read_part(body, headers, is_event=True)
-                is_finished |= isinstance(part, Failure) or bool(part.finish)
-                yield part
-    if not is_finished:
-        yield Failure.of(200, _INTERRUPTED, headers)
+                yield _read_part({"error": body} if name == b"error" else body, headers, is_event=True)
 
 
 def _json_or_text(data: bytes) -> object:
@@ -171,20 +176,22 @@ def _json_or_text(data: bytes) -> object:
 
 def _read_part(body: Any, headers: Mapping[str, str], *, is_event: bool) -> Reply | Failure:
     try:
-        if isinstance(body, str) and body.lstrip().startswith('{"'):  # JSON that stops halfway
-            return Failure.of(200, _INTERRUPTED, headers)
-        if body.get("error"):
+        if isinstance(body, str) and body.lstrip()[:1] in ("", "{"):  # JSON that stops halfway
+            return INTERRUPTED
+        first = body[0] if isinstance(body, list) else body
+        if first.get("error") or ("choices" not in first and isinstance(first.get("message"), str)):
             return Failure.of(200, body, headers)
         choice = {} if is_event and not body.get("choices") else body["choices"][0]  # the usage comes without one
         usage = body.get("usage") or {}
-        if choice.get("error") or choice.get("finish_reason") in ("error", "abort"):
-            return Failure.of(200, choice.get("error") or _INTERRUPTED, headers)
+        finish = choice.get("finish_reason") or ("" if is_event else _ENDED)
+        if choice.get("error") or finish in ("error", "abort"):
+            return Failure.of(200, choice.get("error") or INTERRUPTED.message, headers)
         message = choice.get("message") or choice.get("delta") or {}
-        if choice.get("finish_reason") == "content_filter" or message.get("refusal"):
+        if finish == "content_filter" or message.get("refusal"):
             return Failure(400, "content_filter", str(message.get("refusal") or "content filter"))
         tokens = (int(usage.get(name) or 0) for name in ("prompt_tokens", "completion_tokens"))
-        finish, reasoning = choice.get("finish_reason"), message.get("reasoning") or message.get("reasoning_content")
-        return Reply(_text_of(message.get("content")), next(tokens), next(tokens), finish or "", str(reasoning or ""))
+        reasoning = message.get("reasoning") or message.get("reasoning_content")
+        return Reply(_text_of(message.get("content")), next(tokens), next(tokens), finish, str(reasoning or ""))
     except (ValueError, LookupError, AttributeError, TypeError, OverflowError, RecursionError) as error:
         raise NotACompletionError from error
 

@@ -21,7 +21,7 @@ from agendaparse.errors import ModelError, UsageError
 from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.model_reader.repetition import is_repeating
-from agendaparse.model_reader.replies import Failure, NotACompletionError, Reply, read_parts
+from agendaparse.model_reader.replies import INTERRUPTED, Failure, NotACompletionError, Reply, read_parts
 from agendaparse.model_reader.requests import Request
 
 KEY_VARIABLE = "AGENDAPARSE_MODEL_KEY"
@@ -59,10 +59,6 @@ _LARGER_CONTEXT = (
 
 class NoReplyError(Exception):
     """One request failed. The message says why and what to do."""
-
-
-class _ConnectionError(NoReplyError):
-    """The request or its reply did not get through, so it is sent again."""
 
 
 class Server:
@@ -148,14 +144,8 @@ class Server:
         for attempt in count():
             if self._closed.wait(max(0.0, self._paused_until - time.monotonic())):
                 break
-            try:
-                with self._turn if self._is_crowded else nullcontext():
-                    result = self._send_when_loaded(request, options)
-            except _ConnectionError:
-                if attempt >= RETRIES:
-                    raise
-                self._closed.wait(RETRY_SECONDS * 2**attempt)
-                continue
+            with self._turn if self._is_crowded else nullcontext():
+                result = self._send_when_loaded(request, options)
             if isinstance(result, Reply) or (delay := _delay_after(result, attempt)) is None:
                 return result
             self._is_crowded |= result.cause == "crowded"
@@ -195,9 +185,9 @@ class Server:
             return Failure.of(error.status_code, error.body or error.message, error.response.headers)
         except Exception as error:  # while the body is read, the errors are those of the client's HTTP library
             if time.monotonic() >= deadline:
-                raise _ConnectionError(f"{self._host} did not reply in time. Raise {TIMEOUT_VARIABLE}.") from None
+                return Failure(0, "", f"{self._host} did not reply in time. Raise {TIMEOUT_VARIABLE}.")
             problem = "cannot be reached" if isinstance(error, openai.APIConnectionError) else "broke off its reply"
-            raise _ConnectionError(f"{self._host} {problem}. Check that the server is running.") from None
+            return Failure(0, "", f"{self._host} {problem}. Check that the server is running.")
 
     def _receive(self, parts: Iterable[Reply | Failure], request: Request) -> Reply | Failure:
         """Join the parts of a reply, and stop early if it repeats itself."""
@@ -209,7 +199,7 @@ class Server:
             self._received_chars += len(part.text) + len(part.reasoning)
             if number % PARTS_PER_CHECK == 0 and is_repeating(reply.reasoning + reply.text, request.text):
                 return replace(reply, finish="length")
-        return reply
+        return INTERRUPTED if reply.is_interrupted else reply
 
     def _error(self, failure: Failure) -> ModelError | NoReplyError:
         """The error for a failure: `ModelError` if every request would get it."""
@@ -241,7 +231,7 @@ class Server:
             case "context":
                 message = f"The request is too long for the model ({words}). {_LARGER_CONTEXT}"
             case "other":
-                message = f"{host} reported an error ({detail}). Check the server's log."
+                message = f"{host} reported an error ({detail}). Check the server's log." if status else words
         return NoReplyError(message)
 
     def _without_key(self, text: str) -> str:
@@ -289,7 +279,7 @@ def _delay_after(failure: Failure, attempt: int) -> float | None:
     """The seconds to wait before a request is sent again; None if that would not help."""
     if failure.cause == "rate":
         retries, first_delay = RATE_RETRIES, RATE_RETRY_SECONDS
-    elif failure.cause == "crowded" or (failure.cause == "other" and failure.status in (408, 409, *range(500, 600))):
+    elif failure.cause == "crowded" or (failure.cause == "other" and failure.status in (0, 408, 409, *range(500, 600))):
         retries, first_delay = RETRIES, RETRY_SECONDS
     else:
         return None
