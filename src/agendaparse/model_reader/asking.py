@@ -6,8 +6,8 @@ import queue
 import threading
 from collections.abc import Sequence
 from concurrent.futures import Future
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
-from types import TracebackType
 from typing import NamedTuple
 
 from agendaparse.errors import AgendaParseError
@@ -51,7 +51,7 @@ class Usage:
     folder: str = ""
 
 
-class Asker:
+class Asker(AbstractContextManager["Asker"]):
     """Sends requests from threads of its own. They are daemons, so that Ctrl-C does not wait for a slow model.
 
     Attributes:
@@ -73,11 +73,7 @@ class Asker:
         self._fatal: AgendaParseError | None = None
         self._closed = False
 
-    def __enter__(self) -> Asker:
-        """Return the asker."""
-        return self
-
-    def __exit__(self, kind: object, error: object, traceback: TracebackType | None) -> None:
+    def __exit__(self, *exception: object) -> None:
         """Drop the requests that are still queued, and end the threads."""
         self._closed = True
         for _ in range(self._threads):

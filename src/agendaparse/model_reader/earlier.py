@@ -6,7 +6,7 @@ paper: an answer is used only for one that has most of them, on their pages or w
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from agendaparse.model_reader.pointers import count_in_place, locate
 from agendaparse.model_reader.requests import PAGE_CHARS, Key, Question, Request, window_starts
@@ -22,20 +22,17 @@ Answers = Mapping[str, StoredAnswer]
 
 def earlier_answers(store: AnswerStore, keys: Sequence[str], question: Question) -> Answers:
     """The complete set of answers, among those with some keys, that fits a paper best. It is empty if none fits."""
-    found = [
-        (_quotes_in(question, list(answers.values())), answers)
-        for answers in _sets(store, keys, question)
-        if is_about(question, list(answers.values())) and _is_complete(answers, question)
-    ]
-    return max(found, key=lambda one: one[0])[1] if found else {}
+    about = (one for one in _sets(store, keys, question) if is_about(question, one.values()))
+    complete = (one for one in about if _is_complete(one, question))
+    return max(complete, key=lambda one: _quotes_in(question, one.values()), default={})
 
 
-def is_about(question: Question, answers: Sequence[StoredAnswer]) -> bool:
+def is_about(question: Question, answers: Collection[StoredAnswer]) -> bool:
     """Whether most of the quotes of some answers are in a paper, where they were when they were stored."""
     return _quotes_in(question, answers) > MIN_SHARE_OF_QUOTES * sum(len(one.selectors) for one in answers)
 
 
-def _quotes_in(question: Question, answers: Sequence[StoredAnswer]) -> int:
+def _quotes_in(question: Question, answers: Collection[StoredAnswer]) -> int:
     return sum(count_in_place(one.selectors.values(), question.text, question.pages) for one in answers)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from agendaparse.model_reader.merge import FRONT_KINDS
 from agendaparse.models import AgendaPack, Minutes, Report
@@ -21,11 +21,7 @@ def by_paper(pack: AgendaPack) -> list[AgendaPack]:
             sections=(section,),
             minutes=tuple(minutes.get(index, ())),
             reports=tuple(reports.get(index, ())),
-            **(
-                {"meeting": pack.meeting, "membership": pack.membership, "agenda": pack.agenda}
-                if index == front
-                else {}
-            ),
+            **(_front_fields(pack) if index == front else {}),
         )
         for index, section in enumerate(pack.sections)
     ]
@@ -33,17 +29,15 @@ def by_paper(pack: AgendaPack) -> list[AgendaPack]:
 
 def joined(pack: AgendaPack, papers: Sequence[AgendaPack]) -> AgendaPack:
     """Return the pack with the sections and records of its papers."""
-    front = papers[front_index(pack)]
-    return pack.model_copy(
-        update={
-            "meeting": front.meeting,
-            "membership": front.membership,
-            "agenda": front.agenda,
-            "minutes": tuple(one for paper in papers for one in paper.minutes),
-            "reports": tuple(one for paper in papers for one in paper.reports),
-            "sections": tuple(paper.sections[0] for paper in papers),
-        }
-    )
+    records = {
+        name: tuple(one for paper in papers for one in getattr(paper, name))
+        for name in ("sections", "minutes", "reports")
+    }
+    return pack.model_copy(update=records | _front_fields(papers[front_index(pack)]))
+
+
+def _front_fields(pack: AgendaPack) -> dict[str, Any]:
+    return {"meeting": pack.meeting, "membership": pack.membership, "agenda": pack.agenda}
 
 
 def front_index(pack: AgendaPack) -> int:

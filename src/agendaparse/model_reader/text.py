@@ -79,11 +79,6 @@ class Span:
 
     fragments: tuple[Fragment, ...]
 
-    @classmethod
-    def of(cls, entries: Iterable[Entry]) -> Span:
-        """The whole of some entries."""
-        return cls(tuple(Fragment(entry, 0, len(entry.text)) for entry in entries))
-
     @property
     def text(self) -> str:
         """The printed text, with a space between entries."""

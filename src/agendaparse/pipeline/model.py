@@ -21,7 +21,7 @@ from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import WINDOW_PAGES, Question, paper_question, starts_question
-from agendaparse.model_reader.text import Entry, entries_of
+from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
 from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at, split_pack
 from agendaparse.split import Paper, Place, whole_paper
@@ -68,7 +68,7 @@ class _Answered(NamedTuple):
 
     model: str
     reading: Reading | None
-    entries: Sequence[Entry]
+    text: NumberedText
 
 
 def run_with_model(layout: DocumentLayout, reader: ModelReader, parts: Collection[PartName] | None) -> Stages:
@@ -172,7 +172,7 @@ def _ask_about_papers(
         if outcome.answers:
             reading = ground_paper(outcome.answers, question, cite)
             is_enough = reading.kind == "report" or not outcome.is_excerpt
-            answers[place] = _Answered(outcome.answers[0].model, reading if is_enough else None, question.entries)
+            answers[place] = _Answered(outcome.answers[0].model, reading if is_enough else None, question.text)
     return answers, diagnostics
 
 
@@ -225,7 +225,7 @@ def _merge(
             use = _with_parts(use, answer.model, ())
         if answer is not None and answer.reading is not None and len(own.minutes) + len(own.reports) <= 1:
             flagged = {part for one in own_warnings for part in CATALOGUE[one.code].parts}
-            merged = merge_paper(own, answer.reading, answer.entries, cite, flagged)
+            merged = merge_paper(own, answer.reading, answer.text, cite, flagged)
             own, use = merged.pack, _with_parts(use, answer.model, merged.parts)
             found += merged.diagnostics
         papers.append(own.model_copy(update={"sections": (own.sections[0].model_copy(update={"model": use}),)}))

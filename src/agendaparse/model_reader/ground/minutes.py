@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
@@ -64,6 +65,11 @@ class ItemDraft:
     start: Position
     end: Position
     records: dict[ItemField, list[Placed[Any]]] = field(default_factory=dict)
+
+
+def minute_at(drafts: Sequence[ItemDraft], position: Position) -> int:
+    """The index of the minute in which a position is. What precedes all headings goes to the first."""
+    return max(0, bisect_right(drafts, position, key=lambda draft: draft.start) - 1)
 
 
 def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) -> Iterator[models.Attendance]:

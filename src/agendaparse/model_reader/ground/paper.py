@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from dataclasses import dataclass, fields
+from typing import Generic, TypeVar
 
 from agendaparse import models
 from agendaparse.grammar.capitals import name_case
@@ -86,10 +86,10 @@ class Reading:
     conflicts: Sequence[models.Diagnostic]
 
     @property
-    def parts(self) -> list[Part[Any]]:
-        """The parts that the answer speaks of, after the heading."""
-        parts = (self.membership, self.agenda, self.attendance, self.items, self.recommendations, self.contacts)
-        return [part for part in (*parts, self.applications) if part is not None]
+    def is_grounded(self) -> bool:
+        """Whether at least half of the pointers of all its parts were found."""
+        parts = [part for one in fields(self) if isinstance(part := getattr(self, one.name), Part)]
+        return sum(part.missing for part in parts) <= MAX_MISSING_SHARE * sum(part.pointers for part in parts)
 
 
 def ground_paper(answers: Sequence[StoredAnswer], question: Question, cite: Cite) -> Reading:

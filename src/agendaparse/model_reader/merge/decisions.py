@@ -7,7 +7,6 @@ other decision records is then added. Two records are the same decision if they 
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.grammar.debates.decision_sentences import names_business
@@ -20,7 +19,7 @@ from agendaparse.grammar.debates.pairing import (
     repeats,
 )
 from agendaparse.grammar.sentences import sentences
-from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, resolution_of
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, minute_at, resolution_of
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import NumberedText, words_of
 from agendaparse.models import MinuteItem, Motion, Resolution, ResolutionBasis
@@ -37,17 +36,16 @@ def file_decisions(rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]) -
     it then goes there too, so that the two are compared.
     """
     filed: dict[int, list[Decision]] = {}
-    starts = [draft.start for draft in drafts]
     owners = {
         entry: index
         for index, draft in enumerate(drafts)
         for name in _DECIDING_FIELDS
         for one in draft.records.get(name, ())
-        if bisect_right(starts, one.start) - 1 != index
+        if minute_at(drafts, one.start) != index
         for entry in range(one.start.entry, one.end.entry + 1)
     }
     for one in (one for minute in rules for name, one in minute.records if name == "resolutions"):
-        filed.setdefault(owners.get(one.start.entry, max(0, bisect_right(starts, one.start) - 1)), []).append(one)
+        filed.setdefault(owners.get(one.start.entry, minute_at(drafts, one.start)), []).append(one)
     return filed
 
 

@@ -14,7 +14,7 @@ from agendaparse import models
 from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.grammar.names.person import same_person
 from agendaparse.model_reader.ground.minutes import ABSENT
-from agendaparse.model_reader.merge.records import aligned, name_key, same_items, text_key
+from agendaparse.model_reader.merge.records import Key, T, aligned, name_key, same_items, text_key
 from agendaparse.model_reader.text import words_of
 
 QUOTED_CHARS = 60
@@ -45,18 +45,13 @@ def on_items(ours: Sequence[models.MinuteItem], rules: Sequence[models.MinuteIte
         item, theirs = ours[index], rules[partner]
         name = f"minute {item.number}" if item.number else f"the minute {_quoted(item.title or '')}"
         yield from on_texts(f"A decision in {name}", item.resolutions, theirs.resolutions)
-        movers = ([name_key(one.proposer) for one in found.motions] for found in (item, theirs))
-        for first, second in _pairs(aligned(*movers), len(item.motions), len(theirs.motions)):
-            yield from _on_motion(
-                name, None if first is None else item.motions[first], None if second is None else theirs.motions[second]
-            )
+        for motions in _pairs(item.motions, theirs.motions, lambda one: name_key(one.proposer)):
+            yield from _on_motion(name, *motions)
 
 
 def on_texts(subject: str, ours: Worded, rules: Worded) -> Iterator[models.Diagnostic]:
     """Compare resolutions, or recommendations."""
-    partners = aligned([text_key(one.text) for one in ours], [text_key(one.text) for one in rules])
-    for first, second in _pairs(partners, len(ours), len(rules)):
-        pair = None if first is None else ours[first], None if second is None else rules[second]
+    for pair in _pairs(ours, rules, lambda one: text_key(one.text)):
         if None in pair or words_of(pair[0].text if pair[0] else "") != words_of(pair[1].text if pair[1] else ""):
             texts = [_quoted(one.text) if one else None for one in pair]
             is_serious = _is_unconfirmed(pair[0], pair[1], rules) or _is_unconfirmed(pair[1], pair[0], ours)
@@ -82,10 +77,12 @@ def on_field(name: str, ours: object, rules: object, where: tuple[models.Where, 
     return _diagnostic(subject, values[0], values[1], where, serious=name in ("date", "key_decision"))
 
 
-def _pairs(partners: dict[int, int], ours: int, theirs: int) -> list[tuple[int | None, int | None]]:
-    """The matched indexes of two lists, and then the others in order, with None where one list has more."""
-    left = ([n for n in range(ours) if n not in partners], [n for n in range(theirs) if n not in partners.values()])
-    return [*partners.items(), *zip_longest(*left)]
+def _pairs(ours: Sequence[T], rules: Sequence[T], key: Key[T]) -> list[tuple[T | None, T | None]]:
+    """The matched records of two lists, and then the others in order, with None where one list has more."""
+    partners = aligned(ours, rules, key)
+    only_ours = [one for at, one in enumerate(ours) if at not in partners]
+    only_rules = [one for at, one in enumerate(rules) if at not in partners.values()]
+    return [*((ours[at], rules[partner]) for at, partner in partners.items()), *zip_longest(only_ours, only_rules)]
 
 
 def _on_motion(name: str, ours: models.Motion | None, rules: models.Motion | None) -> Iterator[models.Diagnostic]:

@@ -1,4 +1,4 @@
-"""Keep the rules' records that an answer leaves out, because silence is not a denial.
+"""Keep the rules' records that an answer leaves out, because a model may overlook them.
 
 A record stays if the answer gives its text no other role and the page supports it: its number continues the model's
 sequence, its name is in a list that the model read too, or it follows a cue.
@@ -15,7 +15,7 @@ from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import follows
 from agendaparse.model_reader.ground.minutes import ABSENT
-from agendaparse.model_reader.merge.records import aligned, text_key
+from agendaparse.model_reader.merge.records import aligned, title_key
 from agendaparse.model_reader.text import words_of
 
 MIN_AGREEMENT = 0.9  # share of the model's headings that the rules have too
@@ -68,8 +68,7 @@ def with_omitted_agenda(
 
 def agenda_partners(rules: Sequence[models.AgendaItem], ours: Sequence[models.AgendaItem]) -> dict[int, int]:
     """Match the rules' items to the model's, by title or else by number."""
-    partners = aligned(*([one.number or text_key(one.title) for one in found] for found in (rules, ours)))
-    return partners | aligned(*([text_key(one.title) for one in found] for found in (rules, ours)))
+    return aligned(rules, ours, lambda one: one.number or title_key(one)) | aligned(rules, ours, title_key)
 
 
 def supported_items(rules: Sequence[Heading], confirmed: Collection[int], answered: int) -> set[int]:

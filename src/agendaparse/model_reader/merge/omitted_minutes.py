@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
 from agendaparse import models
 from agendaparse.grammar.names.person import same_person
-from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, Placed, minute_at
 from agendaparse.model_reader.merge.omissions import supported_items, with_omitted
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.merge.records import same_items
@@ -20,12 +19,11 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
     headings = [one.heading for one in rules]
     copies = [replace(one, records={name: list(found) for name, found in one.records.items()}) for one in drafts]
     merged = sorted([*copies, *_omitted_headings(drafts, headings)], key=lambda one: one.start)
-    starts = [one.start for one in merged]
     formal = [(name, one) for minute in rules for name, one in minute.records if merged and _is_formal(one)]
     answered = {name: _records_in_role(drafts, name) for name in {name for name, _ in formal}}
     whole = same_items([one.heading for one in merged], [one.record for one in headings])
     for name, found in formal:
-        index = max(0, bisect_right(starts, found.start) - 1)
+        index = minute_at(merged, found.start)
         records = merged[index].records
         if name not in records and index in whole:  # the minute keeps all the rules' records of that kind
             continue

@@ -22,18 +22,18 @@ from agendaparse.model_reader.merge.omissions import (
     with_omitted_people,
 )
 from agendaparse.model_reader.merge.omitted_minutes import with_omitted_minutes
-from agendaparse.model_reader.merge.placement import place_minutes
+from agendaparse.model_reader.merge.placement import PlacedMinute, place_minutes
 from agendaparse.model_reader.merge.profile import with_profile
 from agendaparse.model_reader.merge.records import (
+    by_page,
     completed,
     completed_agenda,
     completed_items,
+    completed_recommendations,
     name_key,
     text_key,
-    with_evidence,
-    with_rules_lead_ins,
 )
-from agendaparse.model_reader.text import Entry, NumberedText, words_of
+from agendaparse.model_reader.text import NumberedText, words_of
 
 MIN_SHARE_OF_RULES = 0.5  # of the rules' records, below which a part omits most of the paper
 MIN_REACH = 0.5  # share of the paper that an outline spans
@@ -48,8 +48,19 @@ SECTION_KINDS: dict[str, models.SectionKind] = {
 }
 FRONT_KINDS = ("front_sheet", "supplement_letter")
 
-Restore = Callable[[Any, Any], tuple[Any, ...]]
-"""Takes the model's records and the rules', and returns the first with those of the second that they omit."""
+_FIELDS = {  # the record that owns each part, and its field there
+    "agenda": ("pack", "agenda"),
+    "membership": ("pack", "membership"),
+    "attendance": ("minutes", "attendance"),
+    "items": ("minutes", "items"),
+    "recommendations": ("reports", "recommendations"),
+    "contacts": ("reports", "contact_officers"),
+    "applications": ("reports", "applications"),
+}
+
+# Each takes the model's records of a part, and the rules'.
+Combine = Callable[[Any, Any], tuple[Any, ...]]
+Compare = Callable[[Any, Any], Iterable[models.Diagnostic]]
 
 
 @dataclass(slots=True)
@@ -86,31 +97,31 @@ def is_other_kind(reading: Reading, rules: models.AgendaPack) -> models.SectionK
 
 
 def merge_paper(
-    rules: models.AgendaPack, reading: Reading, entries: Sequence[Entry], cite: Cite, flagged: Collection[str]
+    rules: models.AgendaPack, reading: Reading, text: NumberedText, cite: Cite, flagged: Collection[str]
 ) -> Merged:
     """Merge the two readings of a paper.
 
     Args:
         rules: A pack with only the paper's section and the rules' records from it.
         reading: The model's reading.
-        entries: The paper's text.
+        text: The paper's text.
         cite: Makes citations.
         flagged: The parts on which the rules' result has a warning.
     """
-    reading = with_profile(reading, rules, entries)
-    merge, kind = _Merge(Merged(rules), flagged), rules.sections[0].kind
+    placed = place_minutes(rules.minutes[0].items if rules.minutes and reading.items else (), text)
+    merge, kind = _Merge(Merged(rules), with_profile(reading, rules, placed, text), flagged), rules.sections[0].kind
     claimed = SECTION_KINDS.get(reading.kind or "")
     if kind in FRONT_KINDS and (claimed == "front_sheet" or reading.kind == "agenda_and_minutes"):
-        merge.front_sheet(reading)
+        merge.front_sheet()
     elif kind != claimed:
         if kind in (*FRONT_KINDS, "minutes", "report"):
             merge.reject("kind", f"it takes the paper for {reading.kind or 'no kind'} without showing why")
     elif kind == "minutes":
-        merge.minutes(reading, entries, cite)
+        merge.minutes(placed, text, cite)
         if reading.kind == "agenda_and_minutes":
-            merge.front_sheet(reading)
+            merge.front_sheet()
     else:
-        merge.report(reading)
+        merge.report()
     if merge.result.parts:
         merge.result.diagnostics += reading.conflicts
     return merge.result
@@ -119,6 +130,7 @@ def merge_paper(
 @dataclass(slots=True)
 class _Merge:
     result: Merged
+    reading: Reading
     flagged: Collection[str]
     rejected: set[str] = field(default_factory=set)
 
@@ -127,77 +139,42 @@ class _Merge:
             self.rejected.add(part)
             self._report("model-rejected", f"The model's reading of the {part} was not taken: {why}.")
 
-    def front_sheet(self, reading: Reading) -> None:
-        pack = self.result.pack
-        if reading.agenda is not None:
-            agenda = completed_agenda(reading.agenda.records, pack.agenda)
-            self._offer("agenda", reading.agenda, "pack", "agenda", agenda, with_omitted_agenda)
-        if reading.membership is not None:
-            members = completed(reading.membership.records, pack.membership, lambda one: name_key(one.person), "party")
-            self._offer("membership", reading.membership, "pack", "membership", members, with_omitted_people)
-        self._heading(reading, "meeting", main="agenda")
+    def front_sheet(self) -> None:
+        self._offer("agenda", completed_agenda, with_omitted_agenda)
+        members = partial(completed, key=lambda one: name_key(one.person), fields=["party"])
+        self._offer("membership", members, with_omitted_people)
+        self._heading("meeting", main="agenda")
 
-    def minutes(self, reading: Reading, entries: Sequence[Entry], cite: Cite) -> None:
-        rules = self._record("minutes")
-        if reading.attendance is not None:
-            attendance = completed(
-                reading.attendance.records,
-                rules.attendance,
-                lambda one: name_key(one.person),
-                "position",
-                "substituting_for",
-            )
-            self._offer("attendance", reading.attendance, "minutes", "attendance", attendance, with_omitted_people)
-            self._disagree("attendance", disagreements.on_attendance(attendance, rules.attendance), rules.attendance)
-        if reading.items is not None:
-            drafts, text = reading.items.records, NumberedText(entries)
-            placed = place_minutes(rules.items, text)
-            build = partial(completed_items, placed=placed, text=text, cite=cite)
-            items = build(drafts)
-            self._offer(
-                "items",
-                reading.items,
-                "minutes",
-                "items",
-                items,
-                lambda *_: build(with_omitted_minutes(drafts, placed)),
-            )
-            self._disagree("items", disagreements.on_items(items, rules.items), rules.items)
-        self._heading(reading, "minutes", main="items")
+    def minutes(self, placed: Sequence[PlacedMinute], text: NumberedText, cite: Cite) -> None:
+        attendance = partial(completed, key=lambda one: name_key(one.person), fields=["position", "substituting_for"])
+        self._offer("attendance", attendance, with_omitted_people, disagreements.on_attendance)
+        drafts = self.reading.items.records if self.reading.items else ()
+        self._offer(
+            "items",
+            lambda *_: completed_items(drafts, placed, text, cite),
+            lambda *_: completed_items(with_omitted_minutes(drafts, placed), placed, text, cite),
+            disagreements.on_items,
+        )
+        self._heading("minutes", main="items")
 
-    def report(self, reading: Reading) -> None:
-        rules = self._record("reports")
-        if reading.recommendations is not None:
-            found = completed(
-                reading.recommendations.records, rules.recommendations, lambda one: text_key(one.text), "to"
-            )
-            found = with_rules_lead_ins(found, rules.recommendations)
-            self._offer("recommendations", reading.recommendations, "reports", "recommendations", found, _by("text"))
-            differences = disagreements.on_texts("A recommendation", found, rules.recommendations)
-            self._disagree("recommendations", differences, rules.recommendations)
-        if reading.contacts is not None:
-            fields = ("role", "telephone", "email")
-            contacts = completed(
-                reading.contacts.records, rules.contact_officers, lambda one: text_key(one.name), *fields
-            )
-            self._offer("contacts", reading.contacts, "reports", "contact_officers", contacts, with_omitted_contacts)
-        if reading.applications is not None:
-            self._offer(
-                "applications",
-                reading.applications,
-                "reports",
-                "applications",
-                tuple(reading.applications.records),
-                _by("reference"),
-            )
-        self._heading(reading, "reports", main="recommendations")
+    def report(self) -> None:
+        compare = partial(disagreements.on_texts, "A recommendation")
+        self._offer("recommendations", completed_recommendations, _by("text"), compare)
+        contacts = partial(completed, key=lambda one: text_key(one.name), fields=["role", "telephone", "email"])
+        self._offer("contacts", contacts, with_omitted_contacts)
+        self._offer("applications", lambda ours, _: tuple(ours), _by("reference"))
+        self._heading("reports", main="recommendations")
 
-    def _offer(
-        self, name: str, part: Part[Any], owner: str, field: str, records: tuple[Any, ...], restore: Restore
-    ) -> None:
-        """Put the model's records in place of a field of the rules' record, unless there is a reason not to."""
-        record = self._record(owner)
-        before = getattr(record, field)
+    def _offer(self, name: str, complete: Combine, restore: Combine, compare: Compare = lambda *_: ()) -> None:
+        """Put a part of the model's in place of the rules', unless there is a reason not to.
+
+        `complete` adds the fields that only the rules read, and `restore` the records that the answer omits.
+        """
+        if (part := getattr(self.reading, name)) is None:
+            return
+        owner, field = _FIELDS[name]
+        before = getattr(self._record(owner), field)
+        records = complete(part.records, before)
         if not records and not before and part.is_grounded:
             return
         if not part.is_grounded:
@@ -208,20 +185,18 @@ class _Merge:
             whole = restore(records, before)
             if (kept := _size(whole) - _size(records)) > 0:
                 self._report("model-disagrees", f"Records of the {name} that only the rules read were kept: {kept}.")
-            self.result.pack = self._with(owner, record.model_copy(update={field: whole}))
+            self._update(owner, {field: whole})
             self.result.parts.append(name)
             if lost := part.missing + part.unread:
                 message = f"{lost} of the model's {part.pointers} quotes for the {name} gave no value."
                 self._report("model-misquoted", message, "warning" if lost > MAX_QUIET_LOSS * part.pointers else "info")
+        self._disagree(name, compare(records, before), before)
 
-    def _heading(self, reading: Reading, owner: str, *, main: str) -> None:
+    def _heading(self, owner: str, *, main: str) -> None:
         """Take the heading's fields. They are few, so they are trusted only as far as the rest of the answer is."""
-        record, heading = self._record(owner), reading.heading
-        pointers = sum(part.pointers for part in (heading, *reading.parts))
-        missing = sum(part.missing for part in (heading, *reading.parts))
-        is_trusted = Part((), pointers, missing).is_grounded and (
-            main in self.result.parts or not getattr(self.result.pack if main == "agenda" else record, main)
-        )
+        record, heading = self._record(owner), self.reading.heading
+        has_main = main in self.result.parts or not getattr(self._record(_FIELDS[main][0]), main)
+        is_trusted = self.reading.is_grounded and has_main
         if not heading.is_grounded:
             self.reject("heading", f"{heading.missing} of its {heading.pointers} quotes are not in the text")
         for one in heading.records if heading.is_grounded else ():
@@ -235,17 +210,14 @@ class _Merge:
     def _take_field(self, owner: str, name: str, field: Field) -> None:
         record = self._record(owner)
         before = getattr(record, name)
-        if _is_same(field.value, before):
-            if name == "title" and before is not None and "heading" in self.flagged:  # it settles the rules' doubt
-                self._note_heading()
-            return
-        if before is not None:
+        is_new = not _is_same(field.value, before)
+        if is_new and before is not None:
             self._disagree("heading", [disagreements.on_field(name, field.value, before, field.where)], [before])
-        self.result.pack = self._with(owner, with_evidence(record, field.where).model_copy(update={name: field.value}))
-        self._note_heading()
-
-    def _note_heading(self) -> None:
-        self.result.parts += ["heading"] * ("heading" not in self.result.parts)
+        if is_new:
+            self._update(owner, {name: field.value, "where": by_page(record.where, field.where)})
+        confirms_title = name == "title" and before is not None and "heading" in self.flagged
+        if (is_new or confirms_title) and "heading" not in self.result.parts:
+            self.result.parts.append("heading")
 
     def _disagree(self, part: str, found: Iterable[models.Diagnostic], rules: Sequence[object]) -> None:
         """Report disagreements. The rules are no evidence against the model in a part that they flag or leave empty."""
@@ -269,12 +241,13 @@ class _Merge:
         empty = models.Minutes if owner == "minutes" else models.Report
         return next(iter(getattr(pack, owner)), None) or empty(agenda_item=section.agenda_item, where=section.where)
 
-    def _with(self, owner: str, record: Any) -> models.AgendaPack:
-        changes = dict(record) if owner == "pack" else {owner: record if owner == "meeting" else (record,)}
-        return self.result.pack.model_copy(update=changes)
+    def _update(self, owner: str, values: dict[str, Any]) -> None:
+        record = self._record(owner).model_copy(update=values)
+        changes = values if owner == "pack" else {owner: record if owner == "meeting" else (record,)}
+        self.result.pack = self.result.pack.model_copy(update=changes)
 
 
-def _by(field: str) -> Restore:
+def _by(field: str) -> Combine:
     """Restore the records that have a field by which to tell them from the model's."""
     text_of = attrgetter(field)
     return lambda ours, rules: with_omitted(ours, [one for one in rules if text_of(one) or not ours], text_of)

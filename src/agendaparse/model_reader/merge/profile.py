@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -18,14 +17,15 @@ from agendaparse.grammar.listed import (
 )
 from agendaparse.grammar.names.person import POSTS, is_listed_member
 from agendaparse.grammar.vocabulary import BUILT_IN, active
-from agendaparse.model_reader.ground import Reading
-from agendaparse.model_reader.ground.minutes import ItemDraft
+from agendaparse.model_reader.ground import ItemDraft, Reading, minute_at
 from agendaparse.model_reader.merge.omissions import Listed, agenda_partners, interleaved, partners_of
-from agendaparse.model_reader.merge.placement import place_minutes
-from agendaparse.model_reader.text import Entry, NumberedText
+from agendaparse.model_reader.merge.placement import PlacedMinute
+from agendaparse.model_reader.text import NumberedText
 
 
-def with_profile(reading: Reading, rules: models.AgendaPack, entries: Sequence[Entry]) -> Reading:
+def with_profile(
+    reading: Reading, rules: models.AgendaPack, placed: Sequence[PlacedMinute], text: NumberedText
+) -> Reading:
     """Return a reading in which nothing contradicts the active profile. `rules` has only the same paper's records."""
     if active() is BUILT_IN:
         return reading
@@ -38,7 +38,7 @@ def with_profile(reading: Reading, rules: models.AgendaPack, entries: Sequence[E
         agenda=agenda and replace(agenda, records=_agenda(agenda.records, rules.agenda)),
         membership=members and replace(members, records=_people(members.records, rules.membership)),
         attendance=attendance and replace(attendance, records=_people(attendance.records, minutes.attendance)),
-        items=items and replace(items, records=_minutes(items.records, minutes.items, entries)),
+        items=items and replace(items, records=_minutes(items.records, placed, text)),
     )
 
 
@@ -78,14 +78,11 @@ def _stated_fields(one: models.Attendance | models.Member, *, has_chair: bool) -
         yield "role", one.role
 
 
-def _minutes(
-    ours: Sequence[ItemDraft], rules: Sequence[models.MinuteItem], entries: Sequence[Entry]
-) -> list[ItemDraft]:
+def _minutes(ours: Sequence[ItemDraft], rules: Sequence[PlacedMinute], text: NumberedText) -> list[ItemDraft]:
     """Drop the ignored headings and decisions, add the listed headings, and file each record under the one above it."""
     if not (HEADINGS.added or IGNORED_HEADINGS.added or IGNORED_DECISIONS.added):
         return list(ours)
-    placed = [one.heading for one in place_minutes(rules, NumberedText(entries))] if HEADINGS.added else ()
-    listed = [ItemDraft(*one) for one in placed if one.record.title in HEADINGS and one.start < one.end]
+    listed = [ItemDraft(*one) for one, _ in rules if one.record.title in HEADINGS and one.start < one.end]
     taken = {at for one in listed for at in (one.start.entry, one.end.entry)}
     kept = [
         one
@@ -96,13 +93,12 @@ def _minutes(
     drafts = sorted((replace(one, records={}) for one in (*kept, *listed)), key=lambda one: one.start)
     if ours and any(ours[0].records.values()) and all(ours[0].end < one.start for one in drafts):
         drafts.insert(0, ItemDraft(models.MinuteItem(), ours[0].start, ours[0].start))
-    starts = [one.start for one in drafts]
-    texts = {entry.number: entry.text for entry in entries}
+    texts = {entry.number: entry.text for entry in text.entries}
     for draft in ours if drafts else ():
         for name, found in draft.records.items():
-            drafts[max(0, bisect_right(starts, draft.end) - 1)].records.setdefault(name, [])
+            drafts[minute_at(drafts, draft.end)].records.setdefault(name, [])
             for one in found:
                 is_decision = isinstance(one.record, models.Resolution)
                 if not (is_decision and IGNORED_DECISIONS.starts(texts[one.start.entry])):
-                    drafts[max(0, bisect_right(starts, one.start) - 1)].records.setdefault(name, []).append(one)
+                    drafts[minute_at(drafts, one.start)].records.setdefault(name, []).append(one)
     return drafts

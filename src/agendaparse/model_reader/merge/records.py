@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import TypeVar
@@ -10,7 +9,7 @@ from typing import TypeVar
 from agendaparse import models
 from agendaparse.grammar.attendance.interests import InterestDetails
 from agendaparse.grammar.listed import IGNORED_DECISIONS
-from agendaparse.model_reader.ground import Cite, ItemDraft
+from agendaparse.model_reader.ground import Cite, ItemDraft, minute_at
 from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
 from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
@@ -19,6 +18,8 @@ KEY_WORDS = 3  # at the start of a title or text, by which two readings of it ar
 MAX_LEAD_IN_WORDS = 5
 
 R = TypeVar("R", bound=models.Record)
+T = TypeVar("T")
+Key = Callable[[T], Hashable]
 Worded = TypeVar("Worded", models.Resolution, models.Recommendation)
 
 
@@ -32,23 +33,27 @@ def name_key(person: models.Person | None) -> Hashable:
     return tuple(words_of(person.name)) if person else ()
 
 
-def aligned(ours: Sequence[Hashable], theirs: Sequence[Hashable]) -> dict[int, int]:
-    """Match two lists of keys in order. Return the index in the second for each matched index in the first."""
-    blocks = SequenceMatcher(None, ours, theirs, autojunk=False).get_matching_blocks()
+def title_key(item: models.AgendaItem | models.MinuteItem | None) -> Hashable:
+    """The first words of an item's title."""
+    return text_key(item.title if item else None)
+
+
+def aligned(ours: Sequence[T], theirs: Sequence[T], key: Key[T]) -> dict[int, int]:
+    """Match two lists in order, by a key. Return the index in the second for each matched index in the first."""
+    blocks = SequenceMatcher(None, list(map(key, ours)), list(map(key, theirs)), autojunk=False).get_matching_blocks()
     return {block.a + step: block.b + step for block in blocks for step in range(block.size)}
 
 
-def completed(records: Sequence[R], rules: Sequence[R], key: Callable[[R], Hashable], *fields: str) -> tuple[R, ...]:
+def completed(records: Sequence[R], rules: Sequence[R], key: Key[R], fields: Sequence[str]) -> tuple[R, ...]:
     """Give each record those fields of the rules' matching record that it lacks."""
-    partners = aligned([key(one) for one in records], [key(one) for one in rules])
     result = list(records)
-    for index, partner in partners.items():
+    for index, partner in aligned(records, rules, key).items():
         lacking = [name for name in fields if not getattr(records[index], name)]
         result[index] = records[index].model_copy(update={name: getattr(rules[partner], name) for name in lacking})
     return tuple(result)
 
 
-def with_rules_lead_ins(records: Sequence[Worded], rules: Sequence[Worded]) -> tuple[Worded, ...]:
+def _with_rules_lead_ins(records: Sequence[Worded], rules: Sequence[Worded]) -> tuple[Worded, ...]:
     """Where both readers end a text alike and start it only a few words apart, keep the rules' record.
 
     Whether "The Committee" or "That" is part of a decision is a convention, which the rules apply consistently.
@@ -71,19 +76,20 @@ def completed_agenda(
     items: Sequence[models.AgendaItem], rules: Sequence[models.AgendaItem]
 ) -> tuple[models.AgendaItem, ...]:
     """Give the model's agenda the rules' descriptions, groups and exemptions."""
-    fields = (name for name in models.AgendaItem.model_fields if name not in ("number", "title", "level", "where"))
-    return completed(items, rules, lambda item: text_key(item.title), *fields)
+    fields = [name for name in models.AgendaItem.model_fields if name not in ("number", "title", "level", "where")]
+    return completed(items, rules, title_key, fields)
+
+
+def completed_recommendations(ours: Sequence[Worded], rules: Sequence[Worded]) -> tuple[Worded, ...]:
+    """Give the model's recommendations the rules' addressees and lead-ins."""
+    return _with_rules_lead_ins(completed(ours, rules, lambda one: text_key(one.text), ["to"]), rules)
 
 
 def same_items(drafts: Sequence[models.MinuteItem | None], rules: Sequence[models.MinuteItem]) -> dict[int, int]:
     """Match the minutes that start and end at the same headings in both readings."""
-    partners = aligned(_title_keys(drafts), _title_keys(rules))
+    partners = aligned(drafts, rules, title_key)
     following = {**partners, len(drafts): len(rules)}
     return {ours: theirs for ours, theirs in partners.items() if following.get(ours + 1) == theirs + 1}
-
-
-def _title_keys(items: Sequence[models.MinuteItem | None]) -> list[Hashable]:
-    return [text_key(item.title if item else None) for item in items]
 
 
 def completed_items(
@@ -98,7 +104,7 @@ def completed_items(
     partners = same_items([draft.heading for draft in drafts], rules)
     unmatched = [item for index, item in enumerate(rules) if index not in partners.values()]
     tables = _filed([table for item in unmatched for table in item.tables], drafts, text)
-    partly = aligned(_title_keys([draft.heading for draft in drafts]), _title_keys(rules))
+    partly = aligned([draft.heading for draft in drafts], rules, title_key)
     decisions = file_decisions(placed, drafts)
     items = []
     for index, draft in enumerate(drafts):
@@ -114,7 +120,7 @@ def completed_items(
                 exempt=like.exempt,
                 paragraphs=tuple(_paragraph(span, cite) for span in spans),
                 tables=tuple(tables.get(index, ())),
-                where=_by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans))),
+                where=by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans))),
             )
         resolutions = merged_decisions(draft, decisions.get(index, ()), text, like if index in partners else None)
         kept = [one for one in resolutions if not IGNORED_DECISIONS.starts(one.text)]
@@ -130,25 +136,21 @@ def _with_draft(
 ) -> models.MinuteItem:
     heading = draft.heading or models.MinuteItem()
     given = dict(base) | {name: tuple(one.record for one in found) for name, found in draft.records.items()}
-    return base.model_copy(
-        update={
-            "number": heading.number,
-            "title": heading.title,
-            "level": heading.level,
-            "declarations": tuple(_with_rules_details(given["declarations"], rules_declarations)),
-            "resolutions": tuple(_with_rules_cues(resolutions, base.resolutions)),
-            "motions": completed(given["motions"], base.motions, lambda one: name_key(one.proposer), "label", "struck"),
-            "actions": completed(given["actions"], base.actions, lambda one: text_key(one.text), "due"),
-            "applications": given["applications"],
-        }
-    )
+    values = heading.model_dump(include={"number", "title", "level"}) | {
+        "declarations": tuple(_with_rules_details(given["declarations"], rules_declarations)),
+        "resolutions": tuple(_with_rules_cues(resolutions, base.resolutions)),
+        "motions": completed(given["motions"], base.motions, lambda one: name_key(one.proposer), ["label", "struck"]),
+        "actions": completed(given["actions"], base.actions, lambda one: text_key(one.text), ["due"]),
+        "applications": given["applications"],
+    }
+    return base.model_copy(update=values)
 
 
 def _with_rules_cues(
     resolutions: Sequence[models.Resolution], rules: Sequence[models.Resolution]
 ) -> Iterator[models.Resolution]:
     """Keep the rules' record of a decision for which they found a cue. It stays linked to the model's motion."""
-    kept = with_rules_lead_ins(resolutions, [one for one in rules if one.basis == "cue"])
+    kept = _with_rules_lead_ins(resolutions, [one for one in rules if one.basis == "cue"])
     for ours, one in zip(resolutions, kept, strict=True):
         yield one.model_copy(update={"motion_index": ours.motion_index})
 
@@ -189,15 +191,15 @@ def _filed(
 ) -> dict[int, list[models.Table]]:
     """File each table under the minute in which its first cell is printed."""
     filed: dict[int, list[models.Table]] = {}
-    starts, word = [draft.start.entry for draft in drafts], 0
+    word = 0
     for table in tables:
         words = words_of(" ".join(table.rows[0] if table.rows else table.columns))[:LOCATING_WORDS]
         word = next((start for start in text.occurrences(words) if start > word), word)
-        filed.setdefault(max(0, bisect_right(starts, text.entry_of(word).number) - 1), []).append(table)
+        filed.setdefault(minute_at(drafts, text.start_of(word)), []).append(table)
     return filed
 
 
-def _by_page(*evidence: Iterable[models.Where]) -> tuple[models.Where, ...]:
+def by_page(*evidence: Iterable[models.Where]) -> tuple[models.Where, ...]:
     """Combine citations into one for each page."""
     pages: dict[tuple[int | None, str | None], models.Where] = {}
     for one in (one for citations in evidence for one in citations):
@@ -207,8 +209,3 @@ def _by_page(*evidence: Iterable[models.Where]) -> tuple[models.Where, ...]:
             box = (*map(min, corners[:2]), *map(max, corners[2:]))
             pages[one.page, one.label] = known.model_copy(update={"bbox": box})
     return tuple(pages.values())
-
-
-def with_evidence(record: R, evidence: Iterable[models.Where]) -> R:
-    """Add citations to a record."""
-    return record.model_copy(update={"where": _by_page(record.where, evidence)})
