@@ -79,12 +79,14 @@ def test_a_damaged_page_gets_no_ocr() -> None:
     assert not needs_ocr(damaged)
 
 
-@pytest.mark.parametrize(
-    ("word", "is_misread"),
-    [("RES0LVED", True), ("Counci1", True), ("£48,5OO", True), ("f48,500", True), ("HW1 2AB", False), ("S106", False)],
-)
-def test_a_copiers_misreading_needs_ocr_or_a_warning(word, is_misread):
-    scan = page(f"{GOOD} {word}", hidden=True)
+MISREAD = "RES0LVED RESOLVEO Counci1 Counci11or COUNClL Mernbers £48,5OO £4B,500 £48,50O f48,500 f500".split()
+PRINTED = "HW11AB S106 30/0412/FUL E1.12 Phase1 resolves government Thornmere £2B KPIs".split()
+
+
+@pytest.mark.parametrize("hidden", [True, False])
+@pytest.mark.parametrize("word", MISREAD + PRINTED)
+def test_a_copiers_misreading_needs_ocr_or_a_warning(word, hidden):
+    scan, is_misread = page(f"{GOOD} {word}", hidden=hidden), word in MISREAD
     assert needs_ocr(scan) is is_misread
     assert ["--ocr" in one.message for one in copier_notices([scan])] == [True] * is_misread
 
@@ -102,3 +104,17 @@ def test_a_stamp_does_not_hide_letters_drawn_as_shapes(top, is_stamp):
     drawn.runs = [replace(drawn.runs[0], box=Box(280, top, 320, top + 12))]
     drawn.shapes = [Shape("drawing", Box(x, 200, x + 4, 208)) for x in range(60, 540, 5)]
     assert needs_ocr(drawn) is drawn.is_textless is is_stamp
+
+
+def test_a_copiers_misreading_is_reported_in_a_page_that_a_pack_embeds():
+    scan = page(f"{GOOD} RES0LVED", hidden=True)
+    scan.runs = [replace(run, in_xobject=True) for run in scan.runs]
+    assert [one.code for one in copier_notices([scan])] == ["ocr-uncertain"]
+
+
+@pytest.mark.parametrize(("second", "is_table"), [("Status", True), ("RAG", True), ("Status of the pier", False)])
+def test_a_column_of_colours_is_known_by_its_header(second, is_table):
+    scan = page("Indicator", hidden=True)
+    scan.runs = [replace(scan.runs[0], box=Box(50, 100, 90, 112))]
+    scan.runs.append(replace(scan.runs[0], text=second, box=Box(250, 100, 290, 112)))
+    assert needs_ocr(scan) is is_table

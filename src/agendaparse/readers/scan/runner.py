@@ -19,7 +19,7 @@ from agendaparse.readers.scan.engine import EngineError, OcrEngine
 from agendaparse.readers.scan.image import render
 from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, with_warning
 from agendaparse.readers.scan.page import read_page
-from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
+from agendaparse.readers.scan.selection import copier_fault, picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 
 logger = logging.getLogger(__name__)
@@ -133,7 +133,7 @@ def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEn
         yield Notice("ocr-failed", f"The text of PDF page {page.number} could not be recognised: {reason}", page.number)
         return
     layer = runs_without_stamps(page)
-    is_preferred = anew or (all(run.hidden for run in layer) and (read.confidence or 0) >= RELIABLE_CONFIDENCE)
+    is_preferred = anew or (copier_fault(page) and (read.confidence or 0) >= RELIABLE_CONFIDENCE)
     if read.confidence is None or (layer and not is_preferred and not reads_better(read.runs, layer)):
         return
     # The publishing system's stamps are in the image too. Keep the originals, not their OCR copies.

@@ -7,25 +7,32 @@ from itertools import pairwise
 
 from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import column_role, is_known_header
 
 SAMPLE_RUNS = (12, 40)  # how many of a page's first runs are checked, in two attempts
 MIN_COMMON_WORDS = 2  # common words in those runs that show a known language
 MIN_TOKENS, SAMPLE = 20, 500  # the fewest words needed to judge a page, and the characters sampled
 MIN_LAYER_TOKENS = 60  # the fewest words needed to judge the language of a scanner's text layer
 MIN_COMMON_SHARE = 0.03  # with a lower share of common words, a text is neither English nor Welsh
-MIN_PROSE_SHARE, MIN_TABLE_SHARE = (
-    0.72,
-    0.85,
-)  # the share of plausible words in a usable text layer: in prose, and in tables
+MIN_PROSE_SHARE, MIN_TABLE_SHARE = 0.72, 0.85  # of plausible words in a usable text layer
 GIBBERISH = 0.47  # the share of plausible words below which visible text is gibberish
 MIN_IMPROVEMENT = 0.1  # how much higher that share must be for OCR to replace a text layer
 
 MIN_CHARACTERS, GARBLED = 40, 0.3  # the fewest characters needed to judge a page, and the share that is unmapped
 
-COLUMN_GAP_EMS, MIN_COLUMN_GAPS = 1.5, 6  # the width of a gap between cells, and how many of them make a table
+COLUMN_GAP_EMS, MIN_COLUMN_GAPS = 1.5, 4  # the width of a gap between cells, and how many of them make a table
 
-_MISREAD = regex.compile(  # "RES0LVED", "Counci1", "48,5OO", "f48,500"
-    r"(?<!\S)(?:\p{L}{2,20}[015]\p{L}{2,20}|\p{L}\p{Ll}{4,20}[01]|£?\d[\d,.]{0,12}[OoIl][\dOo]{1,6}|[fE]\d{1,3}[,.]\d\w{1,2})\b(?![@/])"
+_MISREAD = regex.compile(
+    r"""(?x) (?<!\S) (?:
+        \p{L}{2,20} [015]{1,2} \p{L}{2,20} (?<! \b[A-Z]{2}\d\d[A-Z]{2,3} )  # RES0LVED, but not the postcode HW11AB
+      | \p{L} \p{Ll}{3,20} [ai]1                                            # Counci1, but not Phase1
+      | \p{L} \p{Ll}{4,20} I | \p{Lu}{3,20} l \p{Lu}{1,20}                  # CounciI, COUNClL
+      | \p{L}{0,20} (?: \brn[aeiou] | rrn | rnrn | ernber ) \p{Ll}{0,20}  # rneeting
+      | (?i: (?! re[sv]olve[ds] ) (?:resolved){s<=1:\w} )                   # RESOLVEO
+      | \d [\d,.]{0,12} [OoIl] [\dOo]{1,6}                                  # 48,5OO
+      | £ [\d,.]{0,12} (?: [OoIlSB] [,.]? [\dOo][\dOo,.]{0,12} | \d[OoIlS] )  # £4B,500
+      | [fE] \d{1,3} (?: ,\d\w\w | \.\d0 ) | f \d{2,6}                      # f48,500, but not the policy E1.12
+    ) \b (?![@/])"""
 )
 _UNMAPPED = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
 _TOKEN = regex.compile(
@@ -61,25 +68,34 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
     if not own or own[0].hidden:
         if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
-        return anew or not own or layer_fault(own) is not None
-    return garbled or _is_gibberish(own)
+        return anew or not own or copier_fault(page) is not None
+    return garbled or _is_gibberish(own) or copier_fault(page) is not None
 
 
-def layer_fault(runs: Sequence[Run]) -> str | None:
-    """Why a copier's text will not do in place of OCR; None if no reason is apparent."""
-    if _is_poor(text := _text(runs)) or _MISREAD.search(text):
+def copier_fault(page: Page) -> str | None:
+    """Why the text that a copier added to a scan will not do in place of OCR; None if no reason is apparent."""
+    if page.confidence is not None or not (page.mostly_images or page.has_outlined_text):
+        return None
+    hidden = [run for run in page.runs if run.hidden]
+    is_layer = hidden and all(run.hidden for run in runs_without_stamps(page))
+    # Some copiers put ordinary text under the picture, so only its misreadings show where it is from.
+    if _MISREAD.search(_text(page.runs)) or (is_layer and _is_poor(_text(hidden))):
         return "has misread words"
+    return "lacks the rules and colours of its table" if is_layer and _has_table(hidden) else None
+
+
+def _has_table(runs: Sequence[Run]) -> bool:
+    """Whether text is in columns. One of colours has no text but its header."""
     margin = min(run.box.x1 for run in runs)  # the gap after an item's number does not count
-    cells = ((a.box, b.box) for a, b in pairwise(runs) if a.box.x0 > margin)
-    gaps = sum(b.x0 - a.x1 > COLUMN_GAP_EMS * b.height for a, b in cells)
-    return "lacks the rules and colours of its table" if gaps >= MIN_COLUMN_GAPS else None
+    gaps = [(a, b) for a, b in pairwise(runs) if b.box.x0 - a.box.x1 > COLUMN_GAP_EMS * b.box.height]
+    has_status = any(is_known_header(b.text) and column_role(b.text) == "status" for _, b in gaps)
+    return has_status or sum(a.box.x0 > margin for a, _ in gaps) >= MIN_COLUMN_GAPS
 
 
 def copier_notices(pages: Sequence[Page]) -> Iterator[Notice]:
     """Warn of each scan whose faulty text layer OCR did not replace."""
     for page in pages:
-        own = runs_without_stamps(page) if page.mostly_images and page.confidence is None else []
-        if own and all(run.hidden for run in own) and (fault := layer_fault(own)):
+        if fault := copier_fault(page):
             message = f"The copier's text on PDF page {page.number} {fault}. Try --ocr, which reads the scan again."
             yield Notice("ocr-uncertain", message, page.number)
 
