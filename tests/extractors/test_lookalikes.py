@@ -77,6 +77,20 @@ def test_a_list_of_contents_starts_no_section(entry):
     assert [one.text for one in found.implications] == ["A lease is needed."]
 
 
+def test_a_repeated_recommendation_is_not_a_list_of_contents():
+    part = "## Recommendation\nGrant permission\n## Background\nIt leaks."
+    (found,) = parse(report(part, part)).reports
+    assert found.recommendations[0].text == "Grant permission"
+
+
+@pytest.mark.parametrize("heading", ["", "## In this report\n"])
+def test_a_list_of_contents_needs_no_usual_heading(heading):
+    contents = f"{heading}1. Recommendation\n2. Background\n3. Legal Implications"
+    (found,) = parse(report(contents, "## Background\nIt leaks.\n## Legal Implications\nA lease is needed.")).reports
+    assert [one.text for one in found.recommendations] == ["That the plan be approved."]
+    assert [one.text for one in found.implications] == ["A lease is needed."]
+
+
 @pytest.mark.parametrize(
     ("entry", "text"), [("Appendix A Map", "To approve the plan"), ("Recommendation page 2", "Approve the plan")]
 )

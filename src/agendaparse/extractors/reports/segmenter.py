@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import replace
-from itertools import zip_longest
+from itertools import pairwise, zip_longest
 
 from agendaparse.document import Block, Position, Role, RoleName, Table
 from agendaparse.extractors.reports.boundaries import closes_recommendations, is_next_clause, last_clause, stays_in
@@ -57,6 +57,7 @@ _MAY_HOLD_FORMS = frozenset(("body", "implications", "implication", "contacts"))
 _MAY_HAVE_SUBHEADINGS = frozenset(("body", "implications", "implication", "topic"))
 _LISTS = frozenset(("appendices", "background_papers"))
 _LOOKAHEAD = 8  # items
+_MIN_CONTENTS = 3  # entries that show a list of contents without that heading
 _MAX_SECTIONS_TO_CLAUSE = 3  # back from a reason to the recommendations that it interrupts
 _MAX_LETTERHEAD_ITEMS = 14
 _CLOSING_ITEMS = 16  # among which contacts without a heading may be printed
@@ -181,10 +182,21 @@ class _Segmenter(LabelReader):
 
     def keep_in_contents(self, index: int, block: Block) -> bool:
         """Keep a line in the list of contents until the body starts: at a heading that is listed, or that has text."""
+        if (self.section is None or self.section.kind != "contents") and self._starts_contents(index, block):
+            self.open_section(ReportSection("contents"))
         if self.section is None or self.section.kind != "contents" or _is_prose(block):
             return False
         is_listed = block.text and _contents_entry(block) in map(_contents_entry, self.section.blocks[:_LOOKAHEAD])
         return not (is_listed or _is_prose(self._next_item(index))) and self.add_to_section(block)
+
+    def _starts_contents(self, index: int, block: Block) -> bool:
+        """Whether a usual heading and the lines after it all come again later, with text between them."""
+        is_early = len(self.found.sections) <= _MIN_CONTENTS
+        if not is_early or any(map(_is_prose, self.flow[index : index + _MIN_CONTENTS])) or not known_heading(block):
+            return False
+        lines = [_contents_entry(one) for one in self.flow[index:] if isinstance(one, Block)]
+        entries, later = lines[:_MIN_CONTENTS], lines[_MIN_CONTENTS:]
+        return all(entries) and set(entries).issubset(later) and set(pairwise(entries)).isdisjoint(pairwise(later))
 
     def read_further_contact(self, index: int, block: Block) -> bool:
         """Add a name with its number or address to the contact on the line above, in the title block."""
