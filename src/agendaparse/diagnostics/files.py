@@ -13,13 +13,13 @@ ENTRIES = (
     CatalogueEntry(
         "page-unreadable",
         "error",
-        "A page could not be read, so nothing on it is in the result. The other pages were parsed.",
-        "Open the cited page in a PDF viewer. If it is damaged, ask the council for another copy.",
+        "A page could not be read, so nothing on it is in the result.",
+        "If a PDF viewer cannot show it either, ask the council for another copy.",
     ),
     CatalogueEntry(
         "page-incomplete",
         "warning",
-        "Part of a page is damaged or exceeds a size limit. The rest of the page is in the result.",
+        "Part of a page was left out, because it is damaged or exceeds a size limit.",
         "Compare the result with the cited page.",
     ),
     CatalogueEntry(
@@ -49,8 +49,8 @@ ENTRIES = (
     CatalogueEntry(
         "ocr-used",
         "info",
-        "The text of a page was recognised by OCR, so letters and digits may be wrong.",
-        "Check names, numbers and dates against the page before you rely on them.",
+        "A page was read by OCR, so letters and digits may be wrong.",
+        "Check names, numbers and dates against the page.",
     ),
     CatalogueEntry(
         "ocr-uncertain",
@@ -61,8 +61,8 @@ ENTRIES = (
     CatalogueEntry(
         "pages-skipped",
         "info",
-        "Only some pages were requested. The others are not in the result.",
-        "Parse without a page limit to get the whole document.",
+        "Only the requested pages were read.",
+        "Parse without a page limit.",
     ),
     CatalogueEntry(
         "pages-out-of-count",
@@ -103,19 +103,19 @@ ENTRIES = (
     CatalogueEntry(
         "line-numbers-removed",
         "info",
-        "A page has line numbers in its margin, as drafts do. They were left out of the text.",
+        "A page has line numbers in its margin, as drafts do. They were left out.",
         "Nothing. If they are item numbers, report the page as a bug.",
     ),
     CatalogueEntry(
         "margin-comments-removed",
         "info",
-        "A page has a reviewer's comments or tracked changes in its margin. They were left out of the text.",
+        "A page has a reviewer's comments or tracked changes in its margin. They were left out.",
         "Read them in the message. They may dispute what the paper says, so look for a final version of it.",
     ),
     CatalogueEntry(
         "picture-not-read",
         "warning",
-        "A page has an image that appears to contain a table or text. Its words are not in the result.",
+        "An image appears to contain a table or text. Its words are not in the result.",
         "Look at the cited image. Legible images are read if OCR is installed and --no-ocr is not given.",
     ),
     CatalogueEntry(
@@ -133,13 +133,13 @@ ENTRIES = (
     CatalogueEntry(
         "struck-text-removed",
         "info",
-        "Struck-through words (tracked changes, withdrawn items) were left out of the text.",
+        "Struck-through words (tracked changes, withdrawn items) were left out.",
         "If the removed words matter, read `struck` on the motion, or the page.",
     ),
     CatalogueEntry(
         "alternative-text-used",
         "info",
-        "A value comes from the alternative text of an image, such as a logo, and is not printed as text.",
+        "A value comes from the alternative text of an image, such as a logo.",
         "Look at the image if the value matters. Alternative text can be out of date.",
     ),
     CatalogueEntry(

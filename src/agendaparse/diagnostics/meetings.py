@@ -98,12 +98,12 @@ ENTRIES = (
         "date-year-inferred",
         "info",
         "The meeting's date is printed without a year. The year was taken from other dates in the paper.",
-        "Check the year against the council's calendar of meetings.",
+        "Check the year against the council's calendar.",
     ),
     CatalogueEntry(
         "date-unreadable",
         "warning",
-        "The text where a date or time is expected could not be parsed. The value is null.",
+        "A date or time could not be parsed, and is null.",
         "Read the text on the cited page.",
     ),
     CatalogueEntry(
@@ -125,7 +125,7 @@ ENTRIES = (
         "warning",
         "One person is recorded as both present and absent. Both entries are returned. It is only `info` for a few "
         "people, because that is usually what the minutes print.",
-        "Read the minutes to decide which is right. Each entry's `where` gives its source.",
+        "Read the minutes to decide which is right.",
         parts=("attendance",),
     ),
     CatalogueEntry(

@@ -7,7 +7,7 @@ ENTRIES = (
         "model-failed",
         "warning",
         "The model gave no answer, or one that is not JSON of the requested form. The paper has the rules' result.",
-        "Follow the advice in the message. A model that fails often is too small: name a larger one with --model.",
+        "Follow the message. A model that fails often is too small: name a larger one with --model.",
     ),
     CatalogueEntry(
         "model-unanswered",

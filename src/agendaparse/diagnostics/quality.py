@@ -14,8 +14,8 @@ ENTRIES = (
     CatalogueEntry(
         "extractor-failed",
         "error",
-        "An internal error occurred in one section, so its records are missing. The rest was parsed.",
-        "This is a bug in agendaparse. Report it with the file and the message.",
+        "An internal error occurred in one section, so its records are missing.",
+        "Report this bug with the file and the message.",
     ),
     CatalogueEntry(
         "nothing-recognised",
@@ -29,7 +29,7 @@ ENTRIES = (
         "warning",
         "A record lacks a field that appears to be printed, or one without which it is of little use: a meeting's date "
         "or items, or a report's title. It is only `info` for a report that prints none of the usual fields.",
-        "Look for the value on the page. If it is printed, save a correction.",
+        "If the value is printed, save a correction.",
     ),
     CatalogueEntry(
         "items-unreadable",
@@ -93,7 +93,7 @@ ENTRIES = (
         "status-missing",
         "warning",
         "More than 15 % of the rows of a RAG table have no status.",
-        "Look at the table on the page. It may use symbols that were not recognised.",
+        "Check the page for symbols that were not recognised.",
     ),
     CatalogueEntry(
         "heading-unclaimed",
@@ -126,7 +126,7 @@ ENTRIES = (
         "table-unclaimed",
         "warning",
         "A table looks like a RAG table or a work plan, but gave no rows. Its cells are in `Section.blocks`.",
-        "Look at the table on the page. If it uses other words for its statuses, add them to a profile.",
+        "If it uses other words for its statuses, add them to a profile.",
     ),
     CatalogueEntry(
         "value-rejected",
@@ -139,6 +139,6 @@ ENTRIES = (
         "value-implausible",
         "warning",
         "A value does not look like what its field holds. It may be cut short or include neighbouring text.",
-        "Compare the value with the cited page. If it is wrong, save a correction.",
+        "If it differs from the cited page, save a correction.",
     ),
 )

@@ -56,7 +56,7 @@ ENTRIES = (
         "status-column-conflict",
         "warning",
         "In several rows of a RAG table, the words or icon contradict the colour. The colour was not used.",
-        "Look at the column on the page. If its words mean something else, add them to a profile's `[statuses]`.",
+        "If the column's words mean something else, add them to a profile's `[statuses]`.",
     ),
     CatalogueEntry(
         "table-not-rated",

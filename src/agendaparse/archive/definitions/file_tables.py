@@ -41,7 +41,7 @@ FILES = define_table(
             "Format: `pdf`, `docx`, `doc`, `rtf`, `odt`, `html`, `markdown`, `text`, `hocr`, `alto`, "
             "`pdf2xml`; for a file that is not a paper, its kind, such as `spreadsheet` or `picture`.",
         ),
-        ("message", TEXT, "What happened, in a sentence."),
+        ("message", TEXT, "What happened."),
         ("remedy", TEXT, "What to do next."),
         ("attempts", INTEGER, "Number of attempts."),
         ("seconds", SECONDS, "How long the parse took."),
@@ -59,21 +59,10 @@ FILES = define_table(
         ("producer", TEXT, "Program that made the file."),
         ("meeting", TEXT, "The meeting it announces, or is written for.", "meetings.id"),
         ("council", TEXT, "The council that published it."),
-        (
-            "council_from",
-            TEXT,
-            "Source of `council`: `front` (printed on a front sheet or in a heading), `user` (`batch --council`), "
-            "`text` (inferred from its text), `pack` (the other papers of its meeting) or `folder` (a hint: "
-            "its folder has that name); `spelling` if a misprint was corrected.",
-        ),
+        ("council_from", TEXT, "Source of `council`: `front`, `spelling`, `user`, `text`, `pack` or `folder`."),
         ("committee", TEXT, "The committee."),
         ("meeting_date", DATE, "Date of the meeting; for a work plan, the date it was drawn up."),
-        (
-            "meeting_from",
-            TEXT,
-            "Source of committee and date: `front` (it has an agenda or minutes), `text` (what its reports are written "
-            "for), `pack` (the meeting that lists it) or `folder` (a hint: a file or folder names the date).",
-        ),
+        ("meeting_from", TEXT, "Source of committee and date: `front`, `text`, `pack` or `folder`."),
         ("agenda_item", TEXT, "For a report or appendix published alone, the agenda item it was matched to."),
         ("item_title", TEXT, "Title of that item, or of the report that an appendix is attached to."),
         ("appendix", TEXT, "For a file that is only an appendix, its heading and file name; else null."),
@@ -108,7 +97,7 @@ LINKS = define_table(
             "the meeting the other announced) or `report` (written for it, and published alone).",
         ),
         ("meeting_key", TEXT, "The meeting that both belong to."),
-        ("evidence", TEXT, "The reason for the link, in a sentence."),
+        ("evidence", TEXT, "The reason for the link."),
     ),
 )
 

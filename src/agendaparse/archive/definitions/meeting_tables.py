@@ -57,7 +57,7 @@ MEETING_TABLES: Final = (
         "members",
         "An entry in the printed membership of a committee.",
         [
-            ("meeting", TEXT, "The meeting of the pack.", "meetings.id"),
+            ("meeting", TEXT, "The meeting of the pack it was published in.", "meetings.id"),
             ("name", TEXT, "Name as printed, without office and post-nominals."),
             ("person_key", TEXT, "Normalised name, for grouping; not proof that two are one person."),
             ("office", TEXT, "Office prefix as printed."),
@@ -72,7 +72,7 @@ MEETING_TABLES: Final = (
         "agenda_items",
         "An item of an agenda.",
         [
-            ("meeting", TEXT, "The meeting announced.", "meetings.id"),
+            ("meeting", TEXT, "The meeting of the pack it was published in.", "meetings.id"),
             ("position", INTEGER, "Index in printed order, from 0."),
             ("number", TEXT, "Number as printed."),
             ("title", TEXT, "Title, verbatim."),

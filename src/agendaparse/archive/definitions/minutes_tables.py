@@ -67,7 +67,7 @@ MINUTES_TABLES: Final = (
         [
             ("minute", TEXT, "The minute it is in.", "minutes.id"),
             ("name", TEXT, "Who declared it; null for a collective declaration."),
-            ("person_key", TEXT, "Normalised name, for grouping."),
+            ("person_key", TEXT, "Normalised name, for grouping; not proof that two are one person."),
             ("who", TEXT, "Who declared it, as printed."),
             ("interest", TEXT, "The interest, verbatim."),
             ITEM_ID,

@@ -73,7 +73,7 @@ REPORT_TABLES: Final = (
             ("as_at", DATE, "Last day of that period; the date of the meeting if the report states no period."),
             ("agenda_item", TEXT, "Number of its agenda item."),
             ("report_title", TEXT, "Title of the report it is in."),
-            ("position", INTEGER, "Index in the table, from 0."),
+            ("position", INTEGER, "Index in printed order, from 0."),
             ("ref", TEXT, "Reference, corrected if mistyped."),
             ("ref_raw", TEXT, "Reference exactly as printed."),
             ("group_heading", TEXT, "Heading row of its group."),

@@ -27,7 +27,7 @@ TEXT_TABLES: Final = (
         "sections",
         "A run of pages that is one document of the pack.",
         [
-            ("meeting", TEXT, "The meeting of the pack.", "meetings.id"),
+            ("meeting", TEXT, "The meeting of the pack it was published in.", "meetings.id"),
             ("kind", TEXT, "`front_sheet`, `minutes`, `report`, `appendix`, `work_plan` and so on."),
             ("title", TEXT, "Its title."),
             ("agenda_item", TEXT, "Number of its agenda item."),
@@ -43,9 +43,9 @@ TEXT_TABLES: Final = (
         "diagnostics",
         "Something uncertain, repaired or inconsistent in a pack.",
         [
-            ("code", TEXT, "Kebab-case code; `agendaparse explain CODE` explains it."),
+            ("code", TEXT, "See `agendaparse explain CODE`."),
             ("severity", TEXT, "`info`, `warning` or `error`."),
-            ("message", TEXT, "What was found, in a sentence."),
+            ("message", TEXT, "What was found."),
         ],
         label="message",
     ),
