@@ -11,7 +11,7 @@ from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_supp
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name, may_name_body
 from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.names.parse import is_person_name
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.grammar.reports.appendices import heads_appendix

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Block
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contact_lines import ContactFields, ContactLine, read_contact_lines
 

@@ -12,8 +12,10 @@ from agendaparse.checks.completeness.values import check_names
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.listed import IGNORED_PEOPLE
+from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_description
+from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, PRESIDER, VICE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import Diagnostic, Minutes, Person
@@ -29,15 +31,12 @@ MIN_SIMILARITY = 0.85  # of two spellings of one surname
 MIN_SIMILARITY_WITH_FIRST_NAME = 0.8  # one letter in five may differ if the first name is known too
 NAMES_SHOWN = 6
 
-_CHAIR = (
-    regex.compile(  # of this meeting: not a deputy, "the Chair" of a sentence, or the "Chairman of the Cricket Club"
-        r"""(?ix) (?<! \b (?:vice|deputy|depute|is|leas) [\s-]* ) \b
-    (?: chair(?:man|person|woman)? | convener | (?P<civic>mayor|provost) | cadeirydd | cathaoirleach ) \b
-    (?! \s of \s (?!the\s(?:council|committee|meeting)) | \s \p{Ll}{3,} (?<=\bthe\s\w+\s(?-i:\p{Ll}+ed)) \b )"""
-    )
+_CHAIR = regex.compile(  # of this meeting: not a deputy, "the Chair" of a sentence, or "Chairman of the Cricket Club"
+    rf"""(?ix) \b (?={PRESIDER}) (?<! \b (?:{VICE}|is\s) ) (?: {CHAIR} | (?P<civic>{CIVIC_HEAD}) ) \b
+    (?! \s of \s (?!the\s{OWN_BODY}) | \s \p{{Ll}}{{3,}} (?<=\bthe\s\w+\s(?-i:\p{{Ll}}+ed)) \b )"""
 )
 _TITLE_OR_LIST = regex.compile(r"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|councillors|apolog)")
-_VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
+_VICE_CHAIR = regex.compile(rf"\({VICE}{CHAIR}\)", regex.IGNORECASE)
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE

@@ -16,11 +16,12 @@ from agendaparse.grammar.meetings.editions import date_change
 from agendaparse.grammar.names.attendees import is_formal, surname
 from agendaparse.grammar.names.members import members_in
 from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import AgendaPack, Diagnostic
 
-_CHAIR = regex.compile(r"\((?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
-_VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|convener)\w*\)", regex.IGNORECASE)
+_CHAIR = regex.compile(rf"\({CHAIR}\)", regex.IGNORECASE)
+_VICE_CHAIR = regex.compile(rf"\({VICE}{CHAIR}\)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"(?:committee\s)?member(?:s|ship)\b", regex.IGNORECASE)
 _PAGE_RANGE = regex.compile(
     r"""

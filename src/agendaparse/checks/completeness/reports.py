@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE, COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.titles import RANK
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.paper_lists import attached_name, is_appendix_entry
 from agendaparse.grammar.text import folded_words
@@ -91,10 +92,10 @@ _NOT_A_TITLE = regex.compile(
     | report\ (?:of|by|from|to)\b                                                              # Report of the Leader
     | (?:\w+\ ){{0,3}}(?:{BODY_NOUN}|directorate|department)$                                    # Audit Committee
     | (?:\w+\ ){{1,2}}(?:and|&)\ (?:\w+\ ){{1,2}}services$                            # Roads and Amenity Services
-    | (?:(?:public|open|committee|cabinet|decision|executive)\ )*(?:report|decision|details)$  # Cabinet Report
+    | (?:(?:public|open|decision|{BODY_NOUN})\ )*(?:report|decision|details)$                  # Cabinet Report
     | (?:purpose|summary|introduction|background|recommendations?|audit\ trail)                # Purpose of Report
         (?:\ of\ (?:the\ )?report)?$
-    | (?:(?:corporate|executive|strategic|assistant)\ )?(?:director|head)\ (?:of|for)\ [\w ,&]+$  # Head of Finance
+    | (?:{RANK}\ )?(?:director|head)\ (?:of|for)\ [\w ,&]+$                                  # Head of Finance
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -34,15 +34,14 @@ from agendaparse.grammar.meetings.exclusions import (
 )
 from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.names.members import is_certain_member, members_in
+from agendaparse.grammar.names.parse import MAX_NAME_CHARS, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_range
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_details
 
 MAX_GROUP_WORDS = 10  # of a heading that is recognised by its style alone
 MAX_LONG_TITLE_WORDS = 30  # of an unnumbered title that its wording or its table row confirms
-MAX_NAME_CHARS = 60
 SIGNED = ("signed", "dated", "issued", "published")  # first words of a dated signature
 
 

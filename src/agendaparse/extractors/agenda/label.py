@@ -29,7 +29,7 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_standing_title,
     is_supplement_heading,
 )
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.text import fold, welsh_words
 from agendaparse.readings import Choice
 

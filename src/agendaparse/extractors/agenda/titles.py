@@ -11,8 +11,8 @@ from dataclasses import replace
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 

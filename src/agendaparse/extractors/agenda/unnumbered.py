@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from agendaparse.document import Block
 from agendaparse.extractors.agenda.entries import has_page_range
 from agendaparse.grammar.meetings.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
+from agendaparse.grammar.names.parse import parse_standalone_name
 
 MIN_TITLES = 3  # titles that show an agenda
 MAX_TITLE_WORDS = 24  # words of a title

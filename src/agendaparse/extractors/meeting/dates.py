@@ -17,8 +17,8 @@ from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.sentences import last_sentence
 

@@ -9,9 +9,8 @@ from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.venues import is_place
-from agendaparse.grammar.names.parse import PersonText, parse_people
+from agendaparse.grammar.names.parse import PersonText, parse_people, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title, parse_role
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.names.words import PROPER_OFFICER
 from agendaparse.grammar.reports.contact_labels import BEFORE_NAME, is_contact_line
 from agendaparse.grammar.reports.contacts import find_telephones

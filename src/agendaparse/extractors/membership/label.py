@@ -25,6 +25,7 @@ from agendaparse.grammar.attendance.membership import (
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.attendees import is_plausible_list
+from agendaparse.grammar.names.cells import is_column_header
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
     COMMITTEE_MET,
@@ -33,7 +34,6 @@ from agendaparse.grammar.names.members import (
     has_initials,
     is_certain_member,
     is_chair_by_surname,
-    is_column_title,
     is_proper_officer,
     is_role_or_party,
     is_vacancy,
@@ -312,7 +312,7 @@ def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[Text
 def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
     """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
     first = cells[0]
-    if is_vacancy(first.text) or is_column_title(first.text):
+    if is_vacancy(first.text) or is_column_header(first.text):
         return True
     return any(row[0].box.x1 < first.box.x0 for row in section.rows[-1:]) and not any(
         in_one_column(first.box, cell.box, SAME_EDGE) and section.people(cell) for row in section.rows for cell in row

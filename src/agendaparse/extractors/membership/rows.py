@@ -15,7 +15,7 @@ from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_lab
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.entries import surname_first
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
-from agendaparse.grammar.sentences import has_open_bracket, with_bracket_closed
+from agendaparse.grammar.sentences import has_open_bracket, with_bracket_closed, without_brackets
 from agendaparse.grammar.text import join_lines
 
 SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
@@ -28,7 +28,6 @@ MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the pers
 _LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
 _LAST_INITIAL = regex.compile(r"\s\p{Lu}\.?$")
 _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
-_BRACKETS = regex.compile(r"\([^()]*\)")
 
 
 def rows_of_lines(lines: Sequence[Block]) -> list[list[TextCell]]:
@@ -124,7 +123,7 @@ def _breaks_name(above: TextCell, segment: TextCell) -> bool:
         return False
     if segment.block.emphasised and not above.block.emphasised:
         return False
-    texts = _BRACKETS.sub("", above.text), _BRACKETS.sub("", with_bracket_closed(segment.text))
+    texts = without_brackets(above.text), without_brackets(with_bracket_closed(segment.text))
     before, after = (_SEPARATOR.split(text.strip()) for text in texts)
     if ends_in_initial and " " not in after[0].strip(" .,"):
         return True

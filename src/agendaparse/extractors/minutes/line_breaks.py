@@ -11,15 +11,14 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Line, Position, RoleName
 from agendaparse.extractors.minutes.blocks import pair, working_copy
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
-from agendaparse.grammar.names.parse import is_job_title, starts_with_person
-from agendaparse.grammar.names.person import ends_with_member, name_shaped
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.person import ends_with_member
+from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 
-_NAME_AND_POST = regex.compile(r"(?P<name>\p{Lu}\p{Ll}+(?:\s+\p{Lu}[\p{L}'’\-]*\.?){1,2}),\s+(?P<post>\p{Lu}[^;:()]*)")
 EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
 BASELINE_TOLERANCE = 2.5  # points by which the bottoms of two blocks on one line may differ
 CENTRE_TOLERANCE = 5.0  # points by which the centres of two centred lines may differ
@@ -110,7 +109,7 @@ def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred
         return False
     if judge_break(before, after) >= Break.PAUSE or after[0].islower() or after[0] in "(&–—-":
         return False
-    if ends_with_member(before) or starts_with_person(after) or _starts_with_name_and_post(after):
+    if ends_with_member(before) or starts_with_person(after) or is_name_with_post(after.partition(";")[0]):
         return True
     if is_on_grid(above.segments[-1]):
         return not centred and is_manual_break(above.segments[-1], below.segments[0], margins.limit(above))
@@ -119,12 +118,6 @@ def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred
     if centred or _are_centred(above, below):
         return above.box.width + needed_width < margins.right - margins.left - MARGIN_TOLERANCE
     return above.box.x1 + needed_width < margins.limit(above) - MARGIN_TOLERANCE
-
-
-def _starts_with_name_and_post(text: str) -> bool:
-    """Whether a line starts with a name, a comma and a job title: "Jane Ash, Business Manager"."""
-    name = _NAME_AND_POST.match(text)
-    return name is not None and name_shaped(name["name"]) and is_job_title(name["post"])
 
 
 def _are_centred(above: Line, below: Line) -> bool:

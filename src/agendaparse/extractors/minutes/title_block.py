@@ -27,6 +27,7 @@ from agendaparse.grammar.listed import COMMITTEES
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import DRAFT
 from agendaparse.grammar.meetings.names import bodies_that_meet
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import starts_with_person
@@ -57,10 +58,10 @@ _FROM_TO = regex.compile(  # "County Hall - 10.00 am - 11.15 am"
     r"\d\s*(?:[ap]\.?m\.?)?\s*(?:[-–—]|to|until)\s*\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m|noon)\b", regex.IGNORECASE
 )
 _STARTED = regex.compile(
-    r"""
-      \b(?:meeting|chair\w*|it)\b[^.]{0,60}?\b(?:opened|commenced|started|began|convened)\b  # The meeting opened at
+    rf"""
+      \b(?:meeting|chair\w*|it)\b[^.]{{0,60}}?\b(?:opened|commenced|started|began|convened)\b  # The meeting opened at
     | \bactual\s+start\b
-    | \b(?:council|committee|members)\s+met\s+(?:on|at|in)\b                                # The Council met at
+    | \b(?:{MEETING_NOUN}|members)\s+met\s+(?:on|at|in)\b                                # The Council met at
     | ^\s*start(?:ed)?\s*[:\-–]\s*$                                                         # Start:
     """,
     regex.IGNORECASE | regex.VERBOSE,

@@ -13,7 +13,7 @@ from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numb
 from agendaparse.extractors.reports.label_grid import Cells, mark_labels
 from agendaparse.extractors.reports.sections import TITLE_BLOCK_SECTIONS
 from agendaparse.extractors.reports.title_block.extent import starts_margin_headings
-from agendaparse.grammar.names.posts import has_job_word, split_name_and_post
+from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
 
@@ -183,5 +183,4 @@ def _names_another_person(above: Block, block: Block) -> bool:
     label = read_label(above.text)
     if label is None or label.field not in ("author", "report_author", "contact") or is_heading(block):
         return False
-    name, post = split_name_and_post(block.text)
-    return name is not None and post is not None and has_job_word(post)
+    return is_name_with_post(block.text)

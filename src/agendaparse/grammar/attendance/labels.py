@@ -13,7 +13,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
-from agendaparse.grammar.names.words import CIVIL_HONORIFICS
+from agendaparse.grammar.names.words import CHAIR_WORDS, CIVIL_HONORIFICS
 from agendaparse.grammar.vocabulary import WordList, cached
 
 AttendanceKind = Literal[
@@ -52,8 +52,7 @@ _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
     ("present", "member members councillor representatives governors trustees aelodau optees cooptees holders"),
     ("present", " ".join(MEMBER_TITLES.values()).lower()),
     ("present", "present sederunt presennol bresennol attendees attended participants commissioners"),
-    ("present", "chair chairman chairwoman chairperson convener convenor presiding presided cadeirydd gadair"),
-    ("present", "cathaoirleach chathaoirleach"),
+    ("present", " ".join((*CHAIR_WORDS, "presiding presided gadair"))),
     ("attending", "attendance attending mynychu together"),
 )
 """Words of presence, the more specific ones first."""
@@ -67,7 +66,7 @@ _STATUS_WORDS = frozenset(
     "present presennol bresennol attendance attending attended attendees sederunt public press".split()
 ) | frozenset(_ABSENCE_WORDS)
 """Words that state presence or absence. A label with one needs no colon."""
-_CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cadeirydd cathaoirleach".split())
+_CHAIRS = frozenset(CHAIR_WORDS)
 _UNMISTAKABLE = _STATUS_WORDS | _CHAIRS | frozenset("clerk councillors officers guests observers substitutes".split())
 """Words that start a new list even if they follow a name without punctuation."""
 _VERBS = frozenset("were was from by gan".split())

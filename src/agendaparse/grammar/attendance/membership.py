@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.person import parse_role, singular_office
-from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS
-from agendaparse.grammar.names.words import CHAIR, PARTIES
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
+from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.text import fold
 
 if TYPE_CHECKING:
@@ -85,7 +85,7 @@ _GROUP_HEADING = regex.compile(
     regex.IGNORECASE,
 )
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
-_CHAIR_ALONE = regex.compile(rf"(?:(?:vice|deputy|depute)[ -]?)?(?:{CHAIR})", regex.IGNORECASE)
+_CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _REMARK = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)

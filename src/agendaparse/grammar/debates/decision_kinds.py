@@ -9,6 +9,7 @@ from agendaparse.grammar.debates.decisions import Verb
 from agendaparse.grammar.debates.paragraph_kinds import subjunctives
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates, has_past_form, starts_with_past_form
 from agendaparse.grammar.meetings.minutes_words import BODY
+from agendaparse.grammar.names.titles import CABINET_MEMBER
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -30,8 +31,7 @@ _ADDRESSEE = regex.compile(
     rf"""
       \b(?i:recommend(?:s|ed|ation|ations)?):?\s+(?:(?:be\s+made|as\s+follows)\s+)?\(?(?i:to)\s+(?i:the\s+)?
       (?P<to> {BODY} | Leader\s+of\s+the\s+Council | Monitoring\s+Officer | Secretary\s+of\s+State | EXECUTIVE
-        | (?:Portfolio|Cabinet)\s+(?:Holder|Member)
-          (?:\s+for\s+\p{{Lu}}[\p{{L}}&]+(?:\s+(?:and\s+|&\s+)?\p{{Lu}}\p{{L}}+)*)?
+        | {CABINET_MEMBER} (?:\s+for\s+\p{{Lu}}[\p{{L}}&]+(?:\s+(?:and\s+|&\s+)?\p{{Lu}}\p{{L}}+)*)?
       )                                                                 # recommended to Cabinet
     | \b(?i:recommend(?:s|ed)?)\s*:?\s*(?i:that\s+)?+(?i:the\s+)?+(?P<to>{BODY})\s+(?:(?:to|should)\s+)?
       (?:approve|adopt|agree|note|endorse|consider|be\b|set|authorise|delegate)     # recommend that Council approve

@@ -16,6 +16,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.titles import PRESIDER
 from agendaparse.grammar.names.words import HONORARY
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.sentences import has_open_bracket, sentences
@@ -52,9 +53,7 @@ _TRUE_RECORD = regex.compile(
     r"\b(?:true|correct|accurate)\ (?:record|copy|account|reflection)|\bas\ (?:being\ )?(?:correct|accurate|read)\b",
     _FLAGS,
 )
-_OFFICE = regex.compile(
-    rf"\b(?:chair\w*|mayor|leader|conven[eo]r|provost|{HONORARY}|representatives?|auditor|unopposed)\b", _FLAGS
-)
+_OFFICE = regex.compile(rf"\b(?:chair\w+|{PRESIDER}|{HONORARY}|representatives?|auditor|unopposed)\b", _FLAGS)
 _MANNER = r"""
     (?: [\s,]* (?: \w+ly | in\ principle | nem\.?\ con\.? | \([^()]{0,90}\) | without\ \w+
                  | by\ (?:(?!to\ \D|that\b)[\w'’]+\ ?){1,7}(?<!\ ) ) (?!\w) ){0,3} [\s,]*"""

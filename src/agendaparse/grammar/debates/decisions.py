@@ -18,7 +18,7 @@ from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import lower_case
@@ -101,7 +101,7 @@ _WITH_SUBJECT = regex.compile(
     (?P<subject> (?i:{INTRODUCTION}) (?:[Tt]he\s+|[Tt]his\s+)?
         (?: {BODY_FOR}(?:\s+and\s+\p{{Ll}}+(?=\s+noted))? | Members | Councillors | Meeting | MEETING | MEMBERS
           | (?P<individual> (?:Deputy\s+)?(?:Leader(?:\s+of\s+the\s+Council)?|Mayor)
-              | (?:Executive\s+)?(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder|Councillor)
+              | (?:Executive\s+)?(?:{CABINET_MEMBER}|(?:Executive|Lead)\s+Councillor)
                 (?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
           | (?<=[Tt]he\s)(?:sub-)?(?:{MEETING_NOUN.lower()}|meeting)
           | (?<=The\s)(?:\p{{Lu}}[\p{{L}}-]+\s){{0,3}}\p{{Lu}}[\p{{L}}-]+(?=\sRESOLVED) ) ) # any body, before capitals

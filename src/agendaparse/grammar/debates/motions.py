@@ -23,6 +23,7 @@ from agendaparse.grammar.debates.movers import Act, Movers, find_movers
 from agendaparse.grammar.debates.predicates import is_dated
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.debates.voters import is_known
+from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import last_sentence, sentence_end
 from agendaparse.grammar.vocabulary import cached
@@ -113,9 +114,9 @@ _LINK_TO_SECONDER = regex.compile(  # "that the fee be £5|, and this was| secon
 )
 _NO_WORDING = regex.compile(r"\W*(?:(?:it|this|them|that|these|as\s\w+|at\s.{0,30}|the\sfollowing|\(.*)\W*)?", _FLAGS)
 _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that the fee be £5"
-    r"""
+    rf"""
     \)?\s*(?:[,;]\s*)?
-    (?: (?:and\s+)? (?:it\s+was\s+|(?:the\s+)?(?i:council|committee|members)\s+)?
+    (?: (?:and\s+)? (?:it\s+was\s+|(?:the\s+)?(?i:{OWN_BODY}|members)\s+)?
         (?:(?:\(?unanimously\)?|all|by\s(?:a\s)?majority(?:\s\w+)?)\s+)?
         (?:resolved|agreed|carried|RESOLVED|AGREED)\b (?:\s+(?:by\s+all|unanimously)\b)?
       | (?:gyda|ac?\s+roedd|a)\s+(?:ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n|chytunwyd|chymeradwywyd)

@@ -18,7 +18,8 @@ from agendaparse.grammar.debates.move_cues import MoveCue, find_move_cues, stand
 from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.person import PARTICLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER, PRESIDER
 from agendaparse.grammar.names.words import JOB_WORDS, NON_NAME_WORDS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import fold, folded_words
@@ -35,17 +36,17 @@ _KEYWORDS = """Seconded Seconder Second Sec Proposed Proposer Prop Moved Mover V
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     rf"\b(?:{regex.any_of([*_KEYWORDS, *(word.upper() for word in _KEYWORDS if len(word) > 3)])}|ACTION|THAT|S(?=:))\b"
 )
-_MEMBER_POST = r"""  # "the Lord Mayor", "the Cabinet Member for Parks and Leisure"
-    (?:[Tt]he\s+)? (?:Right\s+\p{Lu}\p{L}+\s+)? (?:[Tt]he\s+)? (?:\p{Lu}[\p{L}'’]{1,30}+[\s-]{1,3}){0,4}
-    (?:Mayor|Provost|Leader|Chair(?:man|woman|person)?|Conven[eo]r|(?:Cabinet|Executive|Lead)\s+Member|Portfolio\s+Holder)\b
-    (?P<remit>\s+(?:of|for)\s+(?:the\s+)?\p{Lu}[\p{L}'’-]+(?:(?:,|\s+and|\s+&)?\s+\p{Lu}[\p{L}'’-]+){0,6})?"""
+_MEMBER_POST = rf"""  # "the Lord Mayor", "the Cabinet Member for Parks and Leisure"
+    (?:[Tt]he\s+)? (?:Right\s+\p{{Lu}}\p{{L}}+\s+)? (?:[Tt]he\s+)? (?:\p{{Lu}}[\p{{L}}'’]{{1,30}}+[\s-]{{1,3}}){{0,4}}
+    (?:{PRESIDER}|{CABINET_MEMBER})\b
+    (?P<remit>\s+(?:of|for)\s+(?:the\s+)?\p{{Lu}}[\p{{L}}'’-]+(?:(?:,|\s+and|\s+&)?\s+\p{{Lu}}[\p{{L}}'’-]+){{0,6}})?"""
 _POST = regex.compile(_MEMBER_POST, regex.VERBOSE)
 _POST_AT_END = regex.compile(rf"\b{_MEMBER_POST}$", regex.VERBOSE)
 _OFFICE_BEFORE_NAME = regex.compile(rf"{_MEMBER_POST}(?:\s*\(|,\s*)$", regex.VERBOSE)
 _OFFICE = regex.compile(rf"{OFFICE}(?!\s+(?:of|for)\b(?!\sthe\s(?:[Cc]ouncil|[Mm]eeting)\b))")
 _OFFICE_AT_END = regex.compile(rf"(?<![\p{{L}}-]|\p{{Lu}}\p{{Ll}}+\s(?<!The\s)){OFFICE}$")
 _WORD = r"(?:\p{Lu}\.\s?){0,3}\p{Lu}[\p{L}'’-]{0,30}+"
-_CAPITALISED = rf"{_WORD}(?:\s(?:(?:v[ao]n|de[lnr]?|d[aiu]|l[ae]|ap)\s)?{_WORD}){{0,4}}"
+_CAPITALISED = rf"{_WORD}(?:\s{PARTICLE}{{0,2}}{_WORD}){{0,4}}"
 _NAME_AT_START = regex.compile(rf"(?:(?:{ANY_TITLE})\b\.?\s?)*+(?P<name>{_CAPITALISED})")
 _NAME_AT_END = regex.compile(rf"(?<![\p{{L}}'’/-])(?:(?:{ANY_TITLE})\b\.?\s?)*+(?P<name>{_CAPITALISED})$")
 _INITIAL_BEFORE = regex.compile(r"(?r)\b\p{Lu}\.\s$")

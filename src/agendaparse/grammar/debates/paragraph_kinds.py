@@ -11,7 +11,7 @@ from functools import lru_cache
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.predicates import starts_with_past_form
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, PRESIDER
 from agendaparse.grammar.names.words import STAFF_POST
 
 _OPERATIVE_VERB = r"""
@@ -53,7 +53,7 @@ _SPEAKER = regex.compile(
     [(\[]?
     (?: (?:{ANY_TITLE}|Members|Officers|He|She|They|It|There)\b
       | (?:The|An?|One|Several|Some)\s+(?:\p{{Lu}}[\p{{L}}-]+\s+){{0,2}}
-        (?:Chair\w*|Mayor|Provost|Conven[eo]r|Leader|Speaker|Members?|{STAFF_POST}|Head|[Mm]otion|[Aa]mendment
+        (?:{PRESIDER}|Chairs|Speaker|Members?|{STAFF_POST}|Head|[Mm]otion|[Aa]mendment
           |proposer|mover|debate|meeting|following\s+[Mm]embers)\b
       | (?:Following|During|After|Speaking|Seconding|On\s+being|Upon|Arising|At\s+this|Thereafter)\b
       | A\s+(?:\w+\s+)?(?:debate|vote)\b

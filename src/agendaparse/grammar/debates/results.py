@@ -34,7 +34,7 @@ from agendaparse.grammar.debates.votes import (
     parse_vote,
 )
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.meetings.nouns import MEETING_NOUN
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN, OWN_BODY
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
@@ -106,7 +106,7 @@ _BACKGROUND = regex.compile(  # "Following debate on the amendment, ..."
 _PUT = regex.compile(
     rf"""
       \b(?:put|taken|went|moved|proceeded)\s+(?:straight\s+)?to\s+(?:the\s+|a\s+)?(?:\w+\s+)?vote
-    | \bput\s+to\s+(?:the\s+)?(?:meeting|council|committee|members)\b(?!\s+that)
+    | \bput\s+to\s+(?:the\s+)?(?:{OWN_BODY}|members)\b(?!\s+that)
     | \b(?:{_QUESTION}|amended),?\s+(?:was|were|being)\s+(?:then\s+)?(?:put\b(?!\s+forward)|voted\s+(?:up)?on)
     | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{{0,600}}?\bto\s+(?:the\s+|a\s+)?vote
     | \bon\s+being\s+put\b | \bon\s+a\s+(?:further|second|subsequent)\s+vote\b
@@ -162,7 +162,7 @@ _ACCEPTED = regex.compile(
     """,
     _FLAGS,
 )
-_DECLINED = regex.compile(r"\bnot\s+accepted\s+(?:by\s+(?!(?:the\s+)?(?:council|committee)\b)|as\b)", regex.IGNORECASE)
+_DECLINED = regex.compile(rf"\bnot\s+accepted\s+(?:by\s+(?!(?:the\s+)?{OWN_BODY}\b)|as\b)", regex.IGNORECASE)
 _BECAME_SUBSTANTIVE = regex.compile(r"\b(?:became|becomes)\s+(?:part\s+of\s+)?the\s+substantive", regex.IGNORECASE)
 _CASTING_VOTE = regex.compile(
     r"\b(?:casting|deciding)\s+vote\b(?:(?!resolved|agreed)[^.;)]){0,40}?"  # not into the wording that it carried
@@ -179,9 +179,9 @@ _SAID_OF_SOMETHING_ELSE = regex.compile(  # "The tree fell", "Lost property"; bu
     _FLAGS,
 )
 _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the business continued"
-    r"""(?:this|it|the\s+(?:vote|change|request)) \s+was\s+ (?:\w+\s+){0,4}?
+    rf"""(?:this|it|the\s+(?:vote|change|request)) \s+was\s+ (?:\w+\s+){{0,4}}?
     (?: carried | lost | defeated | not\s+agreed
-      | (?:agreed|supported)\s+by\s+(?:the\s+|a\s+)?(?:council|committee|members|majority) )\b""",
+      | (?:agreed|supported)\s+by\s+(?:the\s+|a\s+)?(?:{OWN_BODY}|members|majority) )\b""",
     _FLAGS,
 )
 _VIEW_OF_OTHERS = regex.compile(  # who have no vote: "The neighbours were all in favour"

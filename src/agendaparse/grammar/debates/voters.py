@@ -7,21 +7,19 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.votes import SIDES
-from agendaparse.grammar.names.attendees import is_confirmed, is_mostly_names, people_listed, surname
+from agendaparse.grammar.names.attendees import CLOSED_LIST, is_confirmed, is_mostly_names, people_listed, surname
 from agendaparse.grammar.names.entries import read_as_members, read_entry, without_descriptions
 from agendaparse.grammar.names.parse import PersonText, same_person, starts_with_person
 from agendaparse.grammar.names.person import PARTICLE
-from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLES
-from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CIVIC_HEAD, MEMBER_TITLES, VICE
+from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import parse_int
 
 MAX_NAME_WORDS = 4
 
-OFFICE: str = (
-    r"(?:[Tt]he\s+)?(?P<office>(?P<vice>(?:[Vv]ice|[Dd]epute|[Dd]eputy)[\s-]*)?"
-    r"(?:[Cc]onven[eo]r|[Cc]hair(?:man|woman|person)?|(?:Lord\s+)?(?:[Mm]ayor|Provost)|(?P<leader>Leader)))\b"
-)
+_PRESIDES = rf"{CHAIR}|{CHAIR.lower()}|(?:Lord\s+)?(?:{CIVIC_HEAD}|mayor)"
+OFFICE = rf"(?:[Tt]he\s+)?(?P<office>(?P<vice>{VICE}|{VICE.lower()})?(?:{_PRESIDES}|(?P<leader>Leader)))\b"
 """An office used as the name of its holder ("the Vice-Chair"), as a pattern."""
 
 OFFICE_STEMS: tuple[str, ...] = ("conven", "chair", "mayor", "provost", "leader")
@@ -29,14 +27,12 @@ OFFICE_STEMS: tuple[str, ...] = ("conven", "chair", "mayor", "provost", "leader"
 
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
-_LAST_NAME = regex.compile(r"\s(?:and|&)\s[^,;]*$")
 _COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"
     r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})(?:\s(?:votes?|members?))?[\s).]*$",
     regex.IGNORECASE,
 )
 _SIDE_ONLY = regex.compile(rf"(?:{'|'.join(SIDES.values())})\.?", regex.IGNORECASE)  # "2 - Against 1 - Abstention"
 _LEADING_TITLE = regex.compile(rf"^{ANY_CLLR}\.?\s+")
-_BRACKETS = regex.compile(r"\([^()]*\)")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
     rf"(?<![\p{{L}}'’-])(?!{PARTICLE}|(?:and|(?<=(?:Member|Holder)\s)for|the|of|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
 )
@@ -92,7 +88,7 @@ def is_name_list(text: str) -> bool:
 
     A remark on one of several people is allowed.
     """
-    names = _BRACKETS.sub("", split_count(text)[0])
+    names = without_brackets(split_count(text)[0])
     if _ORDINARY_WORD.search(names):
         return names.count(",") + names.count(";") > 1 and is_mostly_names(names, people_listed(names))
     return any(map(str.isupper, names)) and not _SIDE_ONLY.fullmatch(names)
@@ -104,7 +100,7 @@ def names_end(text: str, start: int, limit: int) -> int:
     if end >= limit:
         return limit
     names, more = text[start:end], text[end : min(limit, sentence_end(text, end))]
-    is_open = contains_any(names + more, (",", ";")) and not _LAST_NAME.search(names) and is_name_list(more)
+    is_open = contains_any(names + more, (",", ";")) and not CLOSED_LIST.search(names) and is_name_list(more)
     return end + len(more) if is_open and len(people_listed(names + more)) > len(people_listed(names)) else end
 
 

@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_OR_CABINET, DECIDING_NOUNS, WELSH_HEADS
 from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.titles import RANK
 from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any
@@ -142,7 +143,7 @@ _AUTHORITY = regex.compile(
 )
 _OFFICER = regex.compile(
     rf"\b(?:{STAFF_POST}|head|leader|mayor|chief\s+executive)s?"
-    r"\s+(?:to|of|for)\b|^(?:(?:deputy|assistant|acting|interim)\s+)*(?:chief|deputy|assistant)\s+executive$",
+    rf"\s+(?:to|of|for)\b|^(?:{RANK}\s+)*(?:chief|deputy|assistant)\s+executive$",
     regex.IGNORECASE,
 )
 _NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(

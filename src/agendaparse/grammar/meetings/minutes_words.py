@@ -7,6 +7,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEETING_NOUN
+from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.text import contains_any
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
@@ -65,7 +66,7 @@ GROUP_HEADING: regex.Pattern[str] = regex.compile(
 CONCLUDED: regex.Pattern[str] = regex.compile(
     rf"""
       ^(?:the\s+)?{MEETING_NOUN}\s+(?=rose\b|adjourned\b)                               # The Committee rose
-    | (?:meeting|session|proceedings|business|chair(?:man|woman|person)?)\b.{{0,80}}?
+    | (?:meeting|session|proceedings|business|{CHAIR})\b.{{0,80}}?
       \b(?: clos(?:ed?|ing) | conclud(?:ed?|ing) | end(?:ed|ing|s)? | finish(?:ed|ing)? | terminat(?:ed?|ing) | rose
           | adjourned | declared\s+closed )\b                                           # The meeting ended
     | ^\s*(?:time\s+)?(?:closed|ended|concluded|finished|finish|end)(?:\s+at)?\b        # Closed at
@@ -97,19 +98,19 @@ NEXT_MEETING: regex.Pattern[str] = regex.compile(
 """Words that introduce the date of the next meeting."""
 
 SIGNATURE: regex.Pattern[str] = regex.compile(
-    r"""
+    rf"""
     (?=.)[.…_\-–\s]*+
     (?: signed\b.*                                                      # Signed ........
       | (?:as\s+)?a\s+(?:true|correct)\s+(?:and\s+\w+\s+)?record.*      # As a true record
       | (?:the\s+)?
-        (?: (?:vice[\s-]?)?chair(?:man|person|woman)? | mayor | convener | cadeirydd | dyddiad | llofnod\w*
+        (?: {VICE}?{CHAIR} | mayor | dyddiad | llofnod\w*
           | date(?:\s+of\s+signing)? | dated | clerk | in\s+the\s+chair )\b
         \s*[:.…_\-–\s]*(?:of\s+the\s+\w+)?(?:date\b.*)?[.…_\-–\s]*      # Chair ........ Date ........
       | $                                                               # only a dotted line
-      | [-–—]?\s*councillor\s[\p{L}.'’\-\ ]{3,50},\s*
-        (?:vice[\s-]*)?(?:conven[eo]r|chair\w*|provost)\.?              # Councillor Ann Ash, Convener
-      | (?-i:\p{Lu}[\p{Lu}.'’\-\ ]{3,40}),\s*(?:lord\s+)?(?:conven[eo]r|provost)\.?   # ANN ASH, Lord Provost
-      | chair(?:man|person)?\s*:.{0,50} | date\s*:.{0,40}               # Chair: A. Ash
+      | [-–—]?\s*councillor\s[\p{{L}}.'’\-\ ]{{3,50}},\s*
+        {VICE}?(?:{CHAIR}|provost)\.?                                   # Councillor Ann Ash, Convener
+      | (?-i:\p{{Lu}}[\p{{Lu}}.'’\-\ ]{{3,40}}),\s*(?:lord\s+)?(?:conven[eo]r|provost)\.?   # ANN ASH, Lord Provost
+      | {CHAIR}\s*:.{{0,50}} | date\s*:.{{0,40}}                        # Chair: A. Ash
       | \(?(?:duration|minutes\s+signed|signature)\b.*                  # (Duration 2 hours)
     )""",
     _FLAGS,

@@ -15,7 +15,8 @@ from agendaparse.grammar.meetings.bodies import (
 )
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_NOUNS, COMMITTEE_OR_CABINET, WELSH_HEADS
-from agendaparse.grammar.names.words import CHAIR, STAFF_POST
+from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
+from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.reports.meeting_lines import body_words
 from agendaparse.grammar.text import fold
 
@@ -97,8 +98,8 @@ _MEETING_KIND = regex.compile(
     regex.IGNORECASE,
 )
 _OFFICE = regex.compile(
-    rf"\b(?:{STAFF_POST}|{CHAIR}|leader|mayor|head|member)s?\s+(?:to|of|for)\b"
-    rf"|,\s+(?:co-|deputy\s|vice[- ])?{CHAIR}\b"  # "Ann Ash, Chair Harbour Users Forum"
+    rf"\b(?:{STAFF_POST}|{PRESIDER}|head|member)s?\s+(?:to|of|for)\b"
+    rf"|,\s+(?:co-|{VICE})?{CHAIR}\b"  # "Ann Ash, Chair Harbour Users Forum"
     rf"|\b(?:chief|deputy)\s+executive\b(?!.*\b{COMMITTEE}\b)"
     r"|\bexecutive\s+(?:director|officer|member)\b",
     regex.IGNORECASE,
@@ -108,7 +109,7 @@ _LOCAL_KIND = regex.compile(
     r"\b(?:parish|town|township|community|village|cymuned|tref|neighbourhood)\b", regex.IGNORECASE
 )
 _DECIDING_MEMBER = regex.compile(
-    r"(?:decision\s+(?:session|day)\s*[-–:]\s*)?(?:cabinet|executive)\s+member\s+for\s+\p{Lu}.{3,80}", regex.IGNORECASE
+    rf"(?:decision\s+(?:session|day)\s*[-–:]\s*)?{CABINET_MEMBER}\s+for\s+\p{{Lu}}.{{3,80}}", regex.IGNORECASE
 )
 _FUNCTION = regex.compile(  # of a body whose name has no noun such as "Committee"
     r"""

@@ -10,6 +10,8 @@ COMMITTEE_NOUNS = ("committee", "sub-committee", "subcommittee", "panel", "board
 COMMITTEE = any_title_case(COMMITTEE_NOUNS)
 COMMITTEE_OR_CABINET = any_title_case((*COMMITTEE_NOUNS, "cabinet"))  # not "council", which is in every letterhead
 MEETING_NOUN = any_title_case((*COMMITTEE_NOUNS, "cabinet", "council"))  # not "executive", which is also a post
+PARENT_BODY = any_title_case(("council", "cabinet", "executive"))  # to which a committee recommends
+OWN_BODY = any_title_case(("council", "committee", "panel", "meeting"))  # after "Chair of the"; a board may be another
 BODY_NOUNS = (*COMMITTEE_NOUNS, "cabinet", "council", "executive")
 BODY_NOUN = any_title_case(BODY_NOUNS)
 

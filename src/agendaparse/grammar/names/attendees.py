@@ -14,6 +14,7 @@ from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import is_job_title, is_listed_member, name_shaped
 from agendaparse.grammar.names.shared_words import write_out
 from agendaparse.grammar.names.split import is_run_on
+from agendaparse.grammar.names.titles import CHAIR, PRESIDER, VICE
 from agendaparse.grammar.names.words import HONORARY, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
@@ -27,6 +28,7 @@ INITIALLED = regex.compile(
     rf"{_INITIALLED_NAME} (?: \s+[-–—]\s[^\n]{{3,80}} | (?:{_SEPARATOR}{_INITIALLED_NAME})*+ \.? )", regex.VERBOSE
 )
 """A list of names with initials, or one such name and a post."""
+CLOSED_LIST = regex.compile(r"\s(?:and|&)\s[^,;]*$")  # no more names are to come
 _TWO_WORDS = regex.compile(r"\p{Lu}\p{L}+ \p{Lu}[\p{L}'’\-]+")
 _DEPUTY = regex.compile(
     r"""(?x) \bDeputy[ ] (?P<name> \p{Lu}[\p{L}'’\-]+ (?:[ ]\p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2} )
@@ -36,8 +38,8 @@ _SHARED_POST = regex.compile(r"\((?P<who>both|all)\s(?:(?:of|from)\s)?(?!Items?\
 _FOOTNOTE_MARKS = dict.fromkeys(map(ord, "*†‡"))
 _MISPLACED_HYPHEN = regex.compile(  # "Ann Ash-Chairman", and "Ann Ash- Elm," broken at the end of a line
     rf"""(?x) - (?<=(?P<name>\p{{Lu}}[\p{{L}}.]*[ ]\p{{Lu}}[\p{{L}}'’]+)-) (?<!Co-)
-    (?: (?= (?P<post> (?:(?:Vice|Deputy)[\s-]*)? (?:Chair|Conven[eo]r|Clerk|{HONORARY}) ) )
-      | [ ] (?! Chair|Conven|Clerk|{HONORARY}|Mayor|Leader ) (?= \p{{Lu}}\p{{Ll}}+ (?:,|\sand\s) ) )"""
+    (?: (?= (?P<post> {VICE}? (?:{CHAIR}|Clerk|{HONORARY}) ) )
+      | [ ] (?! {PRESIDER}|Clerk|{HONORARY} ) (?= \p{{Lu}}\p{{Ll}}+ (?:,|\sand\s) ) )"""
 )
 _SUBJECT_OF_POST = regex.compile(r"[^,]*\s(?:of|for|Council)\s")
 _CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note

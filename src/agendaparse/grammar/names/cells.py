@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
-from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.attendees import CLOSED_LIST, people_listed
 from agendaparse.grammar.names.entries import read_entry, read_inverted, surname_first
 from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.parse import PersonText, is_job_title, is_person_name, parse_people
@@ -21,15 +21,14 @@ from agendaparse.grammar.names.person import (
     name_shaped,
 )
 from agendaparse.grammar.names.split import is_run_on
-from agendaparse.grammar.names.titles import SHORT_TITLE
-from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
-from agendaparse.grammar.sentences import has_open_bracket
+from agendaparse.grammar.names.titles import CHAIR, PRESIDER, SHORT_TITLE, VICE
+from agendaparse.grammar.names.words import JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
+from agendaparse.grammar.sentences import has_open_bracket, without_brackets
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
 MAX_ACRONYM = 4  # letters
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
-_BRACKETS = regex.compile(r"\s*\([^()]*\)")
 _FORENAME_LAST = regex.compile(  # has the groups that `read_inverted` needs
     rf"""(?x) (?!{OFFICE}\b) (?P<office>) (?P<surname> (?i:{PARTICLE})* (?P<word>\p{{Lu}}[\p{{L}}'’\-]++) ) ,\s
     (?P<initials> (?&word) (?:\s(?&word))? ) (?P<rest> (?: \s?\([^()]*\) | \t.* | \s[-–]\s.* )? )"""
@@ -55,12 +54,12 @@ _GROUP = regex.compile(
 )
 _COUNT = regex.compile(r"\s*(?:\(\d+\))?\s*:?$")
 _COLUMN_HEADER = regex.compile(
-    r"(?:names?|job\s+title|title|role|position|post|designation|organisation|representing|portfolio|ward|party|"
-    r"department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
+    r"(?:names?|job\s+title|title|role|position|post|designation|organisation|representing|portfolios?|wards?|party|"
+    r"divisions?|(?:political\s+)?group|department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
     regex.IGNORECASE,
 )
-_ROLE_BEFORE_NAME = regex.compile(rf"\((?i:(?:(?:vice|deputy)[ -]?)?{CHAIR})\)(?=\s\p{{Lu}})")  # "(Chair) Ann Ash"
-_PRESIDES = regex.compile(rf"\b(?:{CHAIR}|mayor|provost|leader)\b", regex.IGNORECASE)
+_ROLE_BEFORE_NAME = regex.compile(rf"\((?i:{VICE}?{CHAIR})\)(?=\s\p{{Lu}})")  # "(Chair) Ann Ash"
+_PRESIDES = regex.compile(rf"\b{PRESIDER}\b", regex.IGNORECASE)
 
 
 @cached(maxsize=1024)  # a grid tests each cell several times
@@ -75,10 +74,6 @@ def is_titled(text: str) -> bool:
 def is_initialled(text: str) -> bool:
     """Whether a text is a name that starts with an initial."""
     return text[1:2] in (" ", ".") and is_one_person(text)
-
-
-def _without_brackets(text: str) -> str:
-    return _BRACKETS.sub("", text) if "(" in text else text
 
 
 def is_titled_as_chair(text: str) -> bool:
@@ -112,7 +107,7 @@ def _has_common_word(text: str, name: str, words: list[str]) -> bool:
 
 def is_description(text: str) -> bool:
     """Whether a text is no name, and so can be the post, organisation or ward of the person beside it."""
-    if is_name_cell(text) or name_shaped(_without_brackets(text)):
+    if is_name_cell(text) or name_shaped(without_brackets(text)):
         return False
     return is_job_title(text) or not parse_people(text, listed=True)
 
@@ -120,7 +115,7 @@ def is_description(text: str) -> bool:
 @cached(maxsize=1024)
 def is_prose(text: str) -> bool:
     """Whether a text is a sentence, or lists several people with commas or "and"."""
-    plain = _without_brackets(text)
+    plain = without_brackets(text)
     if (_SENTENCE.search(plain) and not is_job_title(plain)) or is_run_on(text):
         return True
     if surname_first(text) is not None and plain.count(",") == 1:
@@ -207,17 +202,17 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
 
 
 def _is_prose_and_not_names(text: str) -> bool:
-    return _SENTENCE.search(_without_brackets(text)) is not None and not is_job_title(text) and not is_name_cell(text)
+    return _SENTENCE.search(without_brackets(text)) is not None and not is_job_title(text) and not is_name_cell(text)
 
 
 def _continues_list(above: str, below: str) -> bool:
     """Whether a line continues a list in running text, and is not a person or a sentence on a line of its own."""
-    if _SENTENCE.search(_without_brackets(below)):
-        return _SENTENCE.search(_without_brackets(above)) is not None
-    last = _TWO_NAMES.findall(_without_brackets(above))[-1:]
+    if _SENTENCE.search(without_brackets(below)):
+        return _SENTENCE.search(without_brackets(above)) is not None
+    last = _TWO_NAMES.findall(without_brackets(above))[-1:]
     first = _NAME_END.split(below, maxsplit=1)[0]
     ends_with_name = above.endswith(")") or (bool(last) and not _is_one_word(last[0]) and is_name_cell(last[0]))
-    closed = regex.search(r"\s(?:and|&)\s[^,;]*$", _without_brackets(above)) is not None
+    closed = CLOSED_LIST.search(without_brackets(above)) is not None
     return not ((ends_with_name or closed) and " " in first and is_name_cell(below))
 
 
@@ -225,7 +220,7 @@ def _continues_post(above: str, below: str) -> bool:
     """Whether words that are no name continue the post at the end of the line above."""
     if _SENTENCE.search(below) or people_listed(below) or has_digits(below[:3]):
         return False
-    has_post = is_name_cell(above) and _NAME_END.search(_without_brackets(above)) is not None
+    has_post = is_name_cell(above) and _NAME_END.search(without_brackets(above)) is not None
     return has_post and (
         above.endswith(",") or not is_job_title(below) or " " not in below or names_organisation(below)
     )

@@ -15,6 +15,7 @@ from agendaparse.grammar.names.person import (
     name_shaped,
     parse_role,
 )
+from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.names.words import FIRMS, JOB_WORDS, NEVER_NAMES, ORGANISATIONS, STAFF_POST, SURNAMES_TOO
 
 ARTICLE: regex.Pattern[str] = regex.compile(r"(?:the|y)\s+", regex.IGNORECASE)
@@ -26,9 +27,7 @@ ATTENDING: regex.Pattern[str] = regex.compile(
     | apolog\w+ | absent | present | observ\w+ ) \b .*"""
 )
 """A note on how or how long somebody attended: "via Teams", "until item 6"."""
-_KEY_AND_POST = regex.compile(  # "(AA) Clerk"
-    rf"\(\p{{Lu}}[\p{{L}}.]{{0,5}}\)\s+(?i:{STAFF_POST}|chair\w*|vice[\s-]chair\w*|conven[eo]r)\b.{{0,40}}$"
-)
+_KEY_AND_POST = regex.compile(rf"\(\p{{Lu}}[\p{{L}}.]{{0,5}}\)\s+(?i:{STAFF_POST}|{VICE}?{CHAIR})\b.{{0,40}}$")
 _ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
 _INITIAL = regex.compile(r"\p{Lu}\.")
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")

@@ -34,12 +34,13 @@ from agendaparse.grammar.names.segments import (
     read_trailing,
     with_remark,
 )
-from agendaparse.grammar.names.words import CIVIL_HONORIFICS, RARE_SURNAMES, SURNAMES_TOO
+from agendaparse.grammar.names.titles import CIVIC_HEAD
+from agendaparse.grammar.names.words import CIVIL_HONORIFICS, RARE_SURNAMES, SERVICE_POST, SURNAMES_TOO
 from agendaparse.grammar.sentences import sentence_end
 
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
-_POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)  # a remit may follow
-_CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
+_TAKES_REMIT = regex.compile(rf"(?i)\b(?:for|of|services?|{SERVICE_POST})\b")
+_CIVIC_OFFICE = regex.compile(CIVIC_HEAD, regex.IGNORECASE)
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s?\([^()]*\))?\.?")
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _SURNAME_AND_INITIAL = regex.compile(  # "Councillors Ash, Elm B and Elm C"
@@ -510,7 +511,7 @@ def _continues_post(last: PersonText, segment: NameSegment) -> bool:
     return (
         last.position is not None
         and segment.separator in (",", "and")
-        and _POST_WORD.search(last.position) is not None
+        and _TAKES_REMIT.search(last.position) is not None
         and segment.value[:1].isupper()
         and len(segment.value) < _MAX_POST_PART
         and sentence_end(segment.value) == len(segment.value)

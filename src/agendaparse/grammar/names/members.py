@@ -12,8 +12,8 @@ from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, post_kind
-from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS
-from agendaparse.grammar.names.words import CHAIR, PROPER_OFFICER
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLR, CLLRS, RANK, VICE
+from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MemberRole
@@ -22,9 +22,9 @@ MIN_NAME_SHARE = 0.6  # of the letters of a line that lists several people
 MAX_STRAY_WORDS = 14  # a longer line without names is a paragraph, which ends a list
 
 _BRACKETS = regex.compile(r"\([^()]{0,80}(?:\)|$)")
-_LIST_WORDS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|{ANY_CLLR}|the)\b", regex.IGNORECASE)
-_CHAIR_MARK = regex.compile(rf"\((?:vice[ -]?|deputy[ -])?(?:{CHAIR})\)", regex.IGNORECASE)
-_STARTS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
+_LIST_WORDS = regex.compile(rf"\b(?:{VICE}|{CHAIR}|members?|and|{ANY_CLLR}|the)\b", regex.IGNORECASE)
+_CHAIR_MARK = regex.compile(rf"\({VICE}?{CHAIR}\)", regex.IGNORECASE)
+_STARTS_WITH_CHAIR = regex.compile(rf"{VICE}?{CHAIR}\W+", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
 _SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
@@ -53,16 +53,11 @@ _CO_OPTED = regex.compile(
     regex.IGNORECASE,
 )
 # On a partnership board the head of a service or of another organisation has a seat, although the post is paid.
-_HAS_SEAT = regex.compile(r"\b(?:chief|director|head|executive|commissioner|manager|lead)", regex.IGNORECASE)
+_HAS_SEAT = regex.compile(rf"\b{SENIOR_POST}", regex.IGNORECASE)
 _PROPER_OFFICER = regex.compile(
-    rf"""(?ix) (?: (?: interim | acting | deputy | assistant | executive | corporate | managing | town | parish ) \s+ )*
-    (?: {PROPER_OFFICER} | (?: borough | city | county ) \s+ solicitor ) \b"""
+    rf"(?i)(?:(?:{RANK}|town|parish)\s+)*(?:{PROPER_OFFICER}|(?:borough|city|county)\s+solicitor)\b"
 )
 _AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?:wards|divisions|portfolios)\W*$", regex.IGNORECASE)
-_COLUMN_TITLE = regex.compile(
-    r"(?:names?|party|(?:political\s+)?group|wards?|divisions?|portfolios?|organisation|role|position|representing):?",
-    regex.IGNORECASE,
-)
 _AFTER_THE_LIST = regex.compile(
     r"\b(?:despatch|publi(?:sh|cation)|agenda|contact|apolog|telephone|e-?mail|meeting)", regex.IGNORECASE
 )
@@ -177,11 +172,6 @@ def has_initials(text: str) -> bool:
 def is_vacancy(text: str) -> bool:
     """Whether a line marks a vacant seat."""
     return len(text.split()) <= MAX_STRAY_WORDS and _VACANCY.search(text) is not None
-
-
-def is_column_title(text: str) -> bool:
-    """Whether a cell is the title of a column of a membership table."""
-    return _COLUMN_TITLE.fullmatch(text) is not None
 
 
 def is_proper_officer(text: str) -> bool:

@@ -14,6 +14,7 @@ from agendaparse.grammar.names.person import (
     TITLED_NAME,
     PersonText,
     find_people,
+    has_name_words,
     is_job_title,
     name_shaped,
     parse_role,
@@ -33,10 +34,12 @@ __all__ = [
     "parse_people",
     "parse_person",
     "parse_role",
+    "parse_standalone_name",
     "same_person",
     "starts_with_person",
 ]
 
+MAX_NAME_CHARS = 60
 _BRACKETS = regex.compile(r"\s*[(\[][^()\[\]]*[)\]]")
 
 
@@ -57,6 +60,16 @@ def names_somebody(text: str) -> bool:
 def starts_with_person(text: str) -> bool:
     """Whether a text starts with an office or an honorific and a name, as "Cllr Ash" does."""
     return TITLED_NAME.match(text) is not None
+
+
+def parse_standalone_name(text: str) -> PersonText | None:
+    """Parse a line where only a name is expected, such as "Mrs J. A. Smith, CiLCA"; None if it has other words."""
+    tidy = " ".join(text.split()).strip(" .,:;")
+    people = parse_people(tidy, listed=True) if len(tidy) < MAX_NAME_CHARS else []
+    if len(people) != 1 or people[0].position or people[0].role or len(people[0].raw.strip(" .,:;")) < len(tidy):
+        return None
+    words = people[0].name.replace(".", " ").split()
+    return people[0] if len(words) > 1 and has_name_words(words, is_expected=True) else None
 
 
 def parse_person(text: str) -> PersonText | None:

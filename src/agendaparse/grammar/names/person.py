@@ -9,7 +9,8 @@ from itertools import takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import SURNAMES
-from agendaparse.grammar.names.titles import CLLR
+from agendaparse.grammar.meetings.nouns import OWN_BODY
+from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, PRESIDER, VICE
 from agendaparse.grammar.names.words import (
     COMMON_HONORIFICS,
     FIRMS,
@@ -18,6 +19,7 @@ from agendaparse.grammar.names.words import (
     HONORIFICS,
     JOB_WORDS,
     NEVER_NAMES,
+    NOBLE_HONORIFICS,
     NON_NAME_WORDS,
     OFFICE_KINDS,
     OFFICES,
@@ -37,13 +39,12 @@ from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import WordList, cached
 
 _MISSPELT_CHAIR = r"(?=\S{8})(?:chairman|chairwoman|chairperson){e<=2}|(?:chairman){d<=1}"  # not "Chapman", "Harman"
-_CHAIR = rf"{_MISSPELT_CHAIR}|chair|conven[eo]r|ch?athaoirleach"
+_CHAIR = rf"{_MISSPELT_CHAIR}|{CHAIR}"
 ROLES: tuple[tuple[str, str], ...] = (
-    ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
-    ("vice_chair", rf"(?:vice|v[./]?|deputy|depute|is|dirprwy|leas)[\s\-]*(?:{_CHAIR}|[gc]adeirydd)"),
+    ("chair", rf"{VICE}?(?:{PRESIDER}|lord\s+{CIVIC_HEAD}|leader\s+of\s+the\s+council)\s+in\s+the\s+chair"),
+    ("vice_chair", rf"(?:{VICE}|(?:v[./]?|is)[\s\-]*)(?:{_CHAIR}|gadeirydd)"),
     ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
-    ("chair", r"(?:deputy\s+)?(?:leader(?:\s+of\s+the\s+council)?|(?:lord\s+)?(?:mayor|provost))\s+in\s+the\s+chair"),
-    ("chair", rf"{_CHAIR}|cadeirydd"),
+    ("chair", rf"{_CHAIR}|(?:co|joint)[\s\-]{CHAIR}"),
     ("chair", r"(?-i:Ch)"),
     ("vice_chair", r"(?-i:V[./ -]?Ch)"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
@@ -139,7 +140,7 @@ OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*
 _ROLE_LENGTHS = range(2, 50)  # characters
 MAX_NAME_WORDS = 5  # without particles
 _MAX_TITLE_WORDS = 16  # in a job title
-_OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"  # a board may be another
+_OF_BODY = rf"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?{OWN_BODY})?"
 _ROLE_PATTERNS = tuple(
     (role, regex.compile(rf"(?:the\s+|y\s+|an\s+)?(?:acting\s+)?(?:{pattern}){_OF_BODY}", regex.IGNORECASE))
     for role, pattern in ROLES
@@ -156,11 +157,9 @@ _POST_WORD = regex.compile(r"co-\p{L}+|\p{L}+(?:-bearer)?")
 _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)
 _POST_PART = regex.compile(r"\s(?:of|for|to)\s|[,(]|\s[-–]\s")  # "Assistant to the Mayor", "Officer (Police Liaison)"
 _MAX_POST_WORDS = 4  # in an entry of the list of posts
-_APOSTROPHES = ("'", "’")
-_TITLES_ALONE = frozenset((*COMMON_HONORIFICS, "sir", "dame", "rev"))
+_TITLES_ALONE = {*COMMON_HONORIFICS, *NOBLE_HONORIFICS, "rev"} - SURNAMES_TOO
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
 _ROLE_STEMS = "ch hair athaoir conven gad adeir presid sub reserve eilydd opt officio member voting".split()
-_POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")
 _INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
 
 
@@ -373,7 +372,7 @@ def _follows_council_name(words: Sequence[str], index: int) -> bool:
 
 
 def _is_possessive(word: str) -> bool:
-    return word[-1] == "s" and word[-2:-1] in _APOSTROPHES and _POSSESSIVE.fullmatch(word) is not None
+    return word.endswith(("'s", "’s"))
 
 
 def _ends_name(word: str) -> bool:
@@ -386,7 +385,7 @@ def _ends_name(word: str) -> bool:
 def _without_ending(words: Sequence[str]) -> list[str]:
     """The words of a name without a possessive or a full stop; none if the last is an initial and no surname."""
     last = words[-1] if words else ""
-    last = last[:-2] if last and _is_possessive(last) else last
+    last = last[:-2] if _is_possessive(last) else last
     if len(last.rstrip(".")) < 2 or _INITIALS_CLOSED.fullmatch(last):
         return []
     return [*words[:-1], last.rstrip(".")]
@@ -462,6 +461,6 @@ def _parts(name: str) -> tuple[str, list[str]]:
     ):
         gender = gender or GENDERED.get(words[0].rstrip("."), "")
         words.pop(0)
-    while len(words) > 1 and is_post_nominal(words[-1].upper()) and words[-1].rstrip(".").upper() in _POST:
+    while len(words) > 1 and words[-1].rstrip(".").upper() in _POST:
         words.pop()
     return gender, [word.rstrip(".,") for word in words if word.rstrip(".,")]

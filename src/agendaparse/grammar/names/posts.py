@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.parse import MAX_NAME_CHARS, parse_standalone_name
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.unlabelled import MAX_NAME_CHARS, parse_standalone_name
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.labels import label_field
 
@@ -49,6 +49,11 @@ def split_name_and_post(text: str) -> tuple[str | None, str | None]:
     if is_name(name, is_expected=has_job_word(post)):
         return name, post.strip(" ,;") or None
     return None, None
+
+
+def is_name_with_post(text: str) -> bool:
+    """Whether a line is one person and a job title: "Ann Ash, Parks Manager", "Ann Ash - Clerk"."""
+    return has_job_word(split_name_and_post(text)[1] or "")
 
 
 def starts_contact(text: str) -> bool:

@@ -34,12 +34,8 @@ from agendaparse.grammar.names.person import (
     post_kind,
 )
 from agendaparse.grammar.names.split import DASH, LABEL, initials_after_surname
-from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE, CLLR
-from agendaparse.grammar.names.words import (
-    CHAIR,
-    JOB_WORDS,
-    PARTIES,
-)
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CIVIC_STYLE, CLLR, VICE
+from agendaparse.grammar.names.words import JOB_WORDS, PARTIES
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
@@ -82,10 +78,7 @@ class NameSegment(NamedTuple):
 
 ROLE_AT_END = regex.compile(r"\s\((?P<role>[^()]{4,30})\)$")
 _NEXT_SENTENCE = regex.compile(r"\s+\p{Lu}\p{Ll}+\s+\p{Ll}")
-_CHAIR_OF = regex.compile(
-    rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)(?:\s+of|,)\s+(?:the\s+)?\p{{Lu}}",
-    regex.IGNORECASE,
-)
+_CHAIR_OF = regex.compile(rf"(?i)(?:the\s+)?{VICE}?(?:{CHAIR}|trustee)(?:\s+of|,)\s+(?:the\s+)?\p{{Lu}}")
 _MAX_LABELLED_WORDS = 150  # in a segment that is searched for nested labels
 _MAX_LEAD_WORDS = 8  # in a job title before a name
 _LEAD_WORDS = frozenset(("present", "from", "apologies", "absent", "attendance", "and", "also", "by"))

@@ -33,8 +33,8 @@ from agendaparse.grammar.names.person import (
     parse_role,
     post_kind,
 )
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
-from agendaparse.grammar.names.words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CLLR
+from agendaparse.grammar.names.words import NEVER_NAMES, PLURAL_OFFICES
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 

@@ -1,4 +1,4 @@
-"""The titles printed before a name, English and Welsh, as words and as parts of patterns.
+"""The titles and posts printed with a name, English and Welsh, as words and as parts of patterns.
 
 Every pattern that looks for "Cllr" is built from these, so a title added here is recognised in attendance lists,
 motions, votes and headings alike. Each part is a group without capture, and has no word boundary at either end.
@@ -7,7 +7,7 @@ motions, votes and headings alike. Each part is a group without capture, and has
 from __future__ import annotations
 
 from agendaparse.grammar.lazy_regex import any_title_case
-from agendaparse.grammar.names.words import COMMON_HONORIFICS, NOBLE_HONORIFICS, SHORT_HONORIFICS
+from agendaparse.grammar.names.words import CHAIR_WORDS, COMMON_HONORIFICS, NOBLE_HONORIFICS, SHORT_HONORIFICS
 
 MEMBER_TITLES: dict[str, str] = {
     "Councillor": "Councillors",
@@ -48,3 +48,10 @@ CIVIC_STYLE = (
     r"(?:\s+the)?)"
 )
 """The style of address before a civic office: "His Worship the", "The Rt Hon"."""
+
+CHAIR = any_title_case(CHAIR_WORDS)
+VICE = r"(?:(?:Vice|Deput[ey]|Dirprwy|Leas)[\s-]*|Is-)"
+CIVIC_HEAD = "(?:Mayor|Provost)"
+PRESIDER = f"(?:{CHAIR}|{CIVIC_HEAD}|Leader)"  # of a committee, the council or the cabinet
+CABINET_MEMBER = r"(?:(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder))"
+RANK = "(?:Acting|Interim|Locum|Deput[ey]|Assistant|Associate|Corporate|Executive|Strategic|Group|Managing)"

@@ -36,8 +36,7 @@ PLURAL_OFFICES: dict[str, str] = {
 }  # fmt: skip
 """Offices printed once for many names, and their singular. "Messrs" heads names in the same way, but is no office."""
 
-CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd|ch?athaoirleach)"
-"""Who presides, as a pattern."""
+CHAIR_WORDS = "chair chairman chairwoman chairperson convener convenor cadeirydd cathaoirleach chathaoirleach".split()
 
 OFFICE_KINDS: tuple[str, ...] = (
     "county borough", "county", "district", "borough", "city", "town", "parish", "ward", "community", "regional",
@@ -156,6 +155,8 @@ STAFF_POSTS = frozenset(post for post in JOB_WORDS - _OTHER_SENSES if POST_KINDS
 STAFF_POST = any_title_case(STAFF_POSTS)  # the word alone shows an employee
 HONORARY = any_title_case(("secretary", "treasurer"))  # a member may hold these
 CONTACT_POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")  # take enquiries
+SERVICE_POST = any_title_case(("director", "manager", "officer"))  # the name of a service may follow these
+SENIOR_POST = any_title_case(("chief", "director", "head", "executive", "commissioner", "manager", "lead"))
 PROPER_OFFICER = r"(?:clerk|(?:proper|monitoring)\s+officer|chief\s+executive|director|head\s+of|general\s+counsel)"
 """The posts that may sign a summons, as a pattern."""
 

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.words import CONTACT_POSTS
+from agendaparse.grammar.names.titles import CABINET_MEMBER, RANK
+from agendaparse.grammar.names.words import CONTACT_POSTS, SERVICE_POST
 from agendaparse.grammar.reports.contacts import EMAIL_LABELS, TELEPHONE_LABELS, find_details
 from agendaparse.grammar.reports.labels import label_field
 
@@ -19,7 +20,7 @@ KINDS: dict[str, str] = {
         | (?:officer\s+)?name | report(?:\s+author|ing\s+officer) | (?:swyddog\s+)?cyswllt | gofynnwch\s+am
     """,
     "role": rf"""
-          (?: (?:(?:locum|acting|deputy|assistant|parish|town|committee)\s+){{0,3}} (?:clerk|clerc)       # Town Clerk
+          (?: (?:(?:{RANK}|parish|town|committee)\s+){{0,3}} (?:clerk|clerc)                        # Town Clerk
             | (?:{_SERVICE}\s+){{1,4}} (?:officer|administrator|co-?ordinator|manager|executive) )   # Scrutiny Officer
           (?: \s+to\s+the\s+(?:\p{{L}}+\s+)?council                                          # ... to the Council
             | \s*(?:/|&|and)\s*(?:rfo|responsible\s+financial\s+officer) )?                # ... and RFO
@@ -60,9 +61,9 @@ BEFORE_NAME = regex.compile(
     _FLAGS,
 )
 CONTACTS_LABEL = regex.compile(
-    r"""(?ix)
+    rf"""(?ix)
     (?: (?:report|lead|corporate|relevant|contact|responsible|strategic|executive|service|key|other|and|&|/) \s* )*
-    (?:authors?|officers?|directors?|contacts?|managers?|details) \s* (?:\(s\))? \s* :?     # "Lead officer(s):"
+    (?:authors?|contacts?|{SERVICE_POST}s?|details) \s* (?:\(s\))? \s* :?     # "Lead officer(s):"
     """
 )
 """A label above contacts: "Report author:"."""
@@ -82,11 +83,11 @@ _TEAM_WORDS = regex.compile(
 )
 _MAX_TEAM_CHARS = 60
 _OTHER_PEOPLE = regex.compile(
-    r"""
+    rf"""
     (?:financ\w+|legal)\s+(?:implications?\s+author|officer\s*:|comments?\s+by)     # Legal Implications Author
     | comments\s+(?:for|of|from|on\s+behalf)\s                                    # Comments for ... prepared by
     | other\s+(?:colleagues|officers)\s | member\s+contacts?\s*:                    # Other colleagues who ...
-    | (?:(?:cabinet|executive|lead|local|ward)\s+members?|portfolio\s+holders?)(?:\(s\))?\s*:$     # Cabinet Member:
+    | (?:{CABINET_MEMBER}|(?:local|ward)\s+member)s?(?:\(s\))?\s*:$     # Cabinet Member:
     | (?:consultees?|reporting\s+to|contributors?|approved(?:\s+by)?|cleared\s+by|sign(?:ed)?[\s-]*off)\s*(?::|$)
     """,
     regex.IGNORECASE | regex.VERBOSE,

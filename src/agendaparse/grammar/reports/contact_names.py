@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
-from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.names.parse import parse_people, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
-from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import has_label_word, is_team
 
 PUNCTUATION = " .:-–,;|•☎✆✉"
@@ -65,21 +64,10 @@ def name_with_role(text: str) -> tuple[str | None, str | None]:
     words = text.split()
     for count in (2, 3):
         first, rest = " ".join(words[:count]), " ".join(words[count:])
-        if (
-            is_job_title(rest)
-            and not has_job_word(first)
-            and not is_team(first)
-            and _is_clear_name(first, words[count:])
-        ):
+        is_whole_title = " " in rest and rest[0].isupper() and is_job_title(rest)  # not of "Waste Strategy Manager"
+        if is_whole_title and not (has_job_word(first) or is_team(first)) and is_name(first):
             return first, rest
     return name, role
-
-
-def _is_clear_name(text: str, following: Sequence[str]) -> bool:
-    """Whether words before a job title are a name, and not its start as in "Waste Strategy Manager"."""
-    return (
-        len(following) > 1 and following[0][0].isupper() and is_name(text) and parse_standalone_name(text) is not None
-    )
 
 
 def _fields_in(clause: str) -> Iterator[str]:

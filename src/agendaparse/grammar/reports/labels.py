@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.names.titles import CLLR
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
+from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLR, RANK
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, RUN_ON_LABELS, Field
@@ -36,8 +37,8 @@ PROTECTIVE_MARKINGS = r"""
 """Markings of the government's security classification, which many councils print on every page."""
 
 GENERIC_TITLES = rf"""
-      (?:(?:committee|cabinet|council|officer'?s?|executive|decision|public|open|full|covering|cover|key|delegated
-           |joint|agenda|member|scrutiny|overview|planning|board|report|staff|information|action|administrative
+      (?:(?:{BODY_NOUN}|officer'?s?|decision|public|open|full|covering|cover|key|delegated
+           |joint|agenda|member|scrutiny|overview|planning|report|staff|information|action|administrative
            |city|town|corporate|briefing)\s+)*
       (?: (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                # Cabinet Decision Form
         | memo(?:randum)? | (?:cover|front)\s*sheet | briefing\s+note )
@@ -87,14 +88,10 @@ _KEY_QUESTION = regex.compile(
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
 _SEPARATOR = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
-_PORTFOLIO_POST = regex.compile(
-    r"(?:cabinet|executive|lead|portfolio)\s+(?:members?|holders?)\s+for\s.+", regex.IGNORECASE
-)
+_PORTFOLIO_POST = regex.compile(rf"{CABINET_MEMBER}s?\s+for\s.+", regex.IGNORECASE)
 _MEMBER_NAME = regex.compile(rf"{CLLR}|member", regex.IGNORECASE)
 _MAX_LABEL_CHARS = 70
-_RANK = regex.compile(
-    r"\b(?:assistant|associate|deputy|interim|acting|corporate|executive|strategic|group|managing)$", regex.I
-)
+_RANK = regex.compile(rf"\b{RANK}$", regex.I)
 _WORD_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
 _COLON = regex.compile(r"\s*:\s*(?=\S|$)")
 _CAPITAL = regex.compile(r"(?<=[\s)])\p{Lu}")

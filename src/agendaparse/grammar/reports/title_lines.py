@@ -13,7 +13,7 @@ from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
-from agendaparse.grammar.names.titles import CLLR, CLLRS
+from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, CLLR, CLLRS, RANK
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.contacts import find_details
@@ -99,12 +99,12 @@ _SERVICE_WORDS = frozenset(
     )
 )
 _SALUTATION = regex.compile(  # "To: Chair, Ladies and Gentlemen", "To: All Members"
-    r"(?:(?:all|the|and|chair\p{L}*|convener|ladies|gentlemen|members|councillors|colleagues)\b[\s,]*)+", regex.I
+    rf"(?:(?:all|the|and|{CHAIR}s?|ladies|gentlemen|members|councillors|colleagues)\b[\s,]*)+", regex.I
 )
 _POST = regex.compile(
-    r"""
-    (?:(?:the|acting|interim|deputy|depute|assistant|associate|corporate|executive|strategic|service|group|managing)\s+)*
-    (?: (?:director|head|chief\s+officer|cabinet\s+member|lead\s+member|portfolio\s+holder)\s*(?:of\b|for\b|[:,(–-])
+    rf"""
+    (?:(?:the|service|{RANK})\s+)*
+    (?: (?:director|head|chief\s+officer|{CABINET_MEMBER})\s*(?:of\b|for\b|[:,(–-])
         (?!.*\b(?:report|update|opinion|statement)\b).*                    # Executive Director: Communities
       | chief\s+executive | monitoring\s+officer | (?:town|parish)\s+clerk
     )
@@ -115,7 +115,7 @@ _PORTFOLIO_HOLDER = regex.compile(
     rf"""
     ^(?:County\s+)?{CLLR}\b[^,;:]{{3,50}}[\s,(–-]\s?(?:the\s+)?
     (?:(?:Deputy\s+)?Leader\b[^,]{{0,20}}\s(?:and|&)\s+)?
-    (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder)\b     # Cllr Ash, Cabinet Member for ...
+    {CABINET_MEMBER}\b                                                  # Cllr Ash, Cabinet Member for ...
     | \({CLLR}\b[^()]{{3,40}}\)$                                        # Transport (Councillor Ash)
     """,
     _FLAGS,
@@ -135,11 +135,11 @@ _DECIDES = regex.compile(
                    | leader|mayor|member|councillor|holder|director|officer|head )s?\b"""
 )
 _DECIDING_MEMBER = regex.compile(
-    r"""
+    rf"""
     (?:decision\s+(?:session|day|meeting)\s*[-–:]\s*)?
-    (?:(?:cabinet|executive|lead)\s+member|portfolio\s+holder|(?:deputy\s+)?leader)
-    (?:\s+(?:for|of)\s[^:]{3,80}|\s+(?:signing|decisions?|delegated\s+decisions?).{0,40})?  # Cabinet Member for Roads
-    | (?:\p{L}+\s+){1,4}executive\s+members?                                         # Environment Executive Members
+    (?:{CABINET_MEMBER}|(?:deputy\s+)?leader)
+    (?:\s+(?:for|of)\s[^:]{{3,80}}|\s+(?:signing|decisions?|delegated\s+decisions?).{{0,40}})?  # Lead Member for Roads
+    | (?:\p{{L}}+\s+){{1,4}}executive\s+members?                                         # Environment Executive Members
     """,
     _FLAGS,
 )

@@ -6,7 +6,7 @@ from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.paper_words import has_cue
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
 from agendaparse.grammar.reports.label_features import END_LABELS
 from agendaparse.grammar.text import fold

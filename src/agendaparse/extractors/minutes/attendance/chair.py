@@ -11,23 +11,20 @@ from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
+from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.members import COMMITTEE_MET, chairs_only_council, with_role_in
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import OFFICE
-from agendaparse.grammar.names.titles import CIVIC_STYLE
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CIVIC_STYLE, VICE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.outline import OutlineItem
 
-_ROLE = (
-    r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>(?:vice|leas)[\s-]*|deputy\s+)?"
-    r"(?:ch?athaoirleach|chair|conven[eo]r)(?P<end>\w*)"
-)
+_ROLE = rf"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>{VICE})?{CHAIR}(?P<end>\w*)"
 _ELECTED = regex.compile(
     rf"""(?ix)
       \b (?:re-?)? (?:elect|appoint)(?:ed|ing)? \s+ (?P<who>[^.;:]{{3,60}}?)
@@ -55,9 +52,9 @@ _NOMINATES = regex.compile(r"\s+(?:then\s+)?(?:proposed|nominated)\s+(?:that\s+)
 _NOMINATED = regex.compile(r"\s+(?:was|had\s+been)\s+(?:proposed|nominated)\b", regex.IGNORECASE)
 _WHO = r"(?P<who>[^,.;:()]{3,40}?)"
 _OPENED_MEETING = regex.compile(
-    rf"""(?ix) (?: (?<!vice[\s-]) \b {CHAIR} [\s,(:]+ {_WHO}                   # "The Chair, Cllr Ash, welcomed all"
+    rf"""(?ix) (?: \b (?<!{VICE}) {CHAIR} [\s,(:]+ {_WHO}                     # "The Chair, Cllr Ash, welcomed all"
                | {_WHO} \s* [,(] \s* (?:as\s+)? (?:the\s+)? {CHAIR}           # "Cllr Ash, as Chair, opened"
-                 (?:\s+of\s+the\s+(?:council|committee|meeting))?
+                 (?:\s+of\s+the\s+{OWN_BODY})?
     ) [,)]? \s+ (?:then\s+)? (?:\p{{Ll}}{{3,}}ed|spoke|began|said|gave|took) \b
     | \b (?={OFFICE}) (?P<who>[^,;:()]{{3,40}}?) \s+ called \s+ the \s+ (?:\w+\s+){{0,2}} meeting \s+ to \s+ order
     | \b called \s+ to \s+ order \b [^;]{{0,30}}? \b by \s+ (?={OFFICE}) (?P<who>[^,;:()]{{3,30}})"""
@@ -66,7 +63,7 @@ _MENTIONS_CHAIR = regex.compile(rf"{CHAIR}|to\s+order", regex.IGNORECASE)
 _MAX_BEFORE_CUE = 120  # characters of `_OPENED_MEETING` before the word for the chair
 _MAYOR = regex.compile(
     rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
-    (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
+    (?:(?:town|lord|city|civic|madam|mr)\s+)? {CIVIC_HEAD} (?:\s+of\s.*)?"""
 )
 _COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|president|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
@@ -135,7 +132,7 @@ def _is_mover(person: PersonText, sentence: str) -> bool:
 
 
 def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[Election]:
-    if people and not (role["end"] or "").lower().startswith("s"):  # "Chairs": of several bodies
+    if people and (role["end"] or "").lower() != "s":  # "Chairs": of several bodies
         yield Election(people[-1], "vice_chair" if role["vice"] else "chair")
 
 

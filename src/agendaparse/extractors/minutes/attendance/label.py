@@ -48,7 +48,7 @@ from agendaparse.grammar.names.attendees import is_confirmed, people_listed, sur
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import is_group_heading, is_titled
 from agendaparse.grammar.names.parse import find_people
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, VICE
 from agendaparse.grammar.sentences import sentence_end
 
 if TYPE_CHECKING:
@@ -69,7 +69,7 @@ _MINUTES = regex.compile(r"\bminutes\b|\bcofnodion\b", regex.IGNORECASE)
 _OPENING = regex.compile(
     r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair|to\s+order|quorum", regex.IGNORECASE
 )
-_COMMITTEE_CHAIR = regex.compile(r"(?!vice|deputy)[\p{L} ]{1,60} chair\p{L}*+\s*[-–:]", regex.IGNORECASE)
+_COMMITTEE_CHAIR = regex.compile(rf"(?!{VICE})[\p{{L}} ]{{1,60}} chair\p{{L}}*+\s*[-–:]", regex.IGNORECASE)
 _RECORDS_ABSENCE = regex.compile(
     rf"""(?ix) \b apolog(?:y|ies) \b .{{0,60}} \b (?: from | behalf | (?:for|by) \s+ {ANY_TITLE} ) \b
     | \b (?:sent|gave|given|tendered) \s+ (?:(?:his|her|their)\s+)? apologies \b

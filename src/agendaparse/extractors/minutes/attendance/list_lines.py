@@ -19,7 +19,7 @@ from agendaparse.grammar.attendance.labels import (
     names_a_status,
     split_at_labels,
 )
-from agendaparse.grammar.names.attendees import INITIALLED, is_mostly_names, people_listed
+from agendaparse.grammar.names.attendees import CLOSED_LIST, INITIALLED, is_mostly_names, people_listed
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import forename_last, is_one_person
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
@@ -27,7 +27,7 @@ from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.names.words import PARTIES
-from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.vocabulary import cached
 
 MIN_COUNCILLORS = 3  # in a list that has no label
@@ -36,7 +36,6 @@ MIN_FULL_NAMES = 5  # from which a text without a verb is a list, whatever else 
 OFFICE_LABEL_CHARS = 16  # within which "Councillors:" ends
 MAX_LABEL_AND_NAME = 120  # characters
 MAX_SURNAME_LINE = 60  # characters
-_BRACKETS = regex.compile(r"\([^()]*\)")
 _PUBLIC_COUNT = regex.compile(
     r"""(?ix) (?<=[^\s,]) ,? \s+
     (?! (?<=\.\s+) [^.]{10,40} public \s+ (?:was|were|attended) \b )     # not a sentence of its own
@@ -84,7 +83,6 @@ _STATUS_IN_LIST = regex.compile(
 _TITLE_WITHOUT_SPACE = regex.compile(r"(?=Cllr|Councillor|Mrs?\b)(?<=\p{Ll}{3})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
-_CLOSED_LIST = regex.compile(r"\s(?:and|&)\s[^,;]*$")
 _WHO = regex.compile(r",?\swho\s.*")
 _LOWER_CASE_WORD = regex.compile(r"\s(?!and\b)\p{Ll}{3}")
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
@@ -214,12 +212,12 @@ def is_staff_label(text: str) -> bool:
 
 def is_qualified_apology(names: str) -> bool:
     """Whether the text after "Apologies" also mentions latecomers, substitutes or remote attendance."""
-    return _QUALIFIED_APOLOGY.search(_BRACKETS.sub("", names)) is not None
+    return _QUALIFIED_APOLOGY.search(without_brackets(names)) is not None
 
 
 def has_verb(text: str) -> bool:
     """Whether a text has a word, outside brackets, that shows it to be a sentence."""
-    return _VERB.search(_BRACKETS.sub("", text) if "(" in text else text) is not None
+    return _VERB.search(without_brackets(text)) is not None
 
 
 def names_councillors(text: str) -> bool:
@@ -237,7 +235,7 @@ def names_chair_and_members(text: str) -> bool:
 
 def is_surname_alone(text: str) -> bool:
     """Whether a few words that are no sentence name somebody once an office is put before them."""
-    if len(text) >= MAX_SURNAME_LINE or _VERB.search(text) or _RUNNING_TEXT.search(_BRACKETS.sub("", text)):
+    if len(text) >= MAX_SURNAME_LINE or _VERB.search(text) or _RUNNING_TEXT.search(without_brackets(text)):
         return False
     return bool(parse_people(f"Councillors: {text}"))
 
@@ -355,9 +353,9 @@ def _lists_those_present(sentence: str) -> bool:
 def _is_stop_in_list(text: str, end: int) -> bool:
     """Whether a full stop is printed for a comma or a colon: names follow it, and no "and" has closed the list."""
     rest = text[end : sentence_end(text, end)].strip()
-    if has_verb(rest) or has_verb(text[:end]) or attendance_label(rest) or _CLOSED_LIST.search(text, 0, end):
+    if has_verb(rest) or has_verb(text[:end]) or attendance_label(rest) or CLOSED_LIST.search(text, 0, end):
         return False
-    if "," not in rest and _LOWER_CASE_WORD.search(_BRACKETS.sub("", rest)):
+    if "," not in rest and _LOWER_CASE_WORD.search(without_brackets(rest)):
         return False
     return any(one.end > end for one in people_listed(text)[:-1]) or starts_with_name(rest)
 

@@ -40,8 +40,7 @@ from agendaparse.grammar.names.parse import (
     parse_role,
     starts_with_person,
 )
-from agendaparse.grammar.names.titles import CLLR, CLLRS
-from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, CLLRS, VICE
 from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
@@ -54,10 +53,9 @@ _OFFICE_LABEL = regex.compile(
     regex.IGNORECASE,
 )
 _CHAIR_LABEL = regex.compile(
-    rf"(?:present\W+)?(?:in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>(?:vice|is|deputy|leas)[\s-]*)?{CHAIR})",
-    regex.IGNORECASE,
+    rf"(?i)(?:present\W+)?(?:in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>{VICE}|is\s)?{CHAIR})"
 )
-_CIVIC_OFFICE = regex.compile(r"\b(?:mayor|provost)$", regex.IGNORECASE)
+_CIVIC_OFFICE = regex.compile(rf"\b{CIVIC_HEAD}$", regex.IGNORECASE)
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)

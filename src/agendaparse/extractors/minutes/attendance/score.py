@@ -16,6 +16,7 @@ from agendaparse.grammar.names.parse import PersonText, find_people, starts_with
 from agendaparse.grammar.names.person import is_job_title, is_listed_member, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.words import HONORIFICS
+from agendaparse.grammar.sentences import without_brackets
 from agendaparse.models import AttendanceStatus
 
 PERSON = 1.0
@@ -34,7 +35,6 @@ MISPLACED_MEMBER = -0.25  # a councillor among the officers or the public
 CONTRADICTION = -1.5  # one person is both present and absent
 FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
 _PARTS = regex.compile(r"\s*(?:[,;:\t\n]|\band\b|&)\s*")
-_BRACKETS = regex.compile(r"\([^()]*\)")
 
 
 class OtherWords(NamedTuple):
@@ -161,6 +161,6 @@ def _texts_of(attendee: Attendee) -> Iterator[str]:
 
 def _name_like(text: str) -> Iterator[str]:
     yield from (person.name for person in find_people(text))
-    for part in _PARTS.split(_BRACKETS.sub("", text)):
+    for part in _PARTS.split(without_brackets(text)):
         if name_shaped(part) and is_name_cell(part) and not (starts_with_person(part) or is_job_title(part)):
             yield part.strip(" .")

@@ -10,13 +10,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import names_somebody, parse_role
+from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 
 MAX_LABEL_LINES = 4
 MAX_LABEL_LINE = 45  # characters in one line of a wrapped label
 _PERSONAL_LABEL = regex.compile(
-    r"(?:[\p{L}\-]+\s){0,3}(?:clerk|clerc|take[rn](?:\sby)?|(?:vice-)?chair\p{L}*|conven[eo]r)\s*[:–-]*",
-    regex.IGNORECASE,
+    rf"(?i)(?:[\p{{L}}\-]+\s){{0,3}}(?:cler[kc]|take[rn](?:\sby)?|{VICE}?{CHAIR}\p{{L}}*)\s*[:–-]*"
 )
 _STATUS_ALONE = regex.compile(r"present|in\s+attendance|attendance|attending", regex.IGNORECASE)
 

@@ -16,7 +16,7 @@ from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS
-from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.sentences import sentence_end, without_brackets
 
 MENTIONS_ATTENDANCE = regex.compile(
     rf"""(?ix) apolog | regrets | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone
@@ -103,7 +103,6 @@ _CAME = regex.compile(
     r"\b(?:late|delay|early|arriv|join|welcom|elect|co-?opt|appoint|chair|next|error|mistake)", regex.I
 )
 _WHO = regex.compile(r",?\s(?:who|would|will)\s")
-_BRACKETS = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|apologi[sz]ed|was|were)\b")
 _ALSO_PRESENT = regex.compile(
     r"""(?ix) \b (?:was|were|is|are)? \s* also \s+ (?:present|in\s+attendance|attended|attending) \b
@@ -231,7 +230,7 @@ def _add_people(
 def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, list[PersonText]] | None:
     """The status that a sentence gives, and to whom. Except for apologies, the people are before the verb."""
     apologises = _APOLOGY.search(sentence)
-    remotely = _ATTENDED.search(sentence) if _REMOTE.search(_BRACKETS.sub("", sentence)) else None
+    remotely = _ATTENDED.search(sentence) if _REMOTE.search(without_brackets(sentence)) else None
     verb = remotely or _ABSENT.search(sentence)
     kind: AttendanceKind = "virtual" if remotely else "absent"
     if verb is None and apologises:
@@ -255,7 +254,7 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
 def _apologies_from(sentence: str) -> Iterator[PersonText]:
     """The people who sent apologies for the whole meeting."""
     for clause in dropwhile(lambda one: not _APOLOGY.search(one), _CLAUSE_BREAK.split(sentence)):
-        if (partly := _NOT_ABSENCE.search(_BRACKETS.sub("", clause))) is not None:
+        if (partly := _NOT_ABSENCE.search(without_brackets(clause))) is not None:
             yield from _apart_from_one(partly)
             continue
         if (sent := _SENT_APOLOGIES.search(clause)) is not None:

@@ -44,6 +44,7 @@ from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, PARENT_BODY
 from agendaparse.grammar.sentences import is_finished, is_unfinished, last_sentence
 from agendaparse.models import ResolutionBasis
 
@@ -65,12 +66,12 @@ _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "R
 )
 _STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)
 _DECISION_CAPTION = regex.compile(
-    r"""
+    rf"""
     (?: resolved | agreed | decided | (?P<advice>recommended)               # without emphasis or a colon
-      | recommendations?\ to\ (?:the\ |full\ )?(?:council|cabinet|executive)
+      | recommendations?\ to\ (?:the\ |full\ )?{PARENT_BODY}
       | (?P<noted>noted(?=:))                                               # Noted:
       | the\ decision(?:\ (?:was|is)(?:\ made)?\ as\ follows)?
-      | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
+      | (?:(?!council){BODY_NOUN}(?:['’]s)?\ )?decisions?                   # Decisions, Cabinet Decision
       | decision\ (?:no\.?\ )?\d[\d/.]*                                     # Decision No. 31/12
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
     ) [\s:–-]*""",

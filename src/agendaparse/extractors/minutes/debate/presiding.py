@@ -11,14 +11,14 @@ from agendaparse.grammar.debates.move_cues import find_move_cues
 from agendaparse.grammar.debates.movers import person_at, subject_at
 from agendaparse.grammar.debates.voters import OFFICE
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.meetings.nouns import COMMITTEE
+from agendaparse.grammar.meetings.nouns import COMMITTEE, OWN_BODY
 from agendaparse.grammar.names.known import find_same
 from agendaparse.grammar.names.parse import PersonText
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _ELECTION_TITLE = regex.compile(  # of this meeting's own chair, not that of another body
     rf"""\b(?:elect|appoint)\w*\s(?:of\s)?(?:an?\s|the\s)?(?:new\s)?(?:town\s|council\s)?(?i:{OFFICE})
-    (?:\s(?:of|for|to)\s(?:th(?:e|is)\s)?(?:(?:parish|town|community)\s)?(?:council|committee|meeting)\b
+    (?:\s(?:of|for|to)\s(?:th(?:e|is)\s)?(?:(?:parish|town|community)\s)?{OWN_BODY}\b
       | (?!\s(?:of|to)\b|.*\b(?:{COMMITTEE}|group)) )""",
     _FLAGS,
 )
