@@ -15,7 +15,7 @@ from agendaparse.grammar.listed import is_listed_value
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading, names_function
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
-from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.meetings.venues import PLACE_WORDS, is_place
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import HONORIFIC, has_name_words
 from agendaparse.grammar.names.titles import ANY_TITLE
@@ -25,6 +25,7 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 
 T = TypeVar("T")
+Test = Callable[[str], object]
 FieldName = Literal["title", "committee", "author", "venue", "wards", "reference", "agenda_item"]
 
 USUAL_NAME_WORDS = 3  # not counting initials, honorifics and particles
@@ -44,7 +45,8 @@ _PAPER_LETTER = regex.compile(r"(?:document|paper|enclosure|report|item)\s+(?:\p
 _ADDRESSEES = regex.compile(r"(?:(?:to|all|the)\s+){0,3}(?:members|councillors)\s+of\s", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|are|was|were|has)\s")  # "This meeting will be streamed"
 _ADDRESS_PARTS = regex.compile(r",\s|\s[-–—]\s|\s(?:at|of)\s")
-_NEVER_A_BUILDING = regex.compile(rf"(?i)\b(?!forum){COMMITTEE_OR_CABINET}(?:$|\s[-–—(])|^[^,]*\scouncil$")
+_NEVER_A_BUILDING = regex.compile(rf"(?i)\b(?!forum){COMMITTEE_OR_CABINET}(?:$|\s[-–—(])|^[^,]*\s(?:council|meeting)$")
+_SERVICE = regex.compile(r"(?i)\w{4}(?:ment|tion|ship|logy|(?:ance|ity)$)s?\b")  # "Enforcement", but not "Clement"
 _HONORIFICS = regex.compile(rf"^(?:{HONORIFIC}\s){{1,3}}")
 _STRAY_WORD = regex.compile(  # of a label, a party or a post. "Head" and "Board" are surnames if they come last
     r"""(?ix) \d | \b (?: absence | against | clerk | cllrs? | conservative | convener | enquiries | from | independent
@@ -115,10 +117,12 @@ def is_plausible_name(name: str, *, is_labelled: bool = False) -> bool:
     name = _HONORIFICS.sub("", name)
     words = name.split()
     is_long = sum(len(word.replace(".", "")) > 2 and not word.islower() for word in words) > USUAL_NAME_WORDS
+    if is_long and (_SERVICE.search(rest := " ".join(words[2:])) or rest.lower() in PLACE_WORDS):
+        return False  # it runs on into a service or an address: "Ann Ash Shire Hall"
     return has_name_words(words, is_expected=True) and not _STRAY_WORD.search(name) and (is_labelled or not is_long)
 
 
-_TESTS: dict[FieldName, Callable[[str], object]] = {
+_TESTS: dict[FieldName, Test] = {
     "title": is_plausible_title,
     "committee": is_plausible_body,
     "author": is_plausible_author,
@@ -141,14 +145,20 @@ class FieldChooser:
         self.rejected: dict[str, str] = {}
         self._field_of: dict[tuple[str, ...], FieldName] = {}
 
-    def choose(self, field: FieldName, candidates: Iterable[T | None], text_of: Callable[[T], str] = str) -> T | None:
-        """Return the first candidate that passes the field's test and is not the value of another field."""
+    def choose(
+        self,
+        field: FieldName,
+        candidates: Iterable[T | None],
+        text_of: Callable[[T], str] = str,
+        test: Test | None = None,
+    ) -> T | None:
+        """Return the first candidate that passes `test`, or else the field's, and is not the value of another field."""
         for candidate in filter(None, candidates):
             text = text_of(candidate)
             key = ("ward", text) if field == "wards" and has_digits(text) else tuple(folded_words(text))  # not item 7
             if is_listed := is_listed_value(field, text):
                 self._field_of[key] = field
-            fits = is_listed or _TESTS[field](text)
+            fits = is_listed or (test or _TESTS[field])(text)
             if fits and self._field_of.setdefault(key, field) == field:
                 self.rejected.pop(field, None)
                 return candidate

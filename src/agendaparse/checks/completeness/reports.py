@@ -90,7 +90,7 @@ _NOT_A_TITLE = regex.compile(
     rf"""
       (?:agenda\ item|item\ no|date|wards?|author|contact|to|from|subject|title)\ ?(?::|$)      # Subject:
     | report\ (?:of|by|from|to)\b                                                              # Report of the Leader
-    | (?:\w+\ ){{0,3}}(?:{BODY_NOUN}|directorate|department)$                                    # Audit Committee
+    | (?:\w+\ ){{0,3}}(?P<body>{BODY_NOUN}|directorate|department)$                              # Audit Committee
     | (?:\w+\ ){{1,2}}(?:and|&)\ (?:\w+\ ){{1,2}}services$                            # Roads and Amenity Services
     | (?:(?:public|open|decision|{BODY_NOUN})\ )*(?:report|decision|details)$                  # Cabinet Report
     | (?:purpose|summary|introduction|background|recommendations?|audit\ trail)                # Purpose of Report
@@ -196,9 +196,11 @@ def _contact_line(lines: list[str]) -> str | None:
 def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     title = report.title or ""
     is_long = len(title.split()) > MAX_TITLE_WORDS and not report.applications  # whose proposal is its title
+    other = _NOT_A_TITLE.match(title)
+    is_other = other and not (other["body"] and title in report.header.values())  # a body may be a labelled subject
     if is_long or _LABEL_IN_TITLE.search(title):
         yield implausible("report title", title, "contains other parts of the title block", report.where)
-    elif title and (_NOT_A_TITLE.match(title) or key_of(title) in (key_of(report.committee), key_of(report.author))):
+    elif title and (is_other or key_of(title) in (key_of(report.committee), key_of(report.author))):
         yield implausible("report title", title, "looks like a label, a heading, a post or a committee", report.where)
     elif title and (line := _next_title_line(report, blocks)):
         yield implausible("report title", title, f"may continue with {quoted(line)}", report.where)

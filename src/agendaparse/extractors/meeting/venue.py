@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, dropwhile
+from itertools import dropwhile
 from operator import itemgetter
 
 from agendaparse.document import Block
@@ -82,12 +82,16 @@ _CONNECTORS = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _DANGLING = regex.compile(r"(?:,?\s(?:an?|(?i:the|and|or|of|for|to|with|by|at|on|in))){1,3}$")
+_INVITATION = regex.compile(  # after the place: "... and all are welcome"
+    r"(?i)[ ,.;–-]{1,3}(?:(?:and|where)\s(?:\w+\s){1,4}|(?:all|everyone)\s)(?:is|are)\s(?:\w+\s)?(?:welcome|invited).*"
+)
 _MINUTES = regex.compile(r"\b(?:minutes?|notes|agenda|cofnodion|held)\b", regex.IGNORECASE)
 _REMOTE = regex.compile(r"^(?:virtual|remote|online|teams|zoom)\s+meeting\b", regex.IGNORECASE)
 _HELD = regex.compile(r"\bmeetings?\s+(?:\p{L}+\s+){0,4}held\s+(?:in\s+person\s+)?(?:in|at)\b", regex.IGNORECASE)
 _OTHER_TEXT = regex.compile(
-    r"""
+    rf"""
     ^(?: a\s*g\s*e\s*n\s*d\s*a | rhaglen | membership | members | quorum            # the next heading
+       | {_LABEL_WORDS} \s*:                                                        # read by `_labelled`
        | contact | ask\s+for | tel | e-?mail | despatched | clerk\b                 # the sender
        | to\s*: | dear | all\b | councillors?\b | yours                             # a letter
        | please | note | for\s+the\b | the\s+(?:meeting|agenda|business|press|public)
@@ -114,8 +118,9 @@ def venue_of(
         chooser: Tests the candidates.
     """
     labelled = (_labelled(front, line) for line in front.before_items)
-    guessed = (one for one in _venues(front, mentions) if is_plausible_venue(one[0]))
-    found = chooser.choose("venue", chain(labelled, guessed), itemgetter(0))
+    guessed = ((_INVITATION.sub("", text), lines) for text, lines in _venues(front, mentions))
+    found = chooser.choose("venue", labelled, itemgetter(0))
+    found = found or chooser.choose("venue", guessed, itemgetter(0), is_plausible_venue)
     if not VENUES.added:
         return found
     lines = front.before_items
@@ -166,7 +171,7 @@ def _labelled(front: FrontMatter, line: Block) -> tuple[str, list[Block]] | None
             break
         lines.append(below)
         text = f"{text} {below.text}"
-    text = " ".join(text.strip(" ,.;").split())
+    text = _INVITATION.sub("", " ".join(text.strip(" ,.;").split()))
     return (text, lines) if text else None
 
 

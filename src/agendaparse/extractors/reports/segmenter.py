@@ -39,6 +39,7 @@ from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
+from agendaparse.grammar.reports.recommendations import reads_as_recommendation
 from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
 from agendaparse.grammar.text import fold
 from agendaparse.layout.page_breaks import is_footnote
@@ -51,7 +52,7 @@ _SUPPORTS = regex.compile(
     """,
     regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
 )
-_SENTENCE = regex.compile(r"\w[.:;]$|^(?:That\s|To\s\p{Ll})|\b(?:is|are)\s(?:asked|recommended|requested)\b")
+_SENTENCE_END = regex.compile(r"\w[.:;]$")
 _SUB_NUMBER = regex.compile(r"\d+\.\d*[1-9]")
 _MAY_HOLD_FORMS = frozenset(("body", "implications", "implication", "contacts"))
 _MAY_HAVE_SUBHEADINGS = frozenset(("body", "implications", "implication", "topic"))
@@ -181,13 +182,13 @@ class _Segmenter(LabelReader):
         return match is not None
 
     def keep_in_contents(self, index: int, block: Block) -> bool:
-        """Keep a line in the list of contents until the body starts: at a heading that is listed, or that has text."""
+        """Keep a line in the list of contents until the body starts: at a field, a listed heading or one with text."""
         if (self.section is None or self.section.kind != "contents") and self._starts_contents(index, block):
             self.open_section(ReportSection("contents"))
         if self.section is None or self.section.kind != "contents" or _is_prose(block):
             return False
         is_listed = block.text and _contents_entry(block) in map(_contents_entry, self.section.blocks[:_LOOKAHEAD])
-        return not (is_listed or _is_prose(self._next_item(index))) and self.add_to_section(block)
+        return not (is_listed or _has_content(block, self._next_item(index))) and self.add_to_section(block)
 
     def _starts_contents(self, index: int, block: Block) -> bool:
         """Whether a usual heading and the lines after it all come again later, with text between them."""
@@ -395,8 +396,16 @@ def _contents_entry(block: Block) -> str:
     return fold(block.text).strip(" .:…0123456789").removesuffix(" page").rstrip(" .…")
 
 
+def _has_content(block: Block, below: Block | Table | None) -> bool:
+    """Whether a line has a value or text of its own, unlike an entry of a list of contents."""
+    label, heading = block.field_label or read_label(block.text), known_heading(block)
+    if heading is not None and heading.kind == "recommendations" and isinstance(below, Block):
+        return _is_prose(below) or (reads_as_recommendation(below.text) and below.word_count > 2)
+    return _is_prose(below) or bool(label and label.marked and label.value and label.field not in (*_LISTS, "other"))
+
+
 def _is_prose(item: Block | Table | None) -> bool:
-    return not isinstance(item, Block) or item.word_count > _MAX_LINE_WORDS or _SENTENCE.search(item.text) is not None
+    return not isinstance(item, Block) or item.word_count > _MAX_LINE_WORDS or bool(_SENTENCE_END.search(item.text))
 
 
 def _is_body_text(block: Block) -> bool:

@@ -103,7 +103,9 @@ _REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", _FLAGS)
 _TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", _FLAGS)
 _ADVISORY = regex.compile(
     r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected
-            | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–]) | ^(?:strong\ )?objection\b(?!\ (?:from|letters?|received))
+            | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
+            | ^(?:strong\ )?objection\b  # with its reasons or terms, and not as a subject: "Objection period ends"
+              (?= \ ?[^\w\s] | \ (?:in|as|due|because|for|over|with|subject|unless|\w+ing|(?!received)\w+ed)\b )
             | (?:no|without)\ (?:adverse\ )?(?:comments?|observations?) | support(?:s|ed)?\b | neutral\b
             | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w* | would\ have\ (?:been\ )?\w+ed\b
             | dim\ gwrthwynebiad )""",

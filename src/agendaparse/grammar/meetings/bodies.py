@@ -11,7 +11,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_OR_CABINET, DECIDING_NOUNS, WELSH_HEADS
 from agendaparse.grammar.meetings.venues import is_place
-from agendaparse.grammar.names.titles import RANK
 from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any
@@ -141,10 +140,9 @@ _AUTHORITY = regex.compile(
     r"|police(?:\s+and\s+crime)?|waste(?:\s+disposal)?|port\s+health|(?:integrated\s+|passenger\s+)?transport)"
     r"\s+A(?:uthority|UTHORITY)"
 )
-_OFFICER = regex.compile(
-    rf"\b(?:{STAFF_POST}|head|leader|mayor|chief\s+executive)s?"
-    rf"\s+(?:to|of|for)\b|^(?:{RANK}\s+)*(?:chief|deputy|assistant)\s+executive$",
-    regex.IGNORECASE,
+OFFICER: regex.Pattern[str] = regex.compile(  # "Clerk to the Council", but not "Young Inspectors of Ambry Panel"
+    rf"""(?ix) \b (?:{STAFF_POST}|head|leader|mayor) (?! (?<=\s\w+) s\sof\s (?!the\b) .*\s{COMMITTEE_OR_CABINET}$ )
+    s? \s+ (?:to|of|for) \b | \b (?:chief|deputy|assistant) \s+ executive (?: $ | s?\s+(?:to|of|for)\b )"""
 )
 _NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(
     """full shadow arts british privy national schools school pension pack summons supplementary health clinical
@@ -316,14 +314,14 @@ def is_committee(text: str) -> bool:
     name = _ONE_OF_SEVERAL.sub("", name)
     if not 4 < len(name) < MAX_NAME_CHARS or not (_has_head_noun(name) or _is_complete_form(name)):
         return False
-    if _NO_NAME.search(name) or _NO_START.match(name) or _OFFICER.search(name):
+    if _NO_NAME.search(name) or _NO_START.match(name) or OFFICER.search(name):
         return False
     return _is_complete_form(name) or (not _OF_THE_COUNCIL.search(name) and _is_title_case(name))
 
 
 def has_name_form(text: str) -> bool:
     """Whether a text is worded like the name of a body, whatever its last word: no sentence, title or job title."""
-    if not text[:1].isupper() or _NO_NAME.search(text) or _NO_START.match(text) or _OFFICER.search(text):
+    if not text[:1].isupper() or _NO_NAME.search(text) or _NO_START.match(text) or OFFICER.search(text):
         return False
     return _is_title_case(text)
 

@@ -7,16 +7,10 @@ from collections.abc import Iterator
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.meetings.bodies import (
-    has_name_form,
-    is_committee,
-    is_council_name,
-    may_name_body,
-)
+from agendaparse.grammar.meetings.bodies import OFFICER, has_name_form, is_committee, is_council_name, may_name_body
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_NOUNS, COMMITTEE_OR_CABINET, WELSH_HEADS
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
-from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.reports.meeting_lines import body_words
 from agendaparse.grammar.text import fold
 
@@ -97,8 +91,8 @@ _MEETING_KIND = regex.compile(
     """,
     regex.IGNORECASE,
 )
-_OFFICE = regex.compile(
-    rf"\b(?:{STAFF_POST}|{PRESIDER}|head|member)s?\s+(?:to|of|for)\b"
+_OTHER_POST = regex.compile(  # unlike `OFFICER`, these may be in the name of a body, but rarely in a heading
+    rf"\b(?:{PRESIDER}|member)s?\s+(?:to|of|for)\b"
     rf"|,\s+(?:co-|{VICE})?{CHAIR}\b"  # "Ann Ash, Chair Harbour Users Forum"
     rf"|\b(?:chief|deputy)\s+executive\b(?!.*\b{COMMITTEE}\b)"
     r"|\bexecutive\s+(?:director|officer|member)\b",
@@ -158,7 +152,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
     text = text.strip(" .,:-–")
     if (shortened := _without_document_suffix(text)) != text:
         text = without_meeting_kind(shortened)
-    if len(text) > MAX_HEADING_CHARS or _OFFICE.search(text):
+    if len(text) > MAX_HEADING_CHARS or OFFICER.search(text) or _OTHER_POST.search(text):
         return None
     first, slash, second = text.partition(" / ")
     if slash and is_welsh(first) != is_welsh(second):

@@ -8,7 +8,6 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.sentences import with_bracket_closed
 
 EDGE_PUNCTUATION = " -–—,:;|.()"
@@ -21,7 +20,7 @@ _MARKS_BEFORE_DATE = " -–—,:(|\t\n"
 _WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its", "to", "be"))
 _ARTICLE = regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE)
 _TO_BODY = regex.compile(r"(?<!\s)(?:,\s*|\s+)to\s+(?:(?:an?\s+|the\s+)?meeting\s+of\s+)?(?:the\s+)?", regex.IGNORECASE)
-_ITS_CLERK = regex.compile(rf"\b{STAFF_POST}\s+to\s+(?:the\s+)?\w+$", regex.IGNORECASE)
+_ITS_CLERK = regex.compile(r"\b(?:clerk|secretary|advis[eo]r|solicitor)\s+to\s+(?:the\s+)?\w+$", regex.IGNORECASE)
 _MAX_AUTHOR_CHARS = 300
 _CONJUNCTION = regex.compile(r"^(?:and|&|then)\s+")
 _MAX_BODY_WORDS = 14

@@ -103,7 +103,7 @@ _RUN_IN_LEADS = (
         rf"""
         [Ii]t\s+is\s+(?:therefore\s+)?recommended\s+that\s+(?:the\s+)?       # It is recommended that Cabinet notes ...
         (?P<body>(?:\p{{Lu}}[\p{{L}}&,'’-]*\s+)*(?:{BODY_NOUN}|Authority))
-        \s*[:\-–]?\s*(?=\p{{Ll}}|\()
+        \s*[:\-–]?\s*(?=\p{{Ll}}|\()(?!(?:should\s)?be\s|is\s)              # but not "... the Board be abolished"
         """,
         regex.VERBOSE,
     ),

@@ -65,14 +65,15 @@ def _titled(outline: Outline, title: regex.Pattern[str]) -> list[Block]:
 
 
 def _times(blocks: Sequence[Block]) -> Closing:
-    """The first start time and the first end time that some blocks give."""
-    found = Closing()
+    """The first start time and the first end time that some blocks give. A body that rose may have sat again."""
+    found, is_over = Closing(), False
     texts = [block.text for block in blocks if len(block.text) < MAX_CLOSING_CHARS]
     for text, below in zip_longest(texts, texts[1:], fillvalue=""):
         found.commenced = found.commenced or start_time(text)
         is_label = CONCLUDED.fullmatch(text) is not None  # "Meeting closed" above "21:15hrs"
-        if found.concluded is None and (ended := end_time(f"{text}: {below}" if is_label else text)) is not None:
-            found.concluded = ended.until or ended.time
+        if not is_over and (ended := end_time(f"{text}: {below}" if is_label else text)) is not None:
+            found.concluded = max(ended.until or ended.time, found.concluded or dt.time.min)
+            is_over = " rose " not in text and " adjourned " not in text
             if ended.until is not None:  # "Duration of meeting: 6.30 pm to 7.45 pm"
                 found.commenced = found.commenced or ended.time
     return found

@@ -1,0 +1,80 @@
+"""A value ends where its neighbour starts, and does not take the neighbour's place."""
+
+import pytest
+
+from agendaparse.grammar.applications.outcomes import read_comment
+from agendaparse.grammar.meetings.names import body_in_heading
+from agendaparse.grammar.reports.meeting_lines import parse_author_line
+from agendaparse.grammar.reports.recommendations import split_lead_in
+from tests.extractors.short_papers import minutes, parse, report, sheet
+
+
+def test_only_some_posts_are_to_a_body():
+    assert parse_author_line("the Executive Director to Cabinet")[:2] == ("Executive Director", "Cabinet")
+    assert parse_author_line("the Solicitor to the Council")[:2] == ("Solicitor to the Council", None)
+
+
+@pytest.mark.parametrize("rest", ["Parking Enforcement", "Grounds Maintenance", "Shire Hall"])
+def test_a_service_or_address_is_not_part_of_a_name(rest):
+    pack = parse(report(end=f"Contact officer: Ann Ash {rest}\nTel: 01632 960001"))
+    assert not any(rest in (one.name or "") for one in pack.reports[0].contact_officers)
+    assert "field-missing" in [one.code for one in pack.diagnostics]
+
+
+@pytest.mark.parametrize("name", ["Mary Anne Louise Hall", "Ama Serwaa Constance Clement"])
+def test_a_long_name_may_end_like_a_service_or_address(name):
+    assert parse(report(f"Contact officer: {name}")).reports[0].contact_officers[0].name == name
+
+
+def test_fields_and_short_recommendations_end_the_contents():
+    assert parse(report("## Contents\n- Appendix 1: Map\nWards: All\nKey decision: Yes")).reports[0].wards == "All"
+    paper = report("## Contents\nThe Pier\nCosts").replace("That the plan be approved.", "- Approve the plan")
+    assert [one.text for one in parse(paper).reports[0].recommendations] == ["Approve the plan"]
+
+
+@pytest.mark.parametrize("rest", ["Charity Commission be informed.", "Harbour Board should be abolished."])
+def test_the_subject_of_a_passive_is_not_the_addressee(rest):
+    text = f"It is recommended that the {rest}"
+    assert split_lead_in(text) == ("", text)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Venue: Village Hall All are welcome",
+        "Venue: Village Hall where the public are invited to speak",
+        "The meeting will be held on 4 June 2030 in the Village Hall and all are welcome",
+    ],
+)
+def test_an_invitation_is_not_part_of_the_venue(line):
+    assert parse(sheet(line)).meeting.venue == "Village Hall"
+
+
+@pytest.mark.parametrize(
+    "line", ["Venue: Full Council Meeting", "Venue: The hall is closed", "Meeting held on 4 June 2030 at Ambry Forum"]
+)
+def test_a_rejected_venue_is_reported(line):
+    pack = parse(sheet(line))
+    assert pack.meeting.venue is None
+    assert "value-rejected" in [one.code for one in pack.diagnostics]
+
+
+@pytest.mark.parametrize(("rest", "hour"), [("", 19), ("\nThe meeting closed at 9pm.", 21)])
+def test_a_meeting_may_continue_after_a_body_rose(rest, hour):
+    assert parse(minutes("The Forum rose at 7.15pm." + rest)).minutes[0].concluded.hour == hour
+
+
+def test_a_labelled_title_may_name_a_body():
+    pack = parse(report().replace("Pier Repairs", "Poverty Truth Commission"))
+    assert pack.reports[0].title == "Poverty Truth Commission"
+    assert "value-implausible" not in [one.code for one in pack.diagnostics]
+
+
+@pytest.mark.parametrize("text", ["Objection period ends on 5 May.", "Objection by a neighbour was read out."])
+def test_a_sentence_about_an_objection_is_no_comment(text):
+    assert read_comment(text) is None
+
+
+def test_the_name_of_a_panel_may_contain_a_post():
+    assert body_in_heading("Young Inspectors of Ambry Panel") == "Young Inspectors of Ambry Panel"
+    assert body_in_heading("Senior Officers of the Audit Panel") is body_in_heading("Clerk of Ambry Panel") is None
