@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import cached_property
 from itertools import groupby
+from operator import attrgetter
 from typing import Any, cast
 
 import regex
@@ -59,6 +60,11 @@ __all__ = [
 ]  # fmt: skip
 
 
+def _delegate(name: str) -> cached_property[Any]:
+    """An attribute of the compiled pattern, cached so that later look-ups are direct."""
+    return cached_property(attrgetter(f"_compiled.{name}"))
+
+
 class LazyPattern:
     """A pattern that is compiled on first use and then behaves like `regex.Pattern`."""
 
@@ -71,11 +77,9 @@ class LazyPattern:
     def _compiled(self) -> Pattern[str]:
         return compile_pattern(self.key)
 
-    def __getattr__(self, name: str) -> Any:
-        """Return an attribute of the compiled pattern, and cache it so that later look-ups are direct."""
-        found = getattr(self._compiled, name)
-        setattr(self, name, found)
-        return found
+    # `__getattr__` would be shorter, but it slows down the look-up of every attribute.
+    match, fullmatch, search, findall, finditer = map(_delegate, "match fullmatch search findall finditer".split())
+    split, sub, subn, flags, groups, groupindex = map(_delegate, "split sub subn flags groups groupindex".split())
 
 
 def either(*forms: str) -> Pattern[str]:

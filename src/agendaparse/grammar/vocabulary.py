@@ -100,8 +100,9 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
 
         @wraps(function)
         def look_up(*args: Any, **kwargs: Any) -> T:
-            vocabulary = active()
-            return built_in(*args, **kwargs) if vocabulary is BUILT_IN else by_vocabulary(vocabulary, *args, **kwargs)
+            if (vocabulary := active()) is BUILT_IN:
+                return built_in(*args, **kwargs) if kwargs else built_in(*args)  # which copies no dictionary
+            return by_vocabulary(vocabulary, *args, **kwargs)
 
         return look_up
 
