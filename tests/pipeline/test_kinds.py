@@ -18,7 +18,7 @@ from tests.extractors.front_sheets import context, paper_of
 def test_a_poster_with_a_date_and_time_is_not_an_agenda(text: str, kind: str) -> None:
     paper = paper_of(text)
     paper.kind = "front_sheet"
-    (resolved,) = resolve_kinds([paper], context(), has_agenda=False)
+    (resolved,), _ = resolve_kinds([paper], context(), has_agenda=False)
     assert resolved.kind == kind
     assert paper.kind == "front_sheet"
     assert all(block.role is None for block in paper.blocks)
@@ -27,13 +27,13 @@ def test_a_poster_with_a_date_and_time_is_not_an_agenda(text: str, kind: str) ->
 def test_a_paper_titled_with_its_meeting_is_a_report_inside_a_pack() -> None:
     paper = paper_of("# Play Committee grant applications, 4 May 2031\nThree clubs applied.", "other")
     paper.pages[0].number = 5
-    assert resolve_kinds([paper_of("# Agenda"), paper], context())[1].kind == "report"
+    assert resolve_kinds([paper_of("# Agenda"), paper], context())[0][1].kind == "report"
 
 
 def test_a_log_of_actions_is_not_minutes() -> None:
     paper = paper_of("# Matters arising\n| Action | By whom |\n| Paint the pier | Ann Ash |", "minutes")
     paper.pages[0].number = 5
-    assert resolve_kinds([paper_of("# Agenda"), paper], context())[1].kind == "other"
+    assert resolve_kinds([paper_of("# Agenda"), paper], context())[0][1].kind == "other"
 
 
 @pytest.mark.parametrize("kind", ["report", "minutes"])
@@ -43,5 +43,5 @@ def test_a_paper_with_none_of_the_parts_of_its_kind_gives_no_record(kind: str) -
         context(),
     )
     paper.title = None
-    assert resolve_kinds([paper], ctx)[0].kind == "other"
+    assert resolve_kinds([paper], ctx)[0][0].kind == "other"
     assert [one.code for one in ctx.diagnostics] == ["section-uncertain"]

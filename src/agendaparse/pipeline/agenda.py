@@ -54,7 +54,7 @@ class AgendaIndex:
         def match(papers: Sequence[Paper]) -> dict[Place, str]:
             from agendaparse.pipeline.paper_items import match_papers  # slow to import, and not needed in a marked pack
 
-            return ctx.guarded(match_papers, papers, self.agenda, ctx.fresh()) or {}
+            return ctx.guarded(match_papers, papers, self.agenda, ctx) or {}
 
         return (
             Listing(self.ranges, self.titles, self.promised, self.last_page, match) if self.agenda.listed else Listing()

@@ -28,6 +28,7 @@ from agendaparse.split.pages.first_pages import has_report_title_block, is_brief
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 
 if TYPE_CHECKING:
+    from agendaparse.extractors.minutes import Outline
     from agendaparse.extractors.reports import ReportStructure
 
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
@@ -45,6 +46,7 @@ class KindEvidence:
     def __init__(self, paper: Paper, ctx: Context) -> None:
         """Take a paper, which is left unchanged."""
         self.paper = paper
+        self.minutes: Outline | None = None  # its structure, once it has been tried as minutes
         self._ctx = ctx.fresh()  # a failure is reported when the paper is labelled as its final kind
 
     @property
@@ -147,7 +149,8 @@ class KindEvidence:
     def _minutes_support(self) -> float:
         from agendaparse.extractors.minutes import label_minutes  # slow to import
 
-        outline = self._ctx.guarded(label_minutes, self.paper.items)
+        paper, ctx = self.paper, self._ctx
+        self.minutes = outline = ctx.guarded(label_minutes, paper.items, paper.pages, ctx.properties)
         if outline is None:
             return 0.0
         dated = any(find_dates(block.text) for block in outline.preamble)
@@ -164,8 +167,10 @@ class KindEvidence:
 
 def resolve_kinds(
     papers: Sequence[Paper], ctx: Context, *, has_agenda: bool = True, front: KindEvidence | None = None
-) -> list[Paper]:
+) -> tuple[list[Paper], list[tuple[Paper, Outline]]]:
     """Return the papers with their final kinds, and report `section-uncertain` for each that could be of two, or none.
+
+    The minutes that had to be labelled for this are returned too, so that they are not labelled again.
 
     Args:
         papers: The papers after the split.
@@ -174,6 +179,7 @@ def resolve_kinds(
         front: The evidence on the first pages, if they were classified before the split.
     """
     standalone = sum(paper.kind != "blank" for paper in papers) == 1
+    labelled: list[tuple[Paper, Outline]] = []
 
     def resolve(paper: Paper) -> Paper:
         if paper.resumes_minutes:
@@ -190,9 +196,11 @@ def resolve_kinds(
             ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1], severity=severity)
         kind = _standalone_kind(kind, evidence, has_agenda=has_agenda) if standalone else kind
         choice = evidence.choice if _is_uncertain(paper) else None
+        if evidence.minutes is not None:
+            labelled.append((evidence.paper, evidence.minutes))
         return replace(paper, kind=kind, kind_probabilities={kind: 1.0}, kind_choice=choice)
 
-    return revise_papers(papers, resolve)
+    return revise_papers(papers, resolve), labelled
 
 
 def _is_same_paper(one: Paper, other: Paper) -> bool:

@@ -31,9 +31,10 @@ _WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
 
 def match_papers(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> dict[Place, str]:
     """The item of each paper that has none yet, where the evidence is clear. Only title blocks are read."""
+    quiet = ctx.fresh()  # the front sheet's diagnostics are reported when it is extracted
     front = label_front_sheet(papers, ctx.properties, with_supplements(agenda, papers))
-    items, meeting = ItemList(), extract_meeting(front, ctx)
-    items.add_agenda(extract_agenda(front.agenda if front.agenda.listed else agenda, ctx))
+    items, meeting = ItemList(), extract_meeting(front, quiet)
+    items.add_agenda(extract_agenda(front.agenda if front.agenda.listed else agenda, quiet))
     name = described.MeetingName(*((meeting.council, meeting.committee, meeting.date) if meeting else (None,) * 3))
     return match_items(papers, items, name, ctx)
 

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from agendaparse.document import DocumentLayout, Notice
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.attached_reports import attach_earlier_reports
@@ -48,6 +49,7 @@ class SplitPack(NamedTuple):
         parts: The parts that are wanted; None for all.
         notes: The diagnostics up to the split.
         diagnostics: Those of the split.
+        labelled: The papers that were labelled to decide their kinds.
     """
 
     layout: DocumentLayout
@@ -58,6 +60,7 @@ class SplitPack(NamedTuple):
     parts: tuple[PartName, ...] | None
     notes: Sequence[Diagnostic]
     diagnostics: Sequence[Diagnostic] = ()
+    labelled: LabelledPack | None = None
 
 
 class Stages(NamedTuple):
@@ -87,7 +90,7 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
     index, ctx = pack.agenda_index, context_of(pack.layout)
     cut = split(pack.layout, pack.unmarked, index.listing(ctx), starts)
-    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
+    papers, minutes = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     papers = attach_earlier_reports(papers, ctx)
     if starts is not None:
         papers = _with_decisions(papers, starts, pack.papers)
@@ -97,13 +100,14 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     has_agenda = starts is None or any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers)
     agenda = index.agenda if has_agenda else Agenda()
     notes = [_diagnostic(note, ctx) for note in cut.notes if "sections" in (pack.parts or ALL_PARTS)]
-    return pack._replace(agenda=agenda, papers=papers, diagnostics=(*notes, *ctx.diagnostics))
+    labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, reports=())
+    return pack._replace(agenda=agenda, papers=papers, diagnostics=(*notes, *ctx.diagnostics), labelled=labelled)
 
 
 def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     """Label each paper and extract its records. A paper that is unchanged since `earlier` is not labelled again."""
     parts, ctx = pack.parts or ALL_PARTS, context_of(pack.layout)
-    labelled = label_pack(pack.papers, pack.agenda, parts, ctx, earlier)
+    labelled = label_pack(pack.papers, pack.agenda, parts, ctx, earlier or pack.labelled)
     records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
     diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)

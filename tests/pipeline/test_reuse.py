@@ -1,0 +1,36 @@
+"""Work that one stage has done is not repeated by the next, and its failures are not lost."""
+
+import agendaparse
+from agendaparse.extractors import minutes
+from agendaparse.pipeline import kinds, paper_items
+
+MINUTES = """# Minutes of the Harbour Committee held on 4 June 2030
+Present: Councillors Ann Ash, Bo Elm and Cy Fir
+## 1. Apologies
+There were none.
+## 2. Pier
+RESOLVED that the pier be let.
+The meeting closed at 8.15 pm.
+""".replace("\n", "\n\n")
+AGENDA = """# Elmbury District Council
+A meeting of the Harbour Committee will be held on 2 July 2030 at 7 pm.
+## Agenda
+1. Apologies for Absence
+2. Minutes
+3. Moorings
+""".replace("\n", "\n\n")
+
+
+def test_minutes_that_were_labelled_to_confirm_their_kind_are_not_labelled_again(monkeypatch):
+    expected, calls, label = agendaparse.parse_text(MINUTES), [], minutes.label_minutes
+    monkeypatch.setattr(kinds, "claims_to_be_minutes", lambda *_: False)
+    monkeypatch.setattr(minutes, "label_minutes", lambda *given: calls.append(given) or label(*given))
+    assert agendaparse.parse_text(MINUTES) == expected
+    assert len(calls) == 1
+
+
+def test_a_failure_to_match_a_paper_to_its_item_is_reported(monkeypatch):
+    monkeypatch.setattr(paper_items, "_by_title_block", lambda _: 1 / 0)
+    pack = agendaparse.parse_text(AGENDA + MINUTES)
+    assert "extractor-failed" in [one.code for one in pack.diagnostics]
+    assert len(pack.minutes[0].items) == 2
