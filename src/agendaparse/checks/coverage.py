@@ -5,7 +5,6 @@ The check compares text, not citations: a record may cite a block and still leav
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
@@ -17,7 +16,7 @@ from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
 from agendaparse.grammar.names.titles import CLLRS
-from agendaparse.grammar.text import words_in
+from agendaparse.grammar.text import lower_case_words, words_in
 from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
@@ -34,8 +33,6 @@ MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(_FRONT_KINDS, MIN_COVERA
 FEW_WORDS = 100
 QUOTED_WORDS = 8
 
-_COMMON_SIGNS = re.compile("[£‘’“”–•]")
-_PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
     rf"""\b(?:
@@ -149,7 +146,7 @@ class RecordIndex:
         self._pairs: set[int] = set()
         self._words: set[str] = set()
         for text in self._texts:
-            words = _lower_case_words(text)
+            words = lower_case_words(text)
             self._pairs.update(_pairs_of(words))
             self._words.update(words)
 
@@ -158,7 +155,7 @@ class RecordIndex:
         return {text for text in texts - self._texts if not self._holds(text)}
 
     def _holds(self, text: str) -> bool:
-        words = _lower_case_words(text)
+        words = lower_case_words(text)
         if self._holds_words(words):
             return True
         if _NOT_ONLY_NUMBERS.search(text) is None or not self._may_hold_values(words):
@@ -166,7 +163,7 @@ class RecordIndex:
         rest = _without_values(text)
         if rest == text:
             return self._holds_names(text)
-        words = _lower_case_words(rest)
+        words = lower_case_words(rest)
         words = [word for word in words if word not in _DATE_AND_TIME_WORDS and not _ORDINAL.fullmatch(word)]
         return self._holds_words(words) or self._holds_names(rest)
 
@@ -197,14 +194,6 @@ class RecordIndex:
 def _pairs_of(words: list[str]) -> Iterator[int]:
     """The hash of each pair of neighbouring words. The pairs themselves would keep every word of a pack in memory."""
     return map(hash, zip(words, words[1:]))  # noqa: B905, RUF007 (`zip` reuses its tuple)
-
-
-def _lower_case_words(text: str) -> list[str]:
-    """The words of a text in lower case. Splitting ASCII is three times as fast as the pattern."""
-    text = text.casefold()
-    if not text.isascii():
-        text = _COMMON_SIGNS.sub(" ", text)
-    return text.encode().translate(_PUNCTUATION_TO_SPACE).decode().split() if text.isascii() else words_in(text)
 
 
 @lru_cache(maxsize=8192)

@@ -12,14 +12,12 @@ from agendaparse.document.content import Run, Shape, Style
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.role import Role, RoleName
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import folded_words
 
 if TYPE_CHECKING:
     from agendaparse.grammar.numbers.labels import Label
     from agendaparse.grammar.reports.labels import LabelText
 
-_NOT_ALPHANUMERIC = regex.compile(r"[\W_]+")
 
 BlockKind = Literal["heading", "paragraph", "list_item"]
 FurnitureKind = Literal[
@@ -369,7 +367,7 @@ def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
 @lru_cache(maxsize=4096)  # the same lines are searched for every name in them
 def _alphanumeric_only(text: str) -> str:
     """Letters and digits only, so that line ends and hyphens do not matter."""
-    return _NOT_ALPHANUMERIC.sub("", fold(text))
+    return "".join(folded_words(text))
 
 
 def boxes_by_page(

@@ -27,7 +27,7 @@ class Entries(WordList[str]):
 
     def __contains__(self, text: str | None) -> bool:
         """Whether a whole text is an entry."""
-        return text is not None and any(not _TOKEN.search(text, end) for end in self.ends(text))
+        return bool(self.added) and text is not None and any(not _TOKEN.search(text, end) for end in self.ends(text))
 
     def starts(self, text: str) -> bool:
         """Whether a text starts with an entry."""

@@ -81,9 +81,10 @@ def ends_in_abbreviation(text: str) -> bool:
 @lru_cache(maxsize=2048)  # each reader of a paragraph splits it into sentences
 def sentence_end(text: str, start: int = 0) -> int:
     """Return the offset just after the sentence that contains `start`, its full stop included."""
-    stop = _STOP.search(text, start)  # several times as fast as the full pattern
-    end = stop and _SENTENCE_END.search(text, stop.start())
-    return end.end() if end else len(text)
+    for stop in _STOP.finditer(text, start, len(text) - 1):  # several times as fast as the full pattern
+        if end := _SENTENCE_END.match(text, stop.start()):
+            return end.end()
+    return len(text)
 
 
 def sentences(text: str) -> Iterator[tuple[int, str]]:

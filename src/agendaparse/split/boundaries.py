@@ -93,7 +93,11 @@ class _Scan:
         self._pages, self._paged, self._runs_on = layout.pages, layout.paged, runs_on
         self._lines = lines = Lines(layout.pages, has_breaks=not runs_on)
         self._candidates = _best_readings(title_blocks(lines, quick=self._paged and not runs_on))
-        self._paper = _OpenPaper(read_candidate(lines, 0), top := self._top(0), case_of(top))
+
+    @cached_property
+    def _paper(self) -> _OpenPaper:
+        """The open paper, until `starts` replaces it. Most lone papers have no candidate to compare with it."""
+        return _OpenPaper(read_candidate(self._lines, 0), top := self._top(0), case_of(top))
 
     def starts(self) -> Iterator[Start]:
         lines = self._lines
@@ -107,8 +111,8 @@ class _Scan:
             if score(signals) >= THRESHOLD and not self._belongs_to_open_paper(candidate, top):
                 self._paper = _OpenPaper(candidate, top, case_of(top))
                 yield Start(top.number, "title", index=lines.places[at][1], signals=tuple(signals))
-            elif lines.starts_page(at):
-                self._paper.case = case_of(top) or self._paper.case
+            elif lines.starts_page(at) and (case := case_of(top)):
+                self._paper.case = case
 
     def _is_page_top(self, at: int) -> bool:
         return self._lines.starts_page(at) or (self._paged and self._lines.places[at][1] == 0)

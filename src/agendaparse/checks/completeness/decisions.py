@@ -22,6 +22,7 @@ from agendaparse.grammar.debates.decision_sentences import (
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
+from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
@@ -136,7 +137,7 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
 
 def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[str]:
     """The sentences in which this meeting agreed some business, and which start no resolution and are no motion."""
-    for _, sentence in statements(text) if _AGREED.search(text) else ():
+    for _, sentence in statements(text) if has_past_form(text) and _AGREED.search(text) else ():
         if not _AGREED.search(sentence) or not names_business(sentence) or is_conduct_of_debate(sentence):
             continue
         is_held = any(key_of(one.text)[:COMPARED_CHARS] in key_of(sentence) for one in item.resolutions)

@@ -71,7 +71,7 @@ def _is_confirmed(section: Section) -> bool:
 def _check_kind(section: Section) -> Iterator[Diagnostic]:
     """Report a paper that records what a meeting did, although it was not parsed as minutes."""
     if section.kind in ("front_sheet", "report", "other"):
-        cues = count_cues(_PROCEEDINGS, lines_of(section.blocks), _PROCEEDINGS_WORDS)
+        cues = count_cues(_PROCEEDINGS, list(lines_of(section.blocks)), _PROCEEDINGS_WORDS)
         if cues >= MIN_PROCEEDINGS:
             message = f"This paper was parsed as {section.kind.replace('_', ' ')}, but {cues} lines read like minutes."
             yield Diagnostic(code="section-uncertain", message=message, where=section.where[:1], counts={"cues": cues})

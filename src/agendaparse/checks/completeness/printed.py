@@ -8,7 +8,7 @@ from typing import TypeVar
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_HEADINGS
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
-from agendaparse.grammar.text import contains_any, words_in
+from agendaparse.grammar.text import contains_any, lower_case_words
 from agendaparse.models import Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.navigation import section_at
 
@@ -78,9 +78,11 @@ def lines_of(blocks: Blocks) -> Iterator[str]:
 
 def key_of(text: str | None) -> str:
     """A text without case, spaces and punctuation, for comparing a value with what is printed."""
-    return "".join(words_in(text.casefold())) if text else ""
+    return "".join(lower_case_words(text)) if text else ""
 
 
-def count_cues(pattern: regex.Pattern[str], texts: Iterable[str], words: Sequence[str]) -> int:
+def count_cues(pattern: regex.Pattern[str], texts: Sequence[str], words: Sequence[str]) -> int:
     """The number of texts that match. For speed, only texts with one of the lower-case words are tried."""
+    if not contains_any(" ".join(texts).lower(), words):
+        return 0
     return sum(contains_any(text.lower(), words) and pattern.search(text) is not None for text in texts)

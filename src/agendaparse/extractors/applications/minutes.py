@@ -10,7 +10,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, SUBJECT_MATTER
+from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, mentions_permission
 from agendaparse.grammar.applications.outcomes import (
     StatedOutcome,
     accepts_recommendation,
@@ -27,6 +27,7 @@ from agendaparse.grammar.applications.outcomes import (
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
@@ -86,7 +87,7 @@ def label_applications(
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
     if not (powers.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
         return []
-    on_topic = powers.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
+    on_topic = powers.regulatory or bool(REGULATORY_BODY.search(title) or mentions_permission(text))
     if not (on_topic or has_type_code(text)):
         return []
     lines = with_values(_lines(blocks, resolutions))
@@ -94,6 +95,8 @@ def label_applications(
     found: list[ApplicationText] = []
     for draft in drafts:
         decisions = _decisions(draft, resolutions, covers_all=len(drafts) == 1)
+        if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
+            continue
         stated = (
             _comment(draft, decisions)
             if powers.consultee
@@ -243,6 +246,15 @@ def _mentioned_reference(draft: Draft, stated: StatedOutcome | None) -> list[App
     return candidates[:1] if len({one.text for one in candidates}) == 1 else []
 
 
+def _may_be_application(draft: Draft, decisions: Sequence[str]) -> bool:
+    """A cheap test before the narrative is analysed. Other business often mentions planning in passing."""
+    if draft.references or draft.subject.site or any(find_references(line.text) for line in draft.remarks):
+        return True
+    on_topic = (text for _, text in sentences(text_of(draft.remarks)) if mentions_permission(text))
+    is_narrated = any(read_decision(one) or follows_officers(one) for one in on_topic)
+    return is_narrated or any(map(mentions_permission, decisions))
+
+
 def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers, *, on_topic: bool) -> bool:
     """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
     if draft.references:
@@ -267,9 +279,7 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
     address = address_score(site) if site else 0
     if powers.consultee:
         return bool(proposal and address)
-    names_application = is_about_application(stated.raw) and bool(
-        powers.regulatory or SUBJECT_MATTER.search(stated.raw)
-    )
+    names_application = is_about_application(stated.raw) and (powers.regulatory or mentions_permission(stated.raw))
     is_about_one = names_application or (powers.regulatory and site is not None and proposal is not None)
     if stated.outcome is None and not stated.conflicts:
         return is_about_one and address > 0

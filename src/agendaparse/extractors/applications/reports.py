@@ -9,7 +9,7 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, schedule_columns, table_lines, with_values
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.labels import OTHER_BUSINESS, SUBJECT_MATTER, field_of
+from agendaparse.grammar.applications.labels import OTHER_BUSINESS, field_of, mentions_permission
 from agendaparse.grammar.applications.outcomes import StatedOutcome, decision_sentences, read_decision
 from agendaparse.grammar.applications.subjects import address_score
 
@@ -90,7 +90,7 @@ def _is_application(draft: Draft, opening: Sequence[FieldLine], title: str) -> b
     site, proposal = draft.subject
     if not draft.references:
         return bool(site and address_score(site) > 1 and _LICENSING.search(title))
-    on_topic = draft.references[0].is_planning or any(SUBJECT_MATTER.search(line.text) for line in opening)
+    on_topic = draft.references[0].is_planning or any(mentions_permission(line.text) for line in opening)
     return bool(site or proposal) and (on_topic or len(draft.labelled) == 2)
 
 

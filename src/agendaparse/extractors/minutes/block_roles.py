@@ -21,9 +21,9 @@ from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.meetings.minutes_words import (
     CONCLUDED,
-    CONCLUDED_STEMS,
     GROUP_HEADING,
     ITEM_REFERENCE,
+    MAY_CONCLUDE,
     SIGNATURE,
     has_standing_words,
     item_reference,
@@ -32,7 +32,6 @@ from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
-from agendaparse.grammar.text import contains_any
 
 SUBJECT = Role(RoleName.ITEM, "the subject of a form")
 DECIDED = Role(RoleName.DECISION, "the decision of a form")
@@ -186,7 +185,7 @@ def is_closing(text: str) -> bool:
     """Whether a text reports the end of the meeting, or is a line to sign on."""
     if len(text) >= MAX_HEADING_CHARS:
         return False
-    may_give_time = contains_any(text.lower(), CONCLUDED_STEMS) and _DIGITS.search(text) is not None
+    may_give_time = _DIGITS.search(text) is not None and MAY_CONCLUDE.search(text.lower()) is not None
     return (may_give_time and CONCLUDED.search(text) is not None) or SIGNATURE.fullmatch(text.strip()) is not None
 
 

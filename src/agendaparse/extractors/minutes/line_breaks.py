@@ -61,8 +61,8 @@ def note_rows(blocks: Sequence[Block]) -> None:
     """Pair blocks that are side by side on one line, as names and job titles are in a list without a table."""
     blocks = [block for block in blocks if any(map(str.isalnum, block.text))]  # brackets join two names
     for before, first, second, after in zip([None, *blocks], blocks, blocks[1:], [*blocks[2:], None], strict=False):
-        three = (before and _on_one_line(before, first)) or (after and _on_one_line(second, after))
-        if not first.attached(RoleName.VALUE) and not three and _on_one_line(first, second):
+        is_pair = _on_one_line(first, second) and not first.attached(RoleName.VALUE)
+        if is_pair and not ((before and _on_one_line(before, first)) or (after and _on_one_line(second, after))):
             pair(first, second)
 
 

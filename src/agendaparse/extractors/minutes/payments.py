@@ -223,7 +223,7 @@ def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
                 one.full_text, one.lines[0].page, Box(box.x0, beside[0].top, box.x1, beside[0].bottom), block
             )
         else:
-            yield from (replace(cell, block=block) for cell in printed_cells(one))
+            yield from (cell if one is block else replace(cell, block=block) for cell in printed_cells(one))
 
 
 def _lines_of_cells(cells: Iterable[TextCell]) -> Iterator[_Line]:

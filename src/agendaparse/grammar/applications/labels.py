@@ -6,6 +6,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import LEAD_IN
+from agendaparse.grammar.text import contains_any
 
 Field = Literal["reference", "site", "proposal", "recommendation", "decision", "other"]
 """What a label introduces; "other" is a known detail that the model has no field for, such as the applicant."""
@@ -40,13 +41,13 @@ REGULATORY_BODY = regex.compile(
 """In the name of a committee that decides applications."""
 CONSULTEE = regex.compile(r"\b(?:(?:parish|town|community) council|parish meeting|cyngor (?:cymuned|tref))\b", regex.I)
 """In the name of a council that is consulted on applications but does not decide them."""
-SUBJECT_MATTER = regex.compile(
+_SUBJECT_MATTER = regex.compile(
     r"""\b(?: planning\ (?:permission|app|consent) | (?:listed\ building|advertisement)\ consent | reserved\ matters
             | (?:premises|personal|drivers?['’]?s?|vehicle|operator['’]?s?)\ licen[cs]e | licensing\ act
             | temporary\ event\ notice | street\ trading\ (?:consent|licen[cs]e) | ceisiadau\ cynllunio )""",
     _FLAGS,
 )
-"""In a text about a planning or licensing application, as opposed to one for a grant or a job."""
+_SUBJECT_STEMS = ("permission", "planning app", "consent", "reserved", "licen", "event notice", "ceisiadau")
 OTHER_BUSINESS = regex.compile(
     r"""^\W*+(?:to\ \w+\ (?:the\ |any\ )?)?(?:
           apolog | declarations? | disclosures? | (?:\w+\ ){0,3}(?:minutes|interests?|lobbying)\b
@@ -63,6 +64,11 @@ def field_of(label: str) -> Field | None:
     """The field that a label or column header introduces, or None."""
     match = _LABEL_ONLY.fullmatch(label) if len(label) <= MAX_LABEL_CHARS else None
     return _field(match) if match else None
+
+
+def mentions_permission(text: str) -> bool:
+    """Whether a text is about a planning or licensing application, as opposed to one for a grant or a job."""
+    return contains_any(text.lower(), _SUBJECT_STEMS) and _SUBJECT_MATTER.search(text) is not None
 
 
 def split_labelled(text: str) -> list[tuple[Field | None, str]]:

@@ -39,15 +39,16 @@ _AS_VERDICT = r"""  # what a noun for the outcome follows: "Delegated approval",
       | (?<!\b(?:reasons?|grounds?|application|request)\ )\b(?:for|favour\ of)\  )"""
 _IDIOMS = regex.compile(  # outcomes without a verb of deciding
     rf"""\b(?:
-        (?P<refused> (?<={_AS_VERDICT})(?P<noun>refusal) | counter[\ -]notice(?!\ (?:\w+\ )?not\b) | gwrthod\w*
+        (?P<refused> (?=ref)(?<={_AS_VERDICT})(?P<noun>refusal) | counter[\ -]notice(?!\ (?:\w+\ )?not\b) | gwrthod\w*
             | dismiss\w*\ the\ (?:notice\ of\ )?review
             | (?:permission|consent|licen[cs]e)\ (?:not\ be|be\ not)\ (?:given|issued|renewed|varied) )
       | (?P<granted> (?:permission|consent|approval|licen[cs]e|certificate)\ (?:(?!to\ |not\ )\w+\ )?(?:be|is)
               \ (?:given|issued|renewed|varied)
-            | (?<={_AS_VERDICT})(?P<noun>approval) | (?P<noun>conditional\ (?:permission|consent)) | ^permission(?=\W*$)
+            | (?=app)(?<={_AS_VERDICT})(?P<noun>approval)
+            | (?P<noun>conditional\ (?:permission|consent)) | ^permission(?=\W*$)
             | (?P<noun>grant)(?=\ of\ [^.;]{{0,60}}\ be\ delegated)
             | development\ (?:\S+\ )?be\ authorised | would\ be\ acceptable\ subject\ to | caniat[aá]u | cymeradwyo )
-      | (?P<deferred> (?<={_AS_VERDICT})(?P<noun>defer(?:ral|ment)) | gohirio
+      | (?P<deferred> (?=def)(?<={_AS_VERDICT})(?P<noun>defer(?:ral|ment)) | gohirio
             | continue\ (?:consideration|the\ application) | (?:application|consideration|item)\ be\ continued
             | (?P<noun>(?:undertake|hold|carry\ out|for)\ (?:an?|the)\ (?:[\w-]+\ )?site\ (?:visit|inspection))
             | site\ (?:visit|inspection)\ be\ (?:held|undertaken|arranged) )
@@ -289,7 +290,7 @@ def _decides_application(verb: Predicate, sentence: str) -> bool:
 
 def accepts_recommendation(text: str) -> str | None:
     """The sentence of a narrative in which the meeting accepts the officers' recommendation."""
-    for sentence in filter(follows_officers, decision_sentences(text)):
+    for sentence in filter(follows_officers, decision_sentences(text) if "recommend" in text.lower() else ()):
         for verb in find_predicates(sentence, past_only=True):
             is_own = verb.status == "stated" and verb.form in ("active", "passive") and verb.agent != "other"
             if is_own and verb.verb in ("accept", "adopt", "approve", "endorse", *_VERBS_OF_RESOLVING):
@@ -320,7 +321,7 @@ def recommended_outcome(text: str) -> ApplicationOutcome | None:
 
 def follows_officers(decision: str) -> bool:
     """Whether a decision accepts the officers' recommendation."""
-    return _FOLLOWS_OFFICERS.search(_OVERTURNED.sub(" ", decision)) is not None
+    return "recommend" in decision.lower() and _FOLLOWS_OFFICERS.search(_OVERTURNED.sub(" ", decision)) is not None
 
 
 def is_about_application(decision: str) -> bool:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 MAX_CLAUSE_CHARS = 160  # searched before a word for a denial or a condition
 
 _CLASS = regex.compile(
-    r"""(?ix) \b (?:
+    r"""(?ix) \m (?:
       (?P<non_pecuniary> non\W{0,3} (?:disclos\w+\s)? (?:pecuniary|financial) | (?-i:NPIs?) )
     | (?P<non_registrable> non\W{0,3} registe?rable | (?-i:NRIs?) )
     | non\W{0,3} (?:prejudicial|disclos\w+)                                    # it says only what the class is not

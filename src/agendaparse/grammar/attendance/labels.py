@@ -100,7 +100,7 @@ _END = r"(?::[-–—]*|$)"
 _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
     ("also_present", rf"(?i:under\s+standing\s+orders?)[\s\d.]*{_END}"),
     # a letter of it misread or mistyped
-    ("present", r"(?i:(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$)"),
+    ("present", r"(?=.{6,8}\s*(?::|$))(?i:(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$)"),
     ("also_present", rf"(?i:by\s+invitation)\s*{_END}"),
     # "Staff, partners and others in attendance:"
     ("also_present", rf"\p{{Lu}}\p{{Ll}}+,\s[\p{{L}} ]{{3,40}}\s(?i:others?\s(?:in\sattendance|present))\s*{_END}"),
@@ -190,7 +190,7 @@ def _vocabulary_label(text: str) -> tuple[AttendanceKind, int] | None:
 
 
 def _irregular_label(text: str) -> tuple[AttendanceKind, int] | None:
-    match = _IRREGULAR_LABEL.match(text)
+    match = _IRREGULAR_LABEL.match(text) if ":" in text or len(text) <= MAX_LABEL_LENGTH else None
     return (_IRREGULAR_LABELS[match.lastindex - 1][0], match.end()) if match and match.lastindex else None
 
 

@@ -82,7 +82,7 @@ def recommended_to(text: str) -> str | None:
 
 def _notes(text: str) -> bool:
     """Return whether a decision starts by noting, receiving or commenting on something."""
-    may_note = contains_any(text[:OPENING_WINDOW].lower(), ("not", "receiv", "comment", "nod"))
+    may_note = contains_any(text[:OPENING_WINDOW].lower(), ("note", "noting", "receiv", "comment", "nod"))
     return may_note and _NOTES.match(text.lstrip("“\"' ")) is not None
 
 

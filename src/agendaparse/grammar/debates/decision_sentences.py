@@ -138,7 +138,7 @@ _NEXT_POINT = regex.compile(
     r"\s*[•∑]\s*|(?<=[\p{Ll}\d]\.)(?=(?:It|The) )|"
     r"(?<=\betc\.)\s+(?=\p{Lu}\p{Ll})|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
 )
-_COMMON_WORD = regex.compile(rf"\b(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
+_COMMON_WORD = regex.compile(rf"\m(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
     """above abstained abstention abstentions accept accepted action adopted against agree agreed agreement although
     approve approved being carried contained councillors declared duly favour from hands majority meeting
@@ -288,7 +288,8 @@ def statements(text: str) -> Iterator[tuple[int, str]]:
         start, end = offset if start is None else start, offset + len(sentence)
         if has_open_bracket(text[start:end]) and ")" in text[end : end + MAX_BRACKET_CHARS]:  # "(Chq. No. 12)"
             continue
-        for mark in _NEXT_POINT.finditer(text, start, end):
+        has_points = contains_any(text[start:end].rstrip("."), ".•∑")
+        for mark in _NEXT_POINT.finditer(text, start, end) if has_points else ():
             if text.endswith(":", 0, mark.start()):  # the sentence introduces the list
                 break
             yield start, text[start : mark.start()]
@@ -299,7 +300,7 @@ def statements(text: str) -> Iterator[tuple[int, str]]:
 
 def names_business(text: str) -> bool:
     """Return whether a text says what was decided, and not only who moved it and how the vote went."""
-    return any(word.lower() not in _PROCEDURE_WORDS for word in _COMMON_WORD.findall(text))
+    return any(word[0].lower() not in _PROCEDURE_WORDS for word in _COMMON_WORD.finditer(text))
 
 
 def approves_minutes(text: str) -> bool:

@@ -14,6 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.text import lower_case_words
 
 WINDOW_CHARS = 300  # read on each side of a verb, so that time is linear in a text without full stops
 
@@ -210,6 +211,8 @@ class Predicate(NamedTuple):
 @lru_cache(maxsize=2048)  # the cues, the decisions and the checks ask for the same sentence
 def find_predicates(sentence: str, *, past_only: bool = False) -> tuple[Predicate, ...]:
     """Analyse each verb of deciding or acting in a sentence, or only the past forms of the first, which is faster."""
+    if past_only and not has_past_form(sentence):
+        return ()
     lemmas = _PAST_FORMS if past_only else _LEMMAS
     found = []
     for word in (_WORD if past_only else _WORD_OR_PHRASAL_VERB).finditer(sentence):
@@ -224,7 +227,7 @@ def find_predicates(sentence: str, *, past_only: bool = False) -> tuple[Predicat
 @lru_cache(maxsize=2048)
 def has_past_form(text: str) -> bool:
     """Return whether a text has the past tense or participle of a verb of deciding."""
-    return not _PAST_FORMS.keys().isdisjoint(_WORD.findall(text.lower()))
+    return not _PAST_FORMS.keys().isdisjoint(lower_case_words(text)) or "co-opted" in text.lower()
 
 
 def starts_with_past_form(text: str) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, field
 from functools import lru_cache
 
@@ -106,11 +107,11 @@ _DIVISION_SCORE = regex.compile(  # both sides at once: "the amendment was carri
     \s+to\s (?P<rival_count>{NUMBER}) \s+ (?:votes?\s+)? for\s+the\s+ (?P<rival>{_MOTION_OR_AMENDMENT})\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
-_SIDE_WORD = regex.compile(  # a cheap test, on lower case, for a heading at the start of its paragraph
+_SIDE_WORD = re.compile(  # a cheap test, on lower case, for a heading at the start of its paragraph
     r"""\b(?: (?:for|no|agree|disagree)\b(?!\ [a-z]) | ^(?:\w+\ ){0,2}for\b    # not "a grant was made for the hall"
             | (?:yes|yeas?|noes?|nays?|ayes?)\b | not\ (?:present|vot) | in\ the\ chair | favou?r | support | blaid
             | against | oppos | dissent | erbyn | abs(?!ence) | ymatal | vot | conflict )""",
-    regex.VERBOSE,
+    re.VERBOSE,
 )
 _SIDE_STEMS = ("vot", "abst", "opposed", "for", "favo", "against", "aye", "yes", "yeas", "yea,", "yea;")
 _MARKED_SIDE = regex.compile(  # a cheap test, on lower case, for a heading that does not start its paragraph

@@ -7,9 +7,8 @@ from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
-from agendaparse.grammar.meetings.minutes_words import CONCLUDED, CONCLUDED_STEMS, SIGNATURE
+from agendaparse.grammar.meetings.minutes_words import CONCLUDED, MAY_CONCLUDE, SIGNATURE
 from agendaparse.grammar.meetings.times import find_meeting_times
-from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import make_date
 
 EARLIEST_END_HOUR = 10  # a meeting that ends "at 9.30" ends in the evening
@@ -51,7 +50,7 @@ def start_time(text: str) -> dt.time | None:
 
 def end_time(text: str) -> TimeText | None:
     """Return the time after words such as "The meeting closed at". An adjournment for a break is not the end."""
-    closed = CONCLUDED.search(text) if contains_any(text.lower(), CONCLUDED_STEMS) else None
+    closed = CONCLUDED.search(text) if MAY_CONCLUDE.search(text.lower()) else None
     ended = _ENDED.search(text, closed.end()) if closed is not None else None
     if closed is None or (ended is None and _BREAK.search(text)):
         return None

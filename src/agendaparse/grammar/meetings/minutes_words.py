@@ -82,10 +82,8 @@ CONCLUDED: regex.Pattern[str] = regex.compile(
 )
 """Words that introduce the time at which a meeting ended."""
 
-CONCLUDED_STEMS: tuple[str, ...] = (
-    "clos", "conclu", "end", "finish", "terminat", "rose", "adjourn", "cyfarfod", "meeting",
-)  # fmt: skip
-"""One of these is in every text that `CONCLUDED` matches: a cheap test before the pattern."""
+MAY_CONCLUDE = re.compile(r"clos|conclu|end(?<![mt]end)|finish|terminat|rose|adjourn|cyfarfod|of\s+(?:the\s+)?meeting")
+"""A cheap test before `CONCLUDED`, on lower case. It leaves out "amend" and "attend"."""
 
 NEXT_MEETING: regex.Pattern[str] = regex.compile(
     r"""

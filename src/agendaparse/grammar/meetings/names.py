@@ -12,7 +12,7 @@ from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_NOUNS, COMMITTEE_OR_CABINET, WELSH_HEADS
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
 from agendaparse.grammar.reports.meeting_lines import body_words
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import fold, lower_case_words
 
 MAX_HEADING_CHARS = 160
 MAX_HEADING_PARTS = 3  # between dashes
@@ -199,6 +199,8 @@ def without_owner(name: str, council: str) -> str:
 
     If the rest names no committee ("Meeting of Ashby Council"), the result is the council.
     """
+    if name == council or not all(word in name.casefold() for word in lower_case_words(council)[:1]):
+        return name  # without compiling a pattern
     owner = regex.sub(r"['’]s\b", "(?:['’]?s)?", regex.escape(council))
     pattern = rf"\s+of\s+(?:the\s+)?{owner}$|^(?:the\s+)?{owner}(?:['’]s?|\s*[-–—:,])?\s+"
     rest = regex.sub(pattern, "", name, flags=regex.IGNORECASE)

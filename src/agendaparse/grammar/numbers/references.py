@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import has_digits
 
 CASE_SUFFIXES: tuple[str, ...] = (
     "FUL", "OUT", "HOUSE", "HOU", "HH", "LBC", "LB", "ADV", "COU", "DEM", "REM", "RES", "VAR", "TPO", "TCA",
@@ -41,7 +43,7 @@ def find_reference(text: str) -> str | None:
     Returns:
         The reference as printed, or None. Financial years, dates and fractions are not references.
     """
-    if "/" not in text and "-" not in text and "decision" not in text.lower():
+    if not (contains_any(text.lower(), ("/", "-", "decision")) and has_digits(text)):
         return None
     for match in _REFERENCE.finditer(text):
         value = match["value"]

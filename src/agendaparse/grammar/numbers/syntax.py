@@ -11,6 +11,7 @@ NUMBER: regex.Pattern[str] = regex.compile(
     r"""
     (?: [*†\#]\s? | E\d?\s(?=\d{1,3}\.) )?          # a mark: *4 is a key decision, E1 4. is exempt
     (?i:(?:(?:agenda\s+)?(?:item|eitem)|minute|min|cofnod|no|rhif)\b\.?\s*(?:(?:no|number|rhif)(?!\p{L})\.?\s*)?)?
+    (?!\p{L}\p{Ll}{2,}+\s\p{L})                     # a quick test for ordinary words
     (?: (?P<open>[(\[]) \s* )?
     (?P<value>
         (?:

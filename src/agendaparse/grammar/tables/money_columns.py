@@ -21,6 +21,7 @@ from agendaparse.grammar.tables.payments import (
     subject_of,
     subject_under,
 )
+from agendaparse.grammar.text import contains_any
 
 MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
 MAX_HEADER_CHARS = 150  # of a line of column headers, with any title before it
@@ -208,7 +209,8 @@ def _names_case(header: str) -> bool:
 
 def split_header(line: str) -> tuple[str, str]:
     """Split a line after a header that has no tabs: "Payee Details Net VAT Total". It is empty if there is none."""
-    match = _TYPED_HEADER.search(line, 0, MAX_HEADER_CHARS) if "\t" not in line else None
+    may_have_header = "\t" not in line and contains_any(line.lower(), ("amount", "net", "vat", "gross", "total"))
+    match = _TYPED_HEADER.search(line, 0, MAX_HEADER_CHARS) if may_have_header else None
     if match is None or match[0].count(" ") < 2:
         return "", line
     header, rest = line[: match.end()], line[match.end() :].strip()

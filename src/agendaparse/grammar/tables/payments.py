@@ -33,7 +33,7 @@ _PAYING_STEMS = (
 _MONTH = regex.any_of(MONTHS)
 _STILL = r"(?! (?: \ over )? \ (?: last | in | at | from | previously | now )\b )"  # "not paid last month" is paid now
 _SUBJECT = regex.compile(
-    rf"""(?ix) \m(?:
+    rf"""(?ix) \m (?: ^ | (?= \w{{4}} | to \s+ p ) ) (?:    # short words are skipped for speed
       (?P<ignored> income \s+ tax | (?: with | against ) \s+ receipts? | (?: within | from ) \s+ budget )
     | (?P<receipts> (?: payments? | cheques? | paid | money | monies ) \s+ (?: (?: was | were | ha[sv]e?\s+been ) \s+ )?
                     (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
@@ -254,7 +254,7 @@ def _subjects(text: str) -> tuple[regex.Match[str], ...]:
 
 def introduces_list(text: str) -> bool:
     """Whether a text refers to what is printed below it."""
-    return text.rstrip(" -–").endswith((":", ";")) or _POINTS_DOWN.search(text) is not None
+    return text.rstrip(" -–").endswith((":", ";")) or ("low" in text.lower() and _POINTS_DOWN.search(text) is not None)
 
 
 def may_introduce_payments(sentence: str) -> bool:
@@ -347,6 +347,7 @@ def is_total_label(text: str) -> bool:
     return _TOTAL.search(text) is not None
 
 
+@lru_cache(maxsize=256)  # the reader and the checks ask about the same rows
 def is_balance_label(text: str) -> bool:
     """Whether the words of a row call it a balance. "Balance of fee" is a payment."""
     return _BALANCE.search(text) is not None

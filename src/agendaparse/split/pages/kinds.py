@@ -6,7 +6,9 @@ import json
 from collections.abc import Mapping, Sequence
 from functools import cache
 from importlib.resources import files
+from itertools import repeat
 from math import exp
+from operator import mul
 from typing import cast
 
 from agendaparse.document import PageLayout
@@ -46,7 +48,7 @@ def feature_contributions(
 
 def ranked(values: Mapping[str, float], model: Mapping[str, Mapping[str, float]]) -> list[tuple[SectionKind, float]]:
     """Apply a model's weights and the softmax to feature values, and sort the kinds by probability."""
-    scores = {kind: sum(value * row.get(name, 0.0) for name, value in values.items()) for kind, row in model.items()}
+    scores = {kind: sum(map(mul, values.values(), map(row.get, values, repeat(0.0)))) for kind, row in model.items()}
     highest = max(scores.values())
     odds = {kind: exp(score - highest) for kind, score in scores.items()}
     total = sum(odds.values())

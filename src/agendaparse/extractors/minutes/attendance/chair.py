@@ -77,16 +77,12 @@ class Election:
     role: str
 
 
-def elections_in(heading: OutlineItem, known: Sequence[PersonText]) -> Iterator[Election]:
-    """Find who was elected to the chair in an item.
-
-    Args:
-        heading: The item.
-        known: The attendees, who may be named without a title.
-    """
+def elections_in(heading: OutlineItem, roster: Roster) -> Iterator[Election]:
+    """Find who was elected to the chair in an item. Attendees may be named without a title."""
     title = _OF_TITLE.search(heading.title or "")
     title = None if title is not None and _TWO_ROLES.search(title["rest"]) else title
     texts = [block.text for block in heading.body if title or _mentions_chair(block.text)]
+    known = roster.people if texts else []
     found = [one for text in texts for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
     if title is not None and not found:
         named = [one for text in texts for one in _nominated(text, known)]

@@ -116,7 +116,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
             may_list = is_opening or (index < UNTITLED_ITEMS and _has_missing_list(heading, roster))
             _read_item(heading, tables, roster, is_opening=may_list)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
-        elections.extend(elections_in(heading, roster.people))
+        elections.extend(elections_in(heading, roster))
     if not any(one.status == "present" for one in roster.entries):
         _read_list_at_end(outline, tables, roster)
     resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
@@ -308,7 +308,7 @@ def _read_arrivals(body: Sequence[Block], roster: Roster, *, is_opening: bool) -
             for person in people_listed(visitor["who"]):
                 status = status_of(person, "also_present", among_councillors=True)
                 roster.add(Attendee(person, status, position=person.position, sources=list(block.sources)))
-        if "joined" not in block.text and not (is_opening and "welcomed" in block.text):
+        if "joined the" not in block.text and not (is_opening and "welcomed" in block.text):
             continue
         for match in _ARRIVAL.finditer(block.text):
             if match["joined"] is None and not is_opening:

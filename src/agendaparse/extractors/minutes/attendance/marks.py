@@ -39,6 +39,7 @@ _STATUS_CELL = regex.compile(
     (?: ,\s+ (?P<virtual>virtual) )?                                                     # "Present, virtual"
     | (?P<unknown> expected | not\s+required )"""
 )
+_ANY_MEANING = regex.compile(f"(?ix){_MEANING}")
 _KEY_ENTRY = regex.compile(
     rf"""(?ix) (?:^|(?<=[\s,;(]))
     \(? (?P<mark> {_SYMBOL}                 # "* Absent"
@@ -78,10 +79,9 @@ def take_key(rows: Sequence[ListRow]) -> tuple[MarkKey, list[ListRow]]:
     others: list[ListRow] = []
     for row in rows:
         text = row.text
-        entries = list(_KEY_ENTRY.finditer(text)) if len(text) < MAX_KEY_LENGTH else []
-        key.update((entry["mark"], _meaning(entry)) for entry in entries)
-        if len(text) < MAX_KEY_LENGTH:
-            key.update((entry["mark"], _meaning(entry)) for entry in _KEY_MEANING_FIRST.finditer(text))
+        legend = text if len(text) < MAX_KEY_LENGTH and _ANY_MEANING.search(text) else ""
+        entries = list(_KEY_ENTRY.finditer(legend))
+        key.update((entry["mark"], _meaning(entry)) for entry in (*entries, *_KEY_MEANING_FIRST.finditer(legend)))
         is_key = bool(entries) and text[: entries[0].start()].strip(" (:").lower() in ("", "key", "note")
         spans = [span for span in row.spans if not _OTHER_KEY.match(span.text)]
         if spans and not is_key and not _OTHER_KEY.match(text):

@@ -323,10 +323,11 @@ def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> D
     block = body[index]
     if index + 1 == len(body) or not (body[index + 1].label or body[index + 1].bullet) or is_finished(block.text):
         return None
-    lead, entry = _BODY_BEFORE_LIST.fullmatch(block.text), body[index + 1].text
+    entry = body[index + 1].text
     is_captioned = (body[index + 1].number or entry[-1:] != ".") and block.text.lower().rstrip("s:–- ") == "decision"
     subject = _OWN_SUBJECT.match(entry) if is_captioned else None
-    if not (lead or subject) or not starts_with_deciding_verb(entry[subject.end() if subject else 0 :]):
+    decides = starts_with_deciding_verb(entry[subject.end() if subject else 0 :])
+    if not decides or not ((lead := _BODY_BEFORE_LIST.fullmatch(block.text)) or subject):
         return None
     reader = Continuation(block, block.text if lead else "", starts, lambda one: one.label is None and _interrupts(one))
     continuation = reader.read(body[index + 1 :])

@@ -14,8 +14,7 @@ from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
 from agendaparse.grammar.names.titles import ANY_CLLR, NOBLE_HONORIFIC, SHORT_TITLE
 
-TITLE_WINDOW = 32  # characters at the end of a block in which ", Councillor" is looked for
-_ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:{NOBLE_HONORIFIC}|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
+_ENDS_IN_TITLE = regex.compile(rf"(?r)(?:(?:,|\band|&)\s(?:{NOBLE_HONORIFIC}|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
 
 
@@ -65,5 +64,4 @@ def _was_split(before: Block, block: Block) -> bool:
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
         return judge_break(before.text, block.text) is not Break.END and not is_standalone_cue(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
-    ends_in_title = _ENDS_IN_TITLE.search(before.text, max(0, len(before.text) - TITLE_WINDOW)) is not None
-    return initial and ends_in_title and block.full_text[:1].isupper()
+    return initial and block.full_text[:1].isupper() and _ENDS_IN_TITLE.match(before.text) is not None

@@ -42,7 +42,7 @@ TAIL_CHARS = 12  # at the end of a text, in which a page number is looked for
 COMPARED_CHARS = 24  # at the start of a title, by which its entry in a table of contents is recognised
 MIN_MINUTED_BLOCKS = 3  # above the closing time, which a preamble may give too
 
-_PAGE_NUMBER = regex.compile(r"[\s.…]+\d{1,3}$")
+_PAGE_NUMBER = regex.compile(r"(?r)[\s.…]+\d{1,3}$")
 _ATTACHMENT = regex.compile(r"(?:appendix|annex|attachment|schedule)\b", regex.IGNORECASE)
 _MOVERS_FIRST = regex.compile(
     r"(?:it\s+was\s+)?(?:moved|mover|proposer|proposed(?!\s+(?-i:\p{Lu})))\b", regex.IGNORECASE
@@ -342,7 +342,7 @@ def _opens_meeting(block: Block) -> bool:
 
 def _table_of_contents(blocks: Sequence[Block], end: int) -> set[int]:
     """The blocks before the first business at `end` that lead to a page number or whose titles are printed again."""
-    paged = {index: page for index in range(end) if (page := _PAGE_NUMBER.search(blocks[index].text[-TAIL_CHARS:]))}
+    paged = {index: page for index in range(end) if (page := _PAGE_NUMBER.match(blocks[index].text[-TAIL_CHARS:]))}
     found = {index for index, page in paged.items() if len(page[0]) > MIN_LEADER_CHARS}
     possible = {index for index in range(end) if blocks[index].number or index in paged}
     if sum(index + 1 in possible for index in possible) < MIN_CONTENTS_ENTRIES - 1:

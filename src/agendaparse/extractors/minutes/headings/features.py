@@ -56,6 +56,7 @@ _UNLIKELY_ROLES = (
 _NOT_HEADINGS = (
     RoleName.DECISION, RoleName.MOTION, RoleName.VOTE, RoleName.ACTION, RoleName.ITEM_REFERENCE, RoleName.GROUP_HEADING,
 )  # fmt: skip
+_ATTENDANCE_ROLES = {RoleName.ATTENDANCE_LABEL: 1, RoleName.ATTENDANCE: 2}
 _ENDINGS = {")": 1, "?": 1, ":": 2, "-": 2, "–": 2, ".": 3, ",": 4, ";": 4}
 _OF_NEIGHBOURS = ("emphasis", "length", "number kind", "ending", "left", "business", "table", "bullet", "attendance")
 _neighbour_features = itemgetter(*_OF_NEIGHBOURS)
@@ -139,8 +140,8 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
         set_heading_number(block, number)
     number, emphasis = block.number, emphasis_of(block)
     title = "" if is_ruled_out or block.has_role(*_NOT_HEADINGS) else block.text[: title_end(block, emphasis)]
-    bold, underlined, capitals, marked = (kind in emphasis for kind in ("bold", "underlined", "capitals", "marked"))
-    style = BlockStyle(block.size, bold, block.italic, underlined, capitals, marked=marked)
+    bold, underlined, capitals = "bold" in emphasis, "underlined" in emphasis, "capitals" in emphasis
+    style = BlockStyle(block.size, bold, block.italic, underlined, capitals, marked="marked" in emphasis)
     return HeadingCandidate(index, number, title.strip(), style, block.number_left or block.indent)
 
 
@@ -206,7 +207,7 @@ def _look(block: Block, heading: HeadingCandidate, body: BlockStyle, margin: flo
         "ending": _ENDINGS.get(block.text[-1:], 0),
         "number kind": _NUMBER_KINDS.index(heading.number.kind) + 1 if heading.number else 0,
         "business": heading.index in business.records,
-        "attendance": block.has_role(RoleName.ATTENDANCE_LABEL) + 2 * block.has_role(RoleName.ATTENDANCE),
+        "attendance": _ATTENDANCE_ROLES.get(block.role.name, 0) if block.role else 0,
     }
 
 
@@ -332,7 +333,7 @@ def _add_chains(candidates: Sequence[Candidate]) -> None:
 def _difference(a: HeadingCandidate, b: HeadingCandidate) -> int:
     """In how many ways two headings are set differently."""
     stops = a.number is not None and b.number is not None and a.number.style != b.number.style
-    emphasis = (bool(a.emphasis) != bool(b.emphasis)) + (a.emphasis != b.emphasis)
+    emphasis = 0 if a.style == b.style else (bool(a.emphasis) != bool(b.emphasis)) + (a.emphasis != b.emphasis)
     return emphasis + stops + (a.style.size != b.style.size) + (abs(a.left - b.left) > EDGE_TOLERANCE)
 
 
@@ -370,8 +371,8 @@ def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], busine
         for group in groups:
             size, indices = len(group), [one.heading.index for one in group]
             decided = business.under(indices)
-            columns = zip(*(_group_features(one.features) for one in group), strict=True)
-            totals = dict(zip(_OF_GROUPS, map(sum, columns), strict=True))
+            rows = [_group_features(one.features) for one in group]
+            totals = dict(zip(_OF_GROUPS, rows[0] if size == 1 else map(sum, zip(*rows, strict=True)), strict=True))
             totals["decided"] = len(decided)
             totals["counting"] = sum(min(one.features["step"], one.features["next step"]) == 1 for one in group)
             means = totals if size == 1 else {key: round(total / size, 2) for key, total in totals.items()}
@@ -447,11 +448,12 @@ def _against_neighbours(
     heading: HeadingCandidate, before: HeadingCandidate | None, after: HeadingCandidate | None
 ) -> Features:
     """How a heading's number and style fit between its neighbours in the outline."""
+    from_before, to_after, across = _step(before, heading), _step(heading, after), _step(before, after)
     return {
-        "step from before": _step(before, heading),
-        "step to after": _step(heading, after),
-        "fills gap": (_step(before, heading) == 1) + (_step(heading, after) == 1) * (_step(before, after) != 1),
-        "step across": _step(before, after),
+        "step from before": from_before,
+        "step to after": to_after,
+        "fills gap": (from_before == 1) + (to_after == 1) * (across != 1),
+        "step across": across,
         "part of before": bool(heading.number and before and before.number and heading.number.is_under(before.number)),
         "unlike before": _difference(before, heading) if before else -1,
         "unlike after": _difference(heading, after) if after else -1,
@@ -479,7 +481,7 @@ def _add_group_probabilities(
         totals = [sum(chance[one.heading.index] for one in group) for group in groups]
         greatest = max(totals, default=0.0) or 1.0
         for group, total in zip(groups, totals, strict=True):
-            for one in (one for one in group if one.heading.index in found):
+            for one in [one for one in group if one.heading.index in found]:
                 others = (total - chance[one.heading.index]) / (len(group) - 1) if len(group) > 1 else -1.0
                 found[one.heading.index] |= {
                     f"{name}: probability": round(others, 2),
