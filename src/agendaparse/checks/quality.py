@@ -8,7 +8,7 @@ from agendaparse.checks.coverage import Coverage, total_coverage
 from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.models import AgendaPack, Diagnostic, Quality, Section, Where
 from agendaparse.models.common import layout_page
-from agendaparse.models.navigation import starts_below
+from agendaparse.models.navigation import file_of, starts_below
 
 # The warnings that most often mean wrong facts, in that order; `tests/gate/review_flag.py` gives the rate of each.
 # Errors come before them and other warnings after.
@@ -100,7 +100,7 @@ def sections_of(diagnostic: Diagnostic, sections: Sequence[Section]) -> list[int
     the code among their reasons. Failing that, it may concern any section of its file.
     """
     files = {where.file for where in diagnostic.where if where.file}
-    candidates = {index: one for index, one in enumerate(sections) if not files or _file_of(one) in files}
+    candidates = {index: one for index, one in enumerate(sections) if not files or file_of(one) in files}
     cited = {_section_at(where, candidates) for where in diagnostic.where}
     indexes = (
         [index for index in candidates if index in cited]
@@ -116,11 +116,7 @@ def _section_at(where: Where, sections: Mapping[int, Section]) -> int | None:
     found: int | None = None
     for index, section in sections.items():
         start = layout_page(section.where[0]) if section.where else section.first_page
-        if page and start and start <= page and where.file in (None, _file_of(section)):
+        if page and start and start <= page and where.file in (None, file_of(section)):
             is_shared = found is not None and sections[found].last_page == page
             found = found if is_shared and starts_below(section, where) else index
     return found
-
-
-def _file_of(section: Section) -> str | None:
-    return section.where[0].file if section.where else None

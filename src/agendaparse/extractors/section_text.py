@@ -181,14 +181,7 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     header = read_header(grid)
     columns = _without_needless_repeats(header.columns, grid.rows[len(header.captions) : header.rows])
     text = table_text(grid, header._replace(columns=columns), grid.rows[header.rows :])
-    table = models.Table(
-        title=text.title,
-        columns=text.columns,
-        rows=text.rows,
-        notes=" ".join(text.notes) or None,
-        colours=text.colours,
-        where=where,
-    )
+    table = text.to_record(where)
     spans_pages = ctx.paged and len(where) > 1 and len(text.pages) == len(text.rows)
     record = models.SectionBlock(kind="table", table=table, row_pages=text.pages if spans_pages else (), where=where)
     cells = ((visible_text(cell), cell.blocks) for row in grid.rows[header.rows :] for cell in row)

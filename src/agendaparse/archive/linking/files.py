@@ -245,5 +245,5 @@ def meetings_not_held(catalogue: Catalogue) -> int:
 
 
 def rows_in(catalogue: Catalogue, table: str, *columns: str) -> Iterator[Row]:
-    """Yield some columns of all the rows of a table."""
-    return (row for part in read_parts(catalogue, table, columns) for row in part.to_pylist())
+    """Yield the rows of a table, with the named columns or else with all."""
+    return (row for part in read_parts(catalogue, table, columns or None) for row in part.to_pylist())

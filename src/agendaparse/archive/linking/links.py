@@ -14,7 +14,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.copies import Comparison
-from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files
+from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files, rows_in
 from agendaparse.archive.linking.ids import Ids
 from agendaparse.archive.linking.items import LinkedItems, load_result
 from agendaparse.archive.linking.matters import affected_by, find_matters
@@ -91,7 +91,7 @@ def update_links(
 
     catalogue = load_catalogue(store)
     unchanged = digests.keys() - {meeting.id for meeting in changed}
-    stored_items = _stored(catalogue, "items")
+    stored_items = list(rows_in(catalogue, "items"))
     item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
     packs = {member.file.row["pack"] for members in changed.values() for member in members}
     added = packs if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
@@ -169,7 +169,7 @@ def _update_persons(
     """Update `persons` for the surnames in some packs, or for all."""
     people = map(relabel, read_parts(catalogue, "people"))
     persons = link_persons(dict(zip(catalogue.chunks_with("people"), people, strict=True)), packs, aliases)
-    stored = _stored(catalogue, "persons")
+    stored = list(rows_in(catalogue, "persons"))
     kept = [row for row in stored if packs is not None and namesakes_key(row, aliases) not in persons.resolved]
     _update_table(catalogue, "persons", stored, [*kept, *persons.rows], run)
     return persons
@@ -181,7 +181,7 @@ def _update_documents(
     """Update `links`, `copies` and the warnings about editions, for the meetings that some packs have or had."""
     parts = read_parts(catalogue, "meetings", ("pack", "meeting_key"))
     documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
-    stored = {table: _stored(catalogue, table) for table in ("links", "copies")}
+    stored = {table: list(rows_in(catalogue, table)) for table in ("links", "copies")}
     in_packs, successors = is_in("pack", packs), {old: new.id for old, new in schedule.successors.items()}
     keys = {key for part in documents.values() for key in part.filter(in_packs)["meeting_key"].to_pylist()}
     keys.update(row["meeting_key"] for rows in stored.values() for row in rows if {row["pack"], row["to_pack"]} & packs)
@@ -200,10 +200,6 @@ def _update_documents(
     if warned:
         chunks = select_files(catalogue, is_in("pack", warned) & pc.field("json").is_valid())
         rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys), run)
-
-
-def _stored(catalogue: Catalogue, table: str) -> list[Row]:
-    return [row for part in read_parts(catalogue, table) for row in part.to_pylist()]
 
 
 def _update_table(catalogue: Catalogue, table: str, stored: list[Row], rows: list[Row], run: str | None) -> None:

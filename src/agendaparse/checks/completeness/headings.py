@@ -10,8 +10,8 @@ from typing import NamedTuple
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, without_ignored
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.values import parse_int
 from agendaparse.models import AgendaItem, Diagnostic, MinuteItem, SectionBlock
 
 MAX_HEADING_CHARS = 200
@@ -145,15 +145,12 @@ def _is_title_case(text: str) -> bool:
 
 def _in_sequence(headings: Blocks, items: Sequence[AgendaItem | MinuteItem]) -> Blocks:
     """The headings whose number is next to that of an item or another heading, unlike a house or page number."""
-    numbers = {_numbers_in(label) for label in (*(one.label for one in headings), *(one.number for one in items))}
-    return [block for block in headings if not numbers.isdisjoint(_neighbours(_numbers_in(block.label)))]
+    labels = (*(one.label for one in headings), *(one.number for one in items))
+    numbers = {tuple(integers_in(label or "")) for label in labels}
+    return [block for block in headings if not numbers.isdisjoint(_neighbours(integers_in(block.label or "")))]
 
 
-def _numbers_in(label: str | None) -> tuple[int, ...]:
-    return tuple(parse_int(digits) or 0 for digits in _DIGITS.findall(label or ""))
-
-
-def _neighbours(numbers: tuple[int, ...]) -> Iterator[tuple[int, ...]]:
+def _neighbours(numbers: Sequence[int]) -> Iterator[tuple[int, ...]]:
     """Yield the numbers with one part a step up or down: (23, 7), (25, 7), (24, 6) and (24, 8) for "24/7"."""
     for index, number in enumerate(numbers):
         for step in (-1, 1):

@@ -10,6 +10,7 @@ from math import ceil
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
+from agendaparse import models
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.cell_colours import cell_colours, mark_colour
 from agendaparse.grammar import lazy_regex as regex
@@ -61,6 +62,13 @@ class TableText(NamedTuple):
     rows: tuple[tuple[str, ...], ...]
     colours: tuple[tuple[str | None, ...], ...] = ()
     pages: tuple[int, ...] = ()
+
+    def to_record(self, where: tuple[models.Where, ...]) -> models.Table:
+        """Build the public model."""
+        notes = " ".join(self.notes) or None
+        return models.Table(
+            title=self.title, columns=self.columns, rows=self.rows, notes=notes, colours=self.colours, where=where
+        )
 
 
 class PeriodCells(NamedTuple):

@@ -81,3 +81,12 @@ def vertical_edges(runs: Sequence[Run], xs: Sequence[float], ys: Sequence[float]
 
 def _mid_y(box: Box) -> float:
     return (box.top + box.bottom) / 2
+
+
+def extents_of(spans: Iterable[tuple[int, float, float]]) -> dict[int, Interval]:
+    """The interval that covers the spans of each row or column."""
+    extents: dict[int, Interval] = {}
+    for index, start, end in spans:
+        low, high = extents.get(index, (start, end))
+        extents[index] = min(low, start), max(high, end)
+    return extents

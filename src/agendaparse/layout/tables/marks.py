@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import lru_cache
 
 from agendaparse.document import Box, Cell, Item, Page, Shape, Table
-from agendaparse.layout.tables.columns import Interval
+from agendaparse.layout.tables.columns import Interval, extents_of
 from agendaparse.layout.tables.edges import MAX_ICON_SIZE, MAX_LINE_THICKNESS, SNAP
 
 MIN_CHROMA = 18  # of 255, between the channels of a colour that is not grey
@@ -70,8 +70,8 @@ def _locate(shapes: Sequence[Shape], table: Table, page: Page) -> list[tuple[flo
     shapes = _unplaced(shapes, table, [cell for cell, _ in boxes])
     if not shapes:
         return []
-    rows = _extents((cell.row, box.top, box.bottom) for cell, box in boxes if cell.rowspan == 1)
-    columns = _extents((cell.column, box.x0, box.x1) for cell, box in boxes if cell.colspan == 1)
+    rows = extents_of((cell.row, box.top, box.bottom) for cell, box in boxes if cell.rowspan == 1)
+    columns = extents_of((cell.column, box.x0, box.x1) for cell, box in boxes if cell.colspan == 1)
     blank = {*range(table.width)} - {
         cell.column for cell in table.cells if cell.text and cell.row and cell.colspan == 1
     }
@@ -105,14 +105,6 @@ def _fills_behind(row: Sequence[Cell], page: Page) -> set[int | None]:
         return set()
     x, y = text.mid_x, text.mid_y
     return {shape.fill for shape in page.shapes if shape.kind == "area" and shape.box.contains(x, y)}
-
-
-def _extents(spans: Iterable[tuple[int, float, float]]) -> dict[int, Interval]:
-    extents: dict[int, Interval] = {}
-    for index, start, end in spans:
-        low, high = extents.get(index, (start, end))
-        extents[index] = min(low, start), max(high, end)
-    return extents
 
 
 def _overlapped(extents: Mapping[int, Interval], start: float, end: float) -> list[int]:

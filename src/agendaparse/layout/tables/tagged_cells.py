@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from agendaparse.document import Run, Spans, Tag
-from agendaparse.layout.tables.columns import Interval
+from agendaparse.layout.tables.columns import Interval, extents_of
 
 RunsAt = Callable[[tuple[int, int]], Sequence[Run]]
 """Looks up the runs with a PDF page and a marked-content id."""
@@ -90,7 +90,7 @@ def _align_short_rows(cells: Sequence[TaggedCell]) -> None:
     short = [row for row in rows if row[-1].column + row[-1].colspan < width]
     if not short or any(cell.rowspan > 1 for cell in cells):
         return
-    extents = _column_extents(cell for row in rows if len(row) == width for cell in row)
+    extents = extents_of((cell.column, *cell.extent) for row in rows if len(row) == width for cell in row if cell.runs)
     for row in short:
         columns = [_overlapped_columns(cell, extents) for cell in row]
         if len(row) == 1 and len(columns[0]) > 1:
@@ -110,23 +110,12 @@ def _clear_end_of_row_marks(cells: Sequence[TaggedCell]) -> None:
     misplaced = [cell for cell in filled if cell.column == last]
     if not misplaced or len({page for cell in misplaced for page in cell.runs}) < len(misplaced):
         return  # more than one on a page make a real column
-    extents = _column_extents(cell for cell in filled if cell.column < last)
+    extents = extents_of((cell.column, *cell.extent) for cell in filled if cell.column < last and cell.runs)
     empty = empty_cells(cells)
     for cell in misplaced:
         columns = _overlapped_columns(cell, extents)
         if len(columns) == 1 and (other := empty.get((cell.row, columns[0]))) is not None:
             other.column, cell.column = cell.column, other.column
-
-
-def _column_extents(cells: Iterable[TaggedCell]) -> dict[int, Interval]:
-    """The left and right edges of the text in each column."""
-    extents: dict[int, Interval] = {}
-    for cell in cells:
-        if cell.runs:
-            x0, x1 = cell.extent
-            left, right = extents.get(cell.column, (x0, x1))
-            extents[cell.column] = min(x0, left), max(x1, right)
-    return extents
 
 
 def _overlapped_columns(cell: TaggedCell, extents: dict[int, Interval]) -> list[int]:

@@ -5,9 +5,8 @@ They are not in the page's content. They are added as runs and rules, so that la
 
 from __future__ import annotations
 
-import ctypes
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 
 import pypdfium2.raw as c
 
@@ -16,6 +15,7 @@ from agendaparse.document import Box, Page, Run, Shape, Style
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
 from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.metadata import read_utf16
 
 FONT = "Helvetica"
 DEFAULT_SIZE_PT = 11.0  # if the viewer is left to choose
@@ -105,7 +105,7 @@ def _field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE | None) -> s
 
 def _shared_field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE) -> str:
     """The text of a field that is shown by several widgets, and is stored in their parent."""
-    return _utf16(lambda buffer, size: c.FPDFAnnot_GetFormFieldValue(forms, field, buffer, size))
+    return read_utf16(lambda buffer, size: c.FPDFAnnot_GetFormFieldValue(forms, field, buffer, size)).partition("\0")[0]
 
 
 def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
@@ -136,14 +136,4 @@ def _strike_rules(annotation: c.FPDF_ANNOTATION, to_page: Matrix) -> Iterator[Sh
 
 def _string_value(annotation: c.FPDF_ANNOTATION, key: bytes) -> str:
     """The string or name that an annotation has for a key."""
-    return _utf16(lambda buffer, size: c.FPDFAnnot_GetStringValue(annotation, key, buffer, size))
-
-
-def _utf16(call: Callable[[ctypes.Array[ctypes.c_ushort] | None, int], int]) -> str:
-    """Call a PDFium function that fills a UTF-16 buffer, which it leaves empty unless the whole text fits."""
-    size = call(None, 0)
-    if size <= 2:
-        return ""
-    buffer = (ctypes.c_ushort * (size // 2))()
-    call(buffer, size)
-    return bytes(buffer)[:-2].decode("utf-16-le", "replace").partition("\0")[0]
+    return read_utf16(lambda buffer, size: c.FPDFAnnot_GetStringValue(annotation, key, buffer, size)).partition("\0")[0]

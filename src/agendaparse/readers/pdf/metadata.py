@@ -36,7 +36,7 @@ def read_outline(document: c.FPDF_DOCUMENT) -> list[OutlineEntry]:
             continue
         seen.add(address)
         page = page_of(document, c.FPDFBookmark_GetDest(document, bookmark), c.FPDFBookmark_GetAction(bookmark))
-        title = _ESCAPED.sub(" ", _utf16(partial(c.FPDFBookmark_GetTitle, bookmark)))
+        title = _ESCAPED.sub(" ", read_utf16(partial(c.FPDFBookmark_GetTitle, bookmark)))
         entries.append(OutlineEntry(normalise(title), level, page))
         stack.append((c.FPDFBookmark_GetNextSibling(document, bookmark), level))
         if level < MAX_DEPTH:
@@ -46,12 +46,12 @@ def read_outline(document: c.FPDF_DOCUMENT) -> list[OutlineEntry]:
 
 def page_label(document: c.FPDF_DOCUMENT, index: int) -> str | None:
     """The label that a viewer shows for the page at `index` (from 0), or None."""
-    return normalise(_utf16(partial(c.FPDF_GetPageLabel, document, index))) or None
+    return normalise(read_utf16(partial(c.FPDF_GetPageLabel, document, index))) or None
 
 
 def read_properties(document: c.FPDF_DOCUMENT, structure: pikepdf.Pdf | None) -> dict[str, str]:
     """The document information: the standard keys as PDFium decodes them, and any others from pikepdf."""
-    standard = {key: _utf16(partial(c.FPDF_GetMetaText, document, key.encode("ascii"))) for key in _PROPERTIES}
+    standard = {key: read_utf16(partial(c.FPDF_GetMetaText, document, key.encode("ascii"))) for key in _PROPERTIES}
     found = {key: text for key, value in standard.items() if (text := normalise(value))}
     with suppress(*STRUCTURE_ERRORS):  # if the dictionary is damaged, keep what PDFium found
         for key, value in structure.docinfo.items() if structure is not None else ():
@@ -66,11 +66,11 @@ def read_language(structure: pikepdf.Pdf | None) -> str | None:
     return (normalise(str(language)) or None) if isinstance(language, pikepdf.String) else None
 
 
-def _utf16(call: Callable[[Any, int], int]) -> str:
+def read_utf16(call: Callable[[Any, int], int]) -> str:
     """Call a PDFium function that fills a UTF-16 buffer: once for the size, and once for the text."""
     size = call(None, 0)
     if size <= 2:
         return ""
-    buffer = ctypes.create_string_buffer(size)
+    buffer = (ctypes.c_ushort * ((size + 1) // 2))()
     call(buffer, size)
-    return buffer.raw[: size - 2].decode("utf-16-le", "replace")
+    return bytes(buffer)[: size - 2].decode("utf-16-le", "replace")

@@ -18,14 +18,7 @@ from agendaparse.models import Action, Table
 def read_tables(item: OutlineItem, after: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
     """Build the data tables of a minute. `after` are the closing words, among which payments may be appended."""
     return tuple(
-        Table(
-            title=text.title,
-            columns=text.columns,
-            rows=text.rows,
-            notes=" ".join(text.notes) or None,
-            colours=text.colours,
-            where=ctx.where(*(block.table or block.sources for block in blocks)),
-        )
+        text.to_record(ctx.where(*(block.table or block.sources for block in blocks)))
         for text, blocks in (*find_tables(item.title, item.sources, item.body), *find_tables(None, (), after))
     )
 

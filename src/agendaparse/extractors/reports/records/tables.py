@@ -22,11 +22,4 @@ def extract_table(data: DataTable, ctx: Context) -> Table | None:
     if caption and caption.title and (caption.explicit or not title):
         title = caption.title.full_text
         around.append(caption.title)
-    return Table(
-        title=title,
-        columns=printed.columns,
-        rows=printed.rows,
-        notes=notes or None,
-        colours=printed.colours,
-        where=ctx.where(grid, sources_of(around)),
-    )
+    return printed._replace(title=title, notes=(notes,)).to_record(ctx.where(grid, sources_of(around)))
