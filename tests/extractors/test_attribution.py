@@ -10,6 +10,8 @@ from tests.extractors.short_papers import minutes, parse, report, sheet
     ("post", "role"),
     [
         (" (Chair, Housing Panel)", None),
+        (" (Chair: Housing Panel)", None),
+        (" (Chairman, Finance)", None),
         (" (Chair - Licensing)", None),
         (" - Vice-Chair, Licensing Committee", None),
         (", Chair, Audit and Governance Committee", None),
@@ -71,6 +73,11 @@ def test_a_second_contact_may_be_on_the_next_line(second):
         "BE regarding the rents and CO regarding the bypass as she lives beside it.",
         "Cllr Bo Elm declared an interest in the rents and Cllr Cy Oak in connection with the bypass.",
         "Cllr Bo Elm declared an interest in the rents and Cllr Cy Oak in the bypass.",
+        "Cllr Bo Elm declared an interest in the rents as a tenant, Cllr Cy Oak in the bypass.",
+        "Cllr Bo Elm declared an interest in the rents while Cllr Cy Oak did so in the bypass.",
+        "Interests were declared by Cllr Bo Elm in the rents and by Cllr Cy Oak in the bypass.",
+        "Bo Elm regarding the rents and Cy Oak regarding the bypass.",
+        "BE (rents) and CO (bypass).",
     ],
 )
 def test_two_members_in_one_sentence_have_an_interest_each(text):
@@ -81,16 +88,25 @@ def test_two_members_in_one_sentence_have_an_interest_each(text):
 VOTE = "Councillor Elm moved that the pier be let. A recorded vote was taken.\n{}\nThe motion was carried."
 
 
-def test_voters_in_columns_of_plain_text_are_on_the_side_above_them():
-    columns = "For             Against         Abstain\nCllr Ash        Cllr Oak        Cllr Yew\nCllr Elm"
+@pytest.mark.parametrize(
+    "columns",
+    [
+        "For             Against         Abstain\nCllr Ash        Cllr Oak        Cllr Yew\nCllr Elm",
+        "Cllr Ash   For\nCllr Oak   Against\nCllr Elm   For\nCllr Yew   Abstain",
+    ],
+)
+def test_voters_in_columns_of_plain_text_are_on_their_own_side(columns):
     text = minutes(VOTE).replace("## ", "").replace("# ", "").replace("\n", "\n\n").format(columns)
     vote = agendaparse.parse(text.encode()).minutes[0].items[0].motions[0].vote
     sides = [[one.name for one in side.people] for side in (vote.ayes, vote.noes, vote.abstentions)]
     assert sides == [["Ash", "Elm"], ["Oak"], ["Yew"]]
 
 
-def test_voters_whose_columns_are_lost_are_on_no_side():
-    pack = parse(minutes(VOTE.format("For\nAgainst\nAbstain\nCllr Ash\nCllr Oak\nCllr Yew\nCllr Elm")))
+@pytest.mark.parametrize(
+    "sides", ["For\nAgainst\nAbstain\n", "For: Against: Abstain: ", "For (2) Against (1) Abstain (1) "]
+)
+def test_voters_whose_columns_are_lost_are_on_no_side(sides):
+    pack = parse(minutes(VOTE.format(sides + "Cllr Ash Cllr Oak Cllr Yew Cllr Elm".replace(" C", sides[-1] + "C"))))
     assert not any(one.vote and one.vote.abstentions.people for one in pack.minutes[0].items[0].motions)
     assert pack.quality.needs_review
 
@@ -111,3 +127,13 @@ def test_the_chair_of_the_body_that_meets_keeps_the_role(rest):
     record = minutes(present=f"Present: {people}").replace("Cabinet", "Planning Committee")
     assert [one.role for one in parse(sheet(f"Membership: {people}")).membership] == ["chair", "member", "member"]
     assert [one.role for one in parse(record).minutes[0].attendance] == ["chair", None, None]
+
+
+@pytest.mark.parametrize(("note", "chairs"), [("North Area", 1), ("HOSC", 1), ("Items 1-3", 2), ("Labour", 2)])
+def test_a_chair_of_something_unknown_yields_to_a_plain_chair(note, chairs):
+    people = f"Councillors Bo Elm (Chair), Cy Oak (Chair, {note}) and Di Yew"
+    for found in (
+        parse(sheet(f"Membership: {people}")).membership,
+        parse(minutes(present=f"Present: {people}")).minutes[0].attendance,
+    ):
+        assert [one.person.name for one in found if one.role == "chair"] == ["Bo Elm", "Cy Oak"][:chairs]

@@ -7,8 +7,8 @@ from tests.extractors.short_papers import minutes, parse, report, sheet
 NAMES = [
     "Amir Abdul Karim Rahimi", "María de los Ángeles Olmo Ruiz", "Nguyễn Thị Minh Châu", "Seán Ó Dálaigh", "Wei Ma",
     "Noor binti Abdul Halim", "Olu Adeyemi-Okafor", "Harpreet Kaur Singh Gill", "Ann Board", "Jo England", "April Hill",
+    "An Tran", "Ama Serwaa Osei Bonsu", "Fatima al-Sayed", "Venkata Naga Sai Krishna Reddy", "Ben Street",
 ]  # fmt: skip
-PLACE_LIKE = {"Jo England", "April Hill"}  # alone on a line, these may be an organisation or a ward
 OTHERS = {"Bo Elm", "Cy Oak", "Di Yew"}
 
 
@@ -47,6 +47,13 @@ PLACES = {
     "present, untitled": (minutes(present="Present: Bo Elm (Chair), Ann Ash, Cy Oak and Di Yew"), attendees),
     "present, in lines": (minutes(present="Present:\nBo Elm (Chair)\nAnn Ash\nCy Oak\nDi Yew"), attendees),
     "officer": (minutes(present=PRESENT + "\nOfficers: Ann Ash (Parks Manager), Di Yew (Solicitor)"), attendees),
+    "present, titled lines": (minutes(present="Present:\nCllr Bo Elm\nCllr Ann Ash\nCllr Cy Oak"), attendees),
+    "apology, untitled": (minutes(present=PRESENT + "\nApologies: Di Yew and Ann Ash"), attendees),
+    "elected chair": (
+        minutes("Ann Ash was elected Chair.", "Present: Bo Elm, Ann Ash and Cy Oak", "Election of Chair"),
+        lambda pack: [one.person for one in pack.minutes[0].attendance if one.role == "chair"],
+    ),
+    "voter, in lines": (minutes(VOTE + "For:\nBo Elm\nAnn Ash\nCy Oak\nAgainst:\nDi Yew"), ayes),
     "clerk": (minutes(present=PRESENT + "\nClerk: Ann Ash"), attendees),
     "apology": (minutes("Apologies were received from Councillor Ann Ash.", PRESENT, "Apologies"), attendees),
     "mover": (minutes("Councillor Ann Ash moved, seconded by Councillor Cy Oak, that the pier be let."), movers),
@@ -54,7 +61,7 @@ PLACES = {
     "voter": (minutes(VOTE + "For: Councillors Bo Elm, Ann Ash and Cy Oak\nAgainst: Councillor Di Yew"), ayes),
     "voter, untitled": (minutes(VOTE + "For: Bo Elm, Ann Ash, Cy Oak\nAgainst: Di Yew"), ayes),
     "declarer": (
-        minutes("Councillor Ann Ash declared an interest in item 2.", title="Declarations of Interest"),
+        minutes("Councillors Bo Elm and Ann Ash declared an interest in item 2.", title="Declarations of Interest"),
         declarers,
     ),
     "member": (sheet("Membership: Councillors Bo Elm (Chair), Ann Ash and Cy Oak"), members),
@@ -76,14 +83,19 @@ PLACES = {
 @pytest.mark.parametrize("place", PLACES)
 def test_name_is_read_whole(place):
     paper, people = PLACES[place]
-    for name in (name for name in NAMES if "lines" not in place or name not in PLACE_LIKE):
+    for name in NAMES:
         assert names_in(paper.replace("Ann Ash", name), people) == [name]
 
 
-@pytest.mark.parametrize("place", ["present", "clerk", "apology", "mover", "voter", "declarer", "member", "contact"])
-def test_a_title_or_label_shows_that_a_common_word_is_a_given_name(place):
-    paper, people = PLACES[place]
-    assert names_in(paper.replace("Ann Ash", "An Tran"), people) == ["An Tran"]
+@pytest.mark.parametrize("gap", [", ", "\n"])
+@pytest.mark.parametrize("first", ["Al Elm", "Al Hazelton", "Al McPine"])
+def test_four_words_are_two_people_if_the_second_is_like_a_surname(first, gap):
+    present = gap.join(["Present:\nBo Elm", f"{first} Ida Fir", "Cy Oak", "Di Yew"])
+    assert names_in(minutes(present=present), attendees) == [first, "Ida Fir"]
+
+
+def test_letters_in_title_case_are_not_part_of_a_name():
+    assert names_in(minutes(present="Present: Cllr Bo Elm, Cllr Ida Fir Jp"), attendees) == ["Ida Fir"]
 
 
 @pytest.mark.parametrize(

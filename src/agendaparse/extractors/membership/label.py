@@ -41,6 +41,7 @@ from agendaparse.grammar.names.members import (
     mentions_wards,
     role_of,
     with_role_in,
+    yields_role,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.words import SURNAMES_TOO
@@ -131,7 +132,7 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
 def _in_body(member: ListedMember, members: Sequence[ListedMember], bodies: Sequence[str]) -> ListedMember:
     """Give the chair of the council or of a named body a role only if that body meets, and no other member has it."""
     roles = [one.role for one in members]
-    if chairs_only_council(member.person):
+    if chairs_only_council(member.person) or yields_role(member.person, (one.person for one in members)):
         on_committee = any(COMMITTEE_MET.search(body) and "council" not in fold(body) for body in bodies)
         return member._replace(role="member") if on_committee or roles.count(member.role) > 1 else member
     role = with_role_in("\n".join(bodies), member.person).role if member.role == "member" else None

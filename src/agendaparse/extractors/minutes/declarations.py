@@ -224,7 +224,8 @@ class _Reader:
     def _is_listed(self, entry: Statement, subject: Subject) -> bool:
         """Whether a name is in a list of declarers. "Ida Moss, 4 Mill Lane" may be the clerk's address."""
         is_titled = starts_with_person(entry.who) or any(one.office or one.honorific for one in subject.people)
-        is_likely = is_titled or self._lead_in is not None or (subject.start == 0 and f"{entry.who}," not in entry.text)
+        starts_entry = subject.start == 0 or (subject.kind == "member" and entry.text.startswith(entry.who))
+        is_likely = is_titled or self._lead_in is not None or (starts_entry and f"{entry.who}," not in entry.text)
         return entry.details.kind is not None or (self._expects_entries and is_likely)
 
     def _declare(self, statement: Statement, sources: Sources) -> None:

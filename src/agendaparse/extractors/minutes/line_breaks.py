@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Line, Position, RoleName
 from agendaparse.extractors.minutes.blocks import pair, working_copy
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.names.parse import starts_with_person
@@ -19,6 +20,7 @@ from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 
+_ENTRY_END = regex.compile(r"[;:()]|\s[-–—]\s")
 EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
 BASELINE_TOLERANCE = 2.5  # points by which the bottoms of two blocks on one line may differ
 CENTRE_TOLERANCE = 5.0  # points by which the centres of two centred lines may differ
@@ -109,7 +111,7 @@ def _is_manual_break(above: Line, below: Line, margins: PaperMargins, *, centred
         return False
     if judge_break(before, after) >= Break.PAUSE or after[0].islower() or after[0] in "(&–—-":
         return False
-    if ends_with_member(before) or starts_with_person(after) or is_name_with_post(after.partition(";")[0]):
+    if ends_with_member(before) or starts_with_person(after) or is_name_with_post(_ENTRY_END.split(after)[0]):
         return True
     if is_on_grid(above.segments[-1]):
         return not centred and is_manual_break(above.segments[-1], below.segments[0], margins.limit(above))

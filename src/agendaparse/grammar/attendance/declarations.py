@@ -93,7 +93,8 @@ _TIE = regex.compile(  # a state and not an event
 _ENTRY = regex.compile(  # no verb follows the name
     r"""(?x) \W*$ | \s?[-–—:(] | , [^,]* $                                      # "Cllr Ash - Allotments"
     | ,?\s (?: [\p{Lu}\d] | (?: re | regarding | ynghylch | parthed | in | on | for | with | as    # "Cllr Ash re 412"
-                              | agenda | items? | minutes? | personal | prejudicial ) \b )"""
+                              | agenda | items? | minutes? | personal | prejudicial | about | concerning
+                              | relating | (?:one|did\sso)\s(?:in|on|for) ) \b )"""
 )
 
 # Where the words of an interest start and end.
@@ -126,7 +127,7 @@ _NEXT_INTEREST = regex.compile(  # "... in item 5 and a prejudicial interest in 
 _NEXT_BUSINESS = regex.compile(  # "...; Item 6 - Cllr Elm", "..., and on item 6, Cllr Elm declared"
     rf"(?:;|,\sand)\s(?=(?:\p{{Ll}}+\s){{0,4}}(?i:(?:agenda\s)?item|minute)\s[^;,]{{1,80}}[-–—:,]\s{ANY_TITLE}\b)"
 )
-_JOINING_WORDS = regex.compile(r"(?r)(?:[,;]?\s(?:and|&|a['’]r|but|as\sdid|by)){0,2}[\s,;:.–—-]*")
+_JOINING_WORDS = regex.compile(r"(?r)(?:[,;]?\s(?:and|&|a['’]r|but|while|whilst|also|as\sdid|by)){0,2}[\s,;:.–—-]*")
 _IN_BRACKETS = regex.compile(r"^\(([^()]*)\)$")
 _DOT_LEADER = regex.compile(r"(?<![.…])(?:…|\.{3})[.…]{2,}\s*")
 _LEAD_IN = regex.compile(r"(?i)\b(?:the\sfollowing|as\sfollows|listed\sbelow|undernoted)\b|:[\s–—-]*$")

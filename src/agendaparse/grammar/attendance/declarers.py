@@ -18,7 +18,7 @@ from agendaparse.grammar.names.parse import (
     same_person,
     starts_with_person,
 )
-from agendaparse.grammar.names.person import PARTICLE, name_shaped, post_kind
+from agendaparse.grammar.names.person import NAME_PREFIX, PARTICLE, name_shaped, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 
 MAX_CONTEXT_CHARS = 200  # searched before or after a name
@@ -30,7 +30,7 @@ _BRACKETS = regex.compile(r"\s?\([^()]{1,200}\)")
 _NOT_A_NAME = regex.compile(
     r"\b(?:Personal|Prejudicial|Pecuniary|Disclos\w+|Other|Non(?=-)|Both|Declared|Agenda|Items?|Minutes?|DPI)\b"
 )
-_NAME = rf"(?:{PARTICLE}{{0,2}}\p{{Lu}}[\p{{L}}.'’-]{{0,40}}+\s?){{1,6}}+"
+_NAME = rf"(?:{PARTICLE}{{0,2}}(?:{NAME_PREFIX})?\p{{Lu}}[\p{{L}}.'’-]{{0,40}}+\s?){{1,6}}+"
 _AND = r"[,\s]*+(?:(?:and|&|a['’]r|ac?)\s)?"
 _LIST = regex.compile(
     rf"""(?x) \b (?P<title> (?:(?:County|District|Borough|Parish|Town)\s)? {ANY_CLLR} | Messrs | Mesdames ) [.:]? \s*+
@@ -44,6 +44,7 @@ _CAPITALISED_NEXT = regex.compile(rf"(?<!\.) (?!{ANY_TITLE}\b)\p{{Lu}}\p{{Ll}}")
 _PLURAL_TITLE = regex.compile(f"{CLLRS}|Messrs|Mesdames")
 _SEPARATOR = regex.compile(rf"{_AND}(?:by\s)?")
 _OWN_BUSINESS = regex.compile(r"\d|(?i:interest|personal|prejudicial|pecuniary|financial)")
+_NOTE_AT_END = regex.compile(rf"{_BRACKETS.pattern}\.?$")
 _APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
 _DECLARES = regex.compile(rf"\s?{ADVERBS}(?:ha[ds]\s)?{ADVERBS}(?i:declare[ds]|disclose[ds]|ddatgan)\b")
 _AFTER_UNTITLED = regex.compile(  # what shows that capitalised words are a name
@@ -71,7 +72,7 @@ _CLAUSE_START = regex.compile(
                  | \b(?:noted?|reported|recorded)\sthat | ^both ) \s*"""
 )
 _CONJUNCTION = regex.compile(
-    r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+"
+    r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+(?:(?:also|by)\s)?"
 )
 _AGENT = regex.compile(
     r"""(?irx) (?: \b (?:interests?|declarations?|statements?) \b [^;]{0,120}
@@ -84,13 +85,15 @@ _AGENT = regex.compile(
 _LIKEWISE = regex.compile(r"(?r),?\sas\sdid\s")
 _OWN_ENTRY = regex.compile(  # "... and Cllr Elm - item 6", "... and Cllr Elm a personal interest"
     r"""(?ix) \s? (?: [-–—:(] | (?:re|regarding|concerning)\b | as\s(?:an?|s?he)\s | an?\s(?:[\w-]+\s){0,4}interest
+                    | (?:one|did\sso) \s (?:in|on|for)\b | (?:agenda\s)?items?\s\d | relating\sto\b
                     | (?:in|on|for|with) \s (?:agenda|item|minute|re(?:lation|spect|gard)|connection) )"""
 )
 _OWN_SENTENCE = regex.compile(
     rf"\s{ADVERBS}(?:(?:\p{{Ll}}+ed|said)\s(?:that|s?he|they|an?|in)|left|withdrew|took|stayed|remained|would)\b"
 )
 _LINK_TO_BUSINESS = regex.compile(  # "... an interest in the rents and", with no reason that could name somebody
-    r"(?:.{0,60}\binterest)?(?P<word>\s(?:in|on|for|about|over)\s)(?:(?!\b(?:as|because|with|by|between)\b).){1,120}"
+    r"""(?x) (?:.{0,60}\binterest)? (?P<word>\s(?:in|on|for|about|over|re|regarding)\s)
+    (?: (?! \b (?: as(?!\s(?:s?he\sis\s)?an?\s) | because | with | by | between ) \b ) . ){1,120}"""
 )
 _HAD_INTEREST = regex.compile(r"\sha(?:d|s|ve)\san?\s(?:[\w-]+\s){0,4}interest\b")
 _OBJECT = regex.compile(r"(?r)\b(?:of|to|with|against|about|by|from|for|knew|knows)\s")
@@ -189,9 +192,9 @@ def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
     joined = _CONJUNCTION.match(before)
     if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
         return False
-    link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, one.start)
-    is_parallel = link is not None and sentence.startswith(link["word"], one.end)
-    has_clause = joined["word"] and (is_parallel or _OWN_SENTENCE.match(sentence, one.end))
+    link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, one.start - len(joined.group()))
+    is_parallel = link is not None and sentence.startswith((link["word"], " about "), one.end)
+    has_clause = is_parallel or (joined["word"] and _OWN_SENTENCE.match(sentence, one.end))
     return bool(has_clause or _OWN_ENTRY.match(sentence, one.end))
 
 
@@ -212,7 +215,8 @@ def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[Person
 def _starts_list(sentence: str, above: Sequence[PersonText], person: PersonText) -> bool:
     """Whether a name is separate from those just before it: "On the complaint against Cllr Ash, Cllr Elm said"."""
     gap = sentence[above[-1].end : person.start]
-    if _OWN_BUSINESS.search(gap):
+    has_only_notes = "(" in gap and _NOTE_AT_END.match(sentence, person.end) and not above[0].start
+    if has_only_notes or _OWN_BUSINESS.search(gap):
         notes = _BRACKETS.finditer(sentence, person.end, person.end + MAX_CONTEXT_CHARS)
         return not any(_DECLARES.match(sentence, note.end()) for note in notes)
     first = Subject("person", (), above[0].start, above[-1].end)

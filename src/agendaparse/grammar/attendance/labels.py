@@ -12,6 +12,8 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_CABINET
+from agendaparse.grammar.names.job_titles import names_other_body
+from agendaparse.grammar.names.person import parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
 from agendaparse.grammar.names.words import CHAIR_WORDS, CIVIL_HONORIFICS
 from agendaparse.grammar.vocabulary import WordList, cached
@@ -310,6 +312,8 @@ def _split_at_built_in_labels(text: str) -> list[str]:
         words = text[begin : colon.start()]
         if before in ("-", "–") and words.lower() in _POSTS:  # "Ann Ash - Chairman: Bo Elm"
             continue
+        if before == "(" and parse_role(words) and names_other_body(text[colon.end() :].partition(")")[0].strip()):
+            continue  # "Ann Ash (Chair: Housing Panel)"
         is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
         is_set_apart = is_set_apart or (text[colon.end() :].strip(" .").isdecimal() and words.lower() not in _POSTS)
         if label is not None and (is_set_apart or _has_word(words, _UNMISTAKABLE)):

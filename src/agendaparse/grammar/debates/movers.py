@@ -361,10 +361,11 @@ class _Paragraph:
             return _Name(titled, True) if self._is_free(titled) else None  # "Deputy Mayor Cllr Ash"
         words = list(_NAME_WORD.finditer(self._text, *match.span("name")))
         has_title = match.start("name") > match.start()
+        is_whole = (has_title and len(words) == 1) or any(match["name"] == one.name for one in self._attending)
         kept: list[regex.Match[str]] = []
         for word in words if from_start else reversed(words):
             follows_initial = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) is not None
-            if follows_initial or (has_title and len(words) == 1) or self._is_name_word(word.group()):
+            if follows_initial or is_whole or self._is_name_word(word.group()):
                 kept.append(word)
             elif kept or not from_start:
                 break

@@ -16,7 +16,7 @@ from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import parse_int
 
-MAX_NAME_WORDS = 4
+MAX_NAME_WORDS = 4  # unless the attendance has the whole name
 
 _PRESIDES = rf"{CHAIR}|{CHAIR.lower()}|(?:Lord\s+)?(?:{CIVIC_HEAD}|mayor)"
 OFFICE = rf"(?:[Tt]he\s+)?(?P<office>(?P<vice>{VICE}|{VICE.lower()})?(?:{_PRESIDES}|(?P<leader>Leader)))\b"
@@ -113,7 +113,8 @@ def split_count(text: str) -> tuple[str, int | None]:
 def is_known(text: str, attending: Sequence[PersonText]) -> bool:
     """Return whether a text is a short name with the surname of somebody who attends."""
     words = fold(text).replace(".", " ").replace(",", " ").split()
-    return 0 < len(words) <= MAX_NAME_WORDS and any(surname(person.name) in words for person in attending)
+    is_short = len(words) <= MAX_NAME_WORDS or any(text == person.name for person in attending)
+    return is_short and any(surname(person.name) in words for person in attending)
 
 
 def holder_of(match: regex.Match[str], attending: Sequence[PersonText]) -> PersonText:

@@ -39,6 +39,7 @@ from agendaparse.grammar.names.words import (
     NEVER_NAMES,
     PARTIES,
     PRINCIPAL_COUNCILS,
+    SECOND_SURNAMES,
     SHORTENED_NAMES,
     SURNAMES_TOO,
 )
@@ -67,6 +68,11 @@ _PUNCTUATED = regex.compile(
 )
 _DASHED = regex.compile(r"[BK]*(?P<mark>-)")
 _ENTRY_END = regex.compile(r"[BK]*(?:$|[-.:/|RPQT(])")
+_BRITISH_SURNAME = regex.compile(
+    rf"""(?ix) (?! (?:ann|john|jean|paul|singh|kaur|luis|carlos|noor) $ )          # usual middle names
+    (?: y?[^aeiouy]* [aeiou]+ [^aeiouy]+ | (?:ma?c|o['’]).+ | {SECOND_SURNAMES}    # one syllable: "Croft"; "McAsh"
+      | .+ (?: [st]on | [ln]ey | er | ford | wood | field | ham | ck | ll | tt | [^aiou]s ) )"""
+)
 _ONLY_POSTS = JOB_WORDS - SURNAMES_TOO
 _OFFICER = regex.compile(r"\b(?:clerk|officer)\b", regex.IGNORECASE)
 
@@ -76,7 +82,7 @@ class ListStyle:
 
     def __init__(self, parts: list[str], *, in_lines: bool) -> None:
         """Store the texts between the list's separators, and whether all of those are line breaks."""
-        self._parts, self._in_lines = parts, in_lines
+        self._parts, self.in_lines = parts, in_lines
         self.has_commas = len(parts) > 1
 
     @cached_property
@@ -102,7 +108,7 @@ class ListStyle:
         """Whether its names are mostly a first name and a surname, and have no line, title or bracket each."""
         classes = [tokenise(part).classes for part in self._parts]
         is_marked = all(one[:1] == "T" for one in classes) or all(one[-1:] == "B" for one in classes)
-        has_line_each = self._in_lines and all(len(tokenise(part).names) < 2 for part in self._parts)
+        has_line_each = self.in_lines and all(len(tokenise(part).names) < 2 for part in self._parts)
         if self.has_commas and (is_marked or has_line_each):
             return False
         shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, self._parts) for start, end in one.names]
@@ -221,6 +227,11 @@ def is_one_long_name(words: list[str]) -> bool:
     return not (CAPITALISED_PARTICLES.isdisjoint(words[2::2]) and NAME_PREFIXES.isdisjoint(words[1:-1:2]))
 
 
+def has_inner_surname(words: list[str]) -> bool:
+    """Whether the second of four words has the form of a British surname, so that a name probably ends with it."""
+    return len(words) == 4 and _BRITISH_SURNAME.fullmatch(words[1]) is not None
+
+
 def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle) -> list[tuple[int, int]]:
     """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
     pairs = _PAIRS.fullmatch(tokens.classes, *name)
@@ -228,7 +239,9 @@ def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle
     if pairs is None or is_in_post or not (style.has_full_names or len(pairs["words"]) > 4):
         return [name]
     starts = range(pairs.start("words") + 2, name[1], 2)
-    if is_one_long_name(text[tokens.spans[pairs.start("words")][0] : tokens.spans[name[1] - 1][1]].split()):
+    words = text[tokens.spans[pairs.start("words")][0] : tokens.spans[name[1] - 1][1]].split()
+    is_delimited = not style.in_lines and len(tokens.names) == 1 and len(words) == 4
+    if is_one_long_name(words) or (is_delimited and not has_inner_surname(words)):
         return [name]
     return list(pairwise([name[0], *starts, name[1]]))
 

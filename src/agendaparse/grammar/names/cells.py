@@ -18,6 +18,7 @@ from agendaparse.grammar.names.person import (
     ends_with_member,
     has_name_words,
     is_post_nominal,
+    is_rare_name,
     name_shaped,
 )
 from agendaparse.grammar.names.split import is_run_on
@@ -92,11 +93,11 @@ def is_name_cell(text: str) -> bool:
         return False
     if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) <= MAX_ACRONYM)):  # "RFO"
         return False
-    return not _has_common_word(text, name, words) and _NAME.fullmatch(" ".join(words)) is not None
+    return is_rare_name(name) or (not _has_common_word(text, name, words) and bool(_NAME.fullmatch(" ".join(words))))
 
 
 def _has_common_word(text: str, name: str, words: list[str]) -> bool:
-    """Whether a supposed name is a post or a phrase. A cell has no label, so "Sport England" is not a person."""
+    """Whether a supposed name is a post or a phrase. A cell has no label, so "Cycling Wales" is not a person."""
     lower = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
     if lower and lower[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
         lower.pop()  # "Ann England, Solicitor"

@@ -38,7 +38,7 @@ def read_entry(text: str, *, is_certain: bool = True) -> list[PersonText]:
 
     Args:
         text: The line. A tab separates a name from the cell beside it.
-        is_certain: Whether it is known to start with a name, so that a surname alone or "June Park" is one.
+        is_certain: Whether it is known to start with a name, so that a surname alone or "Rose Hill" is one.
     """
     inverted = [surname_first(part) for part in ([text] if surname_first(text) else _AFTER_INITIALS.split(text))]
     if all(inverted):

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.names import names_function
+from agendaparse.grammar.meetings.nouns import SERVICE_WORDS
 from agendaparse.grammar.names.person import (
     COUNCIL_LETTERS,
     TITLED_NAME,
@@ -16,7 +17,16 @@ from agendaparse.grammar.names.person import (
     parse_role,
 )
 from agendaparse.grammar.names.titles import CHAIR, VICE
-from agendaparse.grammar.names.words import FIRMS, JOB_WORDS, NEVER_NAMES, ORGANISATIONS, STAFF_POST, SURNAMES_TOO
+from agendaparse.grammar.names.words import (
+    FIRMS,
+    JOB_WORDS,
+    NEVER_NAMES,
+    ORGANISATIONS,
+    RARE_SURNAMES,
+    STAFF_POST,
+    SURNAMES_TOO,
+)
+from agendaparse.grammar.text import folded_words
 
 ARTICLE: regex.Pattern[str] = regex.compile(r"(?:the|y)\s+", regex.IGNORECASE)
 """The article before a job title or a role."""
@@ -66,23 +76,20 @@ def separate_post(line: str) -> str:
         name = " ".join(words[:at])
         if name[-1] in ",;:" or not words[at - 1][0].isupper():
             break
-        if _starts_post(words[at:], name.isupper() or is_capitalised_surname(words[at], name)) and name_shaped(name):
+        if starts_with_post(words[at:], name.isupper()) and name_shaped(name) and not _ends_name(name, *words[at:]):
             return f"{name}\t{' '.join(words[at:])}"
     return line
 
 
-def starts_with_post(text: str) -> bool:
-    """Whether the words after a name start like a post: "Parish Clerk", "Democratic Services", "NHS"."""
-    return _starts_post(text.split(), in_capitals=False)
+def _ends_name(before: str, word: str, *rest: str) -> bool:
+    """Whether a word like a post is a surname, as it follows an office and one name: "Cllr Ann ASH", "Cllr Jo Key"."""
+    in_capitals = word.isupper() and not (_VOWELS.isdisjoint(word) or word.endswith("C") or is_job_title(word))
+    is_rare = word.lower() in RARE_SURNAMES and not "".join(rest)[:1].isalpha()  # not "Town Mayor"
+    titled = TITLED_NAME.fullmatch(before) if is_rare or (in_capitals and word.lower() not in NEVER_NAMES) else None
+    return titled is not None and bool(titled["office"]) and " " not in titled["name"]
 
 
-def is_capitalised_surname(word: str, before: str) -> bool:
-    """Whether a short word in upper case is a surname, as it follows an office and one name: "Cllr Ann ASH"."""
-    titled = TITLED_NAME.fullmatch(before) if word.isupper() and not _VOWELS.isdisjoint(word) else None
-    return titled is not None and bool(titled["office"]) and " " not in titled["name"] and not word.endswith("C")
-
-
-def _starts_post(words: Sequence[str], in_capitals: bool) -> bool:
+def starts_with_post(words: Sequence[str], in_capitals: bool = False) -> bool:
     """Whether the words after a name start a post: "Parish Clerk", "MOD", "(AA) Clerk"."""
     word, lower = words[0], words[0].strip("().").lower()
     if not word[0].isupper():
@@ -110,7 +117,8 @@ def without_note(title: str) -> str:
 
 def names_other_body(text: str) -> bool:
     """Whether the words after "Chair," say what is chaired: "Housing Panel", "Planning", "Hazelmoor Trust"."""
-    return not is_job_title(text) and (is_committee(text) or names_organisation(text) or names_function(text))
+    is_subject = names_function(text) or (text[:1].isupper() and SERVICE_WORDS.issuperset(folded_words(text)))
+    return not is_job_title(text) and (is_subject or is_committee(text) or names_organisation(text))
 
 
 def names_organisation(text: str) -> bool:

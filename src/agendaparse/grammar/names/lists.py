@@ -20,6 +20,7 @@ from agendaparse.grammar.names.person import (
     is_clerk,
     is_job_title,
     is_plural_office,
+    is_rare_name,
     name_shaped,
     parse_role,
     post_kind,
@@ -46,6 +47,7 @@ _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _SURNAME_AND_INITIAL = regex.compile(  # "Councillors Ash, Elm B and Elm C"
     r"(?P<surname>\p{Lu}[\p{L}'’\-]{2,}+) (?P<initial>\p{Lu})(?=\.?(?:[,;]| \(| and )|\.?$(?<= and \S+ \S+))"
 )
+_NOTE_START = regex.compile(r" (?:\(|[-–—] )")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
 _EVERYDAY_SURNAMES = SURNAMES_TOO | RARE_SURNAMES
 _MAX_REMARK = 4  # words after a name that do not turn a list into a sentence
@@ -269,10 +271,13 @@ class _ListParser:
             return segment._replace(kind="person", person=person, evident=True)
         neighbours = (*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3])
         among_names = sum(one.person is not None or starts_with_name(one.value) for one in neighbours)
-        among_people = sum(one.person is not None for one in neighbours) > 1
-        has_post = segment.position or is_job_title(segment.value.partition(" (")[2].rstrip(")"))
+        name, *notes = _NOTE_START.split(segment.value.strip(" .)"), maxsplit=1)
+        following = self.segments[index + 1] if self._has_next(index) else segment
+        is_pair = is_rare_name(name) and "and" in (segment.separator, following.separator)
+        among_people = sum(one.person is not None for one in neighbours) > (0 if is_pair else 1)
+        has_post = segment.position or any(map(is_job_title, notes))
         is_expected = has_post or (among_people and not (self.found and self.found[-1].position))
-        if is_expected and _is_everyday_name(segment.value):
+        if is_expected and _is_everyday_name(name):
             return _as_person(self.text, segment)
         found = read_among_words(self.text, segment)
         if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):
@@ -291,7 +296,7 @@ class _ListParser:
             return False
         if not rest[0].isupper():
             return post_kind(rest.split()[0].removesuffix("s")) is None  # "Hazel Moor residents"
-        if not starts_with_post(rest) or (names_organisation(segment.value) and " " not in rest):
+        if not starts_with_post(rest.split()) or (names_organisation(segment.value) and " " not in rest):
             return False  # "Hazel Moor School"
         if len(self.found) == self.clause:
             return True
@@ -492,9 +497,10 @@ def _has_post_after_surname(text: str) -> bool:
 
 def _is_everyday_name(text: str) -> bool:
     """Whether two words are a name that could also be a place or a post: "Dean Lord", "Carol Warden"."""
-    first, _, last = text.partition(" (")[0].strip(" .").partition(" ")
+    first, _, last = text.partition(" ")
     is_post = post_kind(first) is not None or tokenise(text).classes[:1] not in ("N", "S")
-    return last.istitle() and last.lower() in _EVERYDAY_SURNAMES and last != "Clerk" and not is_post
+    is_surname = last.istitle() and last.lower() in _EVERYDAY_SURNAMES and last != "Clerk"
+    return (is_surname and not is_post) or is_rare_name(text)
 
 
 def _is_staff(post: str) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
@@ -10,8 +11,9 @@ from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, i
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.entries import read_as_members, read_entry
+from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, post_kind
+from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, is_rare_name, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLR, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
 
@@ -39,7 +41,8 @@ COMMITTEE_MET: regex.Pattern[str] = regex.compile(  # in a title, but not in a p
     rf"""(?ix) \b (?<! \b(?:chief|public|open)\s ) (?! (?<=(?<!of\s)the\s) forum )
     (?:{COMMITTEE_OR_CABINET}|executive|working) s?\b (?! \s+(?:room|suite|men) )"""
 )
-_ROLE_AND_BODY = regex.compile(r"(?P<role>[^,]+?)(?:,|\s[-–—])\s(?P<body>.+)")
+_ROLE_AND_BODY = regex.compile(r"(?P<role>[^,]+?)(?:[,:]|\s[-–—])\s(?P<body>.+)")
+_CHAIR_AND_SUBJECT = regex.compile(rf"(?<!(?:Co|Joint)[ -]){CHAIR}(?:[,:]|\s[-–—])\s(?=\p{{Lu}}\D*$)")
 _CHAIRS = regex.compile(rf"(?i){CHAIR}(\s+of\s+(?:the\s+)?council)?")
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
     rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
@@ -76,7 +79,8 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     text = _AFTER_NAMES.sub("", _FOOTNOTE_MARK.sub("", text))
     if text.count(":") > 1:
         text = _COLON_BETWEEN_NAMES.sub(";", text)
-    people = _if_line_is_list(text, read_entry(text, is_certain=False) if trusted or office else parse_people(text))
+    found = read_entry(text, is_certain=is_rare_name(text)) if trusted or office else parse_people(text)
+    people = _if_line_is_list(text, found)
     if _TELEPHONE.search(text):  # an address follows the name
         people = people[:1]
     elif office is not None and not starts_with_person(text):
@@ -120,6 +124,13 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
 def chairs_only_council(person: PersonText) -> bool:
     """Whether a person is "(Vice-)Chair of the Council" and no other chair, which is no role on a committee."""
     return person.role is not None and all(_CHAIRS.findall(person.raw) or [""])
+
+
+def yields_role(person: PersonText, rivals: Iterable[PersonText]) -> bool:
+    """Whether "Ann Ash (Chair, North Area)" chairs something else, because another person is plainly "(Chair)"."""
+    is_plain = (one.role == person.role and not _CHAIR_AND_SUBJECT.search(one.raw) for one in rivals)
+    subject = _CHAIR_AND_SUBJECT.search(person.raw) if person.role and person.notes else None
+    return subject is not None and not ATTENDING.match(person.raw, subject.end()) and any(is_plain)
 
 
 def with_role_in(title: str, person: PersonText) -> PersonText:

@@ -18,6 +18,7 @@ from agendaparse.grammar.names.words import (
     HONORARY,
     HONORIFICS,
     JOB_WORDS,
+    NAME_LIKE_LETTERS,
     NEVER_NAMES,
     NOBLE_HONORIFICS,
     NON_NAME_WORDS,
@@ -118,10 +119,10 @@ HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)}){_HONORI
 _WORD = r"\p{Lu}[\p{L}\p{M}]*(?:['’\-‐][\p{L}\p{M}]+)*"
 INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
 """An initial with its stop, English or Welsh."""
-_PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
+NAME_PREFIX = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
 _DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
 _INITIALS = rf"(?:{INITIAL}){{1,4}}(?:\p{{Lu}}\b(?!['’]))?(?!\p{{Ll}})"  # "A.B", but only "A." of "A.O'Dwyer"
-_TOKEN = rf"(?:{_INITIALS}|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
+_TOKEN = rf"(?:{_INITIALS}|(?:{NAME_PREFIX})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
 PARTICLE = rf"(?:(?:{'|'.join(PARTICLES)})\s+)"
 """A lower-case part of a surname, with the space after it."""
 _NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
@@ -151,12 +152,13 @@ COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
 _ABBREVIATION = regex.compile(r"\p{Lu}{2,3}\p{Ll}?\.?|\p{Lu}{3}C|\p{Lu}{1,2}Mc\p{Lu}")
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
 _NAME_TOKEN = regex.compile(rf"(?:{INITIAL})++(?=\p{{Lu}}[\p{{L}}'’])|\S+")
-_NAME_START = regex.compile(rf"\p{{Lu}}|{_PREFIXED}|{_DOUBLE_F}")
+_NAME_START = regex.compile(rf"\p{{Lu}}|{NAME_PREFIX}|{_DOUBLE_F}")
 _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
 _POST_WORD = regex.compile(r"co-\p{L}+|\p{L}+(?:-bearer)?")
 _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)
 _POST_PART = regex.compile(r"\s(?:of|for|to)\s|[,(]|\s[-–]\s")  # "Assistant to the Mayor", "Officer (Police Liaison)"
 _MAX_POST_WORDS = 4  # in an entry of the list of posts
+_STARTS_PLACE = SURNAMES_TOO - {"april", "june"}
 _TITLES_ALONE = {*COMMON_HONORIFICS, *NOBLE_HONORIFICS, "rev"} - SURNAMES_TOO
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
 _ROLE_STEMS = "ch hair athaoir conven gad adeir presid sub reserve eilydd opt officio member voting".split()
@@ -247,12 +249,12 @@ def has_name_words(words: Sequence[str], *, is_expected: bool = False) -> bool:
     Args:
         words: The words after any titles.
         is_expected: Whether a label or a post shows that a person is meant. A surname alone then counts, and so does
-            a name that could be a place: "Jo England", "April Hill".
+            a name that could be a place: "Jo England", "Rose Hill".
     """
     own = [word.strip(".,'’").lower() for word in words if word not in PARTICLES]
     if not 0 < len(own) <= MAX_NAME_WORDS or " ".join(own) in FIRMS:
         return False
-    if not is_expected and (len(words) < 2 or SURNAMES_TOO.issuperset((own[0], own[-1]))):
+    if not is_expected and (len(words) < 2 or (own[0] in _STARTS_PLACE and own[-1] in SURNAMES_TOO)):
         return False
     tested = own[own[0] in RARE_GIVEN_NAMES : len(own) - (own[-1] in RARE_SURNAMES)] if is_expected else own
     return NON_NAME_WORDS.isdisjoint(word for word in tested if len(word) > 1)
@@ -269,6 +271,13 @@ def name_shaped(text: str, *, is_expected: bool = False) -> bool:
     return is_short and len(words[-1].strip(".,'’")) > 1 and has_name_words(words, is_expected=is_expected)
 
 
+def is_rare_name(text: str) -> bool:
+    """Whether two words are a name if a label announces people, although one is a common word: "An Tran"."""
+    first, _, last = text.lower().partition(" ")
+    is_rare = first in RARE_GIVEN_NAMES or last in ("england", "ireland")  # other rare surnames end the names of wards
+    return is_rare and last.isalpha() and name_shaped(text, is_expected=True)
+
+
 def is_listed_member(name: str) -> bool:
     """Whether the profile lists a name or a surname."""
     return MEMBERS.is_added(name) or name in SURNAMES
@@ -282,7 +291,7 @@ def ends_with_member(line: str) -> bool:
 def is_post_nominal(token: str) -> bool:
     """Whether a word is post-nominal letters, such as "OBE" or "JP"."""
     letters = token.strip(",").replace(".", "")
-    return letters in POST_NOMINALS or (letters.upper() in _POST and sum(map(str.isupper, letters)) > 1)  # not "Ma"
+    return letters.upper() in _POST and (letters.isupper() or letters.lower() not in NAME_LIKE_LETTERS)
 
 
 def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[PersonText, int] | None:
@@ -461,6 +470,6 @@ def _parts(name: str) -> tuple[str, list[str]]:
     ):
         gender = gender or GENDERED.get(words[0].rstrip("."), "")
         words.pop(0)
-    while len(words) > 1 and words[-1].rstrip(".").upper() in _POST:
+    while len(words) > 1 and is_post_nominal(words[-1].upper() if len(words) > 2 else words[-1]):
         words.pop()
     return gender, [word.rstrip(".,") for word in words if word.rstrip(".,")]

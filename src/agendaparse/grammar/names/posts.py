@@ -31,7 +31,7 @@ def is_name(text: str, *, is_expected: bool = False) -> bool:
         len(text) > MAX_NAME_CHARS
         or not text[:1].isalpha()
         or label_field(text) is not None
-        or ADDRESS_END.search(text)
+        or (ADDRESS_END.search(text) and not (is_expected and text.endswith(" Street")))  # also a surname
         or _NOT_IN_NAMES.search(text)
     ):
         return False

@@ -100,7 +100,7 @@ _REPRESENTING = regex.compile(
     r"(?:representing|from)\s+(?:the\s+)?\p{Lu}[\p{L}&'’ -]+|\p{Lu}\p{L}+\s(?:County|District|Borough|City)\sCouncil"
 )  # "Ann Ash representing Hazelmoor Trust"
 _TWO_POSTS = regex.compile(r"\s*[/&]\s*|\s+and\s+")
-_QUALIFIER_SEPARATOR = regex.compile(r"[,;/|]|\s?[-–]\s")
+_QUALIFIER_SEPARATOR = regex.compile(r"[,;:/|]|\s?[-–]\s")
 _NUMBER = regex.compile(r"\d{3}")
 MIN_LETTERS = 2  # in a post
 _BODY_LETTERS = regex.compile(r",?\s+\p{Lu}{2,4}$")  # "Convenor CC": of the community council

@@ -86,6 +86,7 @@ POST_NOMINALS: tuple[str, ...] = (
     "PSLCC", "FSLCC", "CiLCA", "FCMI", "FdA", "MLA", "MStJ", "OStJ", "GP",
 )  # fmt: skip
 """Letters after a name, without stops."""
+NAME_LIKE_LETTERS = frozenset("aca am ba bem ch ma mba mc ms rd".split())  # post-nominal only in capitals: "Wei Ma"
 
 PARTIES: tuple[str, ...] = (
     "con", "cons", "conservative", "conservatives", "lab", "labour", "labour and co-operative", "lab/co-op",
@@ -209,7 +210,8 @@ NEVER_NAMES: frozenset[str] = (ORGANISATIONS | _BODY_NOUNS).union(
     cathaoirleach chathaoirleach leas leas-chathaoirleach leas-cathaoirleach príomh chomhairleoir comhairleoir these
     those this that arrangements recording voting webcast webcasting worship worshipful abstained agreed carried
     declared moved noted nominated proposed proposer resolved seconded seconder voted monday tuesday wednesday thursday
-    friday saturday sunday january february april june july august september october november december""".split()
+    friday saturday sunday january february april june july august september october november december
+    forestry historic sport visit""".split()
 )
 """Words that are not part of names, in lower case."""
 

@@ -42,7 +42,7 @@ def split_name_and_role(
     Args:
         text: The words.
         rest_is_role: Whether all after a name is its job title ("Ann Ash, Director of Parks, Streets and Trees").
-        is_labelled: Whether a label announces a name, which may then read like a place: "April Hill".
+        is_labelled: Whether a label announces a name, which may then read like a place: "Rose Hill".
     """
     found: dict[str, str] = {}
     for clause in _CLAUSE_BREAK.split(text):

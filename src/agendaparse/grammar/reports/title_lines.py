@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
-from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS, SERVICE_WORDS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, CLLR, CLLRS, RANK
@@ -89,15 +89,7 @@ _DEPARTMENT = regex.compile(
     """,
     _FLAGS,
 )
-_SERVICE_WORDS = frozenset(
-    words_of(
-        """and & , adult children s city civic commercial commissioning communities corporate culture customer
-        democratic development economy economic education enterprise environment environmental families finance
-        governance growth health highways housing infrastructure law learning legal leisure lifelong neighbourhoods
-        operations people place planning property protection public regeneration regulatory resources roads services
-        social care support sustainability transformation transport wellbeing"""
-    )
-)
+_SERVICE_WORDS = frozenset(words_of(" ".join(SERVICE_WORDS)))
 _SALUTATION = regex.compile(  # "To: Chair, Ladies and Gentlemen", "To: All Members"
     rf"(?:(?:all|the|and|{CHAIR}s?|ladies|gentlemen|members|councillors|colleagues)\b[\s,]*)+", regex.I
 )

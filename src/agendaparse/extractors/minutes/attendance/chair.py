@@ -14,7 +14,7 @@ from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.members import COMMITTEE_MET, chairs_only_council, with_role_in
+from agendaparse.grammar.names.members import COMMITTEE_MET, chairs_only_council, with_role_in, yields_role
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import OFFICE
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CIVIC_STYLE, VICE
@@ -141,8 +141,9 @@ def apply_chair_of_body(title: Sequence[Block], roster: Roster) -> None:
 
 
 def remove_council_chair(title: Sequence[Block], roster: Roster) -> None:
-    """Take the role from the chair or vice-chair of the council if a committee met, or if another has it."""
-    for entry in [one for one in roster.entries if chairs_only_council(one.person)]:
+    """Take the role from the (vice-)chair of the council or another body if a committee met, or another has it."""
+    present = [one.person for one in roster.entries if one.role and one.status == "present"]
+    for entry in [one for one in roster.entries if chairs_only_council(one.person) or yields_role(one.person, present)]:
         has_rival = sum(one.role == entry.role for one in roster.entries) > 1
         if has_rival or any(COMMITTEE_MET.search(block.text) for block in title):
             entry.role, entry.person = None, replace(entry.person, role=None)

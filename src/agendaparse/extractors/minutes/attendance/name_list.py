@@ -13,6 +13,7 @@ from agendaparse.extractors.minutes.attendance.status import Listed, is_employee
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, split_long_name
+from agendaparse.grammar.names.boundaries import has_inner_surname
 from agendaparse.grammar.names.cells import forename_last
 from agendaparse.grammar.names.entries import plural_office, read_as_members, read_entry, without_descriptions
 from agendaparse.grammar.names.parse import PersonText, is_job_title
@@ -20,6 +21,7 @@ from agendaparse.grammar.names.person import (
     HONORARY_POST,
     MAX_NAME_WORDS,
     is_listed_member,
+    is_rare_name,
     name_shaped,
     singular_office,
 )
@@ -132,7 +134,8 @@ def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
         if not lines[0].is_entry:
             text = _running_text(names.office, lines)
             is_labelled = bool(names.role or _CLERK_LABEL.match(names.label)) and name_shaped(text, is_expected=True)
-            people = read_entry(text, is_certain=is_labelled) or _surnames(text, names, roster)
+            people = read_entry(text, is_certain=is_labelled or is_rare_name(text.partition(",")[0]))
+            people = people or _surnames(text, names, roster)
             yield from ((person, lines) for person in people)
             if people and " and " not in text and "," not in text:
                 names.office = plural_office(text) or names.office
@@ -160,7 +163,10 @@ def _with_run_ons_split(found: list[ListedPerson]) -> list[ListedPerson]:
     """
     split = [(one, lines) for person, lines in found for one in split_long_name(person)]
     is_repeated = len(split) > max(MIN_FULL_NAMES, len(found) + 1)  # one long name among short ones may be real
-    is_plausible = is_repeated and all(person.name.count(" ") < 2 for person, _ in split)
+    is_evident = is_repeated or any(has_inner_surname(person.name.split()) for person, _ in found)
+    is_plausible = (
+        is_evident and len(split) >= MIN_FULL_NAMES and all(person.name.count(" ") < 2 for person, _ in split)
+    )
     return split if is_plausible else [one for one in found if _own_words(one[0]) <= MAX_NAME_WORDS]
 
 

@@ -79,8 +79,11 @@ class Roll:
             return Division(supporters, sides.get("abstentions"), sources)
         if len(sides) < 2 and not any(side.voters for side in sides.values()):
             return None
-        has_bare_headings = not any(one.heading.names or one.votes.count is not None for one in self.sides)
-        if has_bare_headings and known == self.sides[1:][-1:] and known[0].block is not None:
+        *others, last = self.sides
+        if last.votes.count and len(last.votes.voters) == sum(one.votes.count or 0 for one in known) > last.votes.count:
+            last.votes.voters.clear()  # the counts show that these are the names of every side
+        has_bare_headings = last.votes.count is None and not any(one.heading.names for one in others)
+        if others and has_bare_headings and known == [last] and last.block is not None:
             return Ballot(QuestionReference(), sources=sources)  # the columns are lost: all names follow the last side
         kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
         tally = Tally(sides, sources=list(sources))
@@ -113,7 +116,9 @@ class RollCall:
 
 
 def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
-    """Read a recorded vote whose first side is headed in the block at `start`."""
+    """Read a recorded vote that starts in the block at `start`."""
+    if (in_rows := _read_rows(body, start, attending)) is not None:
+        return in_rows
     roll, before, after, end = Roll(), "", "", start
     current: RollSide | None = None
     for index in range(start, len(body)):
@@ -141,6 +146,19 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
         return None
     event = roll.to_event(body[start:end])
     return RollCall(event, end, before, after) if event is not None else None
+
+
+def _read_rows(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
+    """Read rows of a name and, to its right, the vote, which must not be taken for the heading of the next name."""
+    roll, end = Roll(), start
+    while end + 1 < len(body) and body[end + 1].left > body[end].left + COLUMN_TOLERANCE:
+        name, side = body[end], parse_side(body[end + 1].text)
+        if side is None or side.names or side.count is not None or not _is_voter(name.text, attending):
+            break
+        _add_side(roll, replace(side, names=name.text), name, attending)
+        end += 2
+    event = roll.to_event(body[start:end]) if end - start >= 2 * MIN_VOTERS_CALLED else None
+    return RollCall(event, end) if event is not None else None
 
 
 def _is_left_to_results(roll: Roll, block: Block) -> bool:

@@ -16,7 +16,8 @@ from agendaparse.grammar.meetings.minutes_words import (
     item_reference,
 )
 from agendaparse.grammar.names.parse import find_people, starts_with_person
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
+from agendaparse.grammar.names.words import OFFICE_KINDS
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import next_word_fitted
@@ -66,9 +67,10 @@ _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB N
     regex.VERBOSE,
 )
 _ENDS_TITLE = regex.compile(  # "Parish Councillor – The ...", "County Councillor’s Report: The ..."
-    r"""(?x) (?! \S++ \s (?i:resolved|agreed|noted|approved)\b )
-             \w++ (?: ['’] | (?: \s (?:\p{Lu}[\w-]*+|reports?|updates?|vacanc\w+|and|for) ){0,4}
-                             (?: \s?[:–—] | \s?-\s | (?<=\w{6})\.\s ) )"""
+    rf"""(?x) (?! \S++ \s (?i:resolved|agreed|noted|approved)\b )
+    (?! (?<!\b(?i:{"|".join(OFFICE_KINDS)}|unitary)\s) {CLLR} \s reports\b )     # a verb, unless "County" is before it
+    \w++ (?:['’]s?)? (?: \s (?:\p{{Lu}}[\w-]*+|reports?|updates?|vacanc\w+|and|for|(?<=['’]s?\s)\w++) ){{0,4}}
+    (?: \s?[:–—] | \s?-\s | (?<=\w{{6}})\.\s | (?<=['’]s?\s\w+) \s (?=(?:The|There|It|No|None|{ANY_TITLE})\b) )"""
 )
 _EXCLUSION_TITLE = regex.compile(
     r"""
