@@ -1,5 +1,6 @@
 """A word in one of the shared lists works wherever such a word can be printed."""
 
+import ast
 import re
 from pathlib import Path
 
@@ -11,7 +12,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE_NOUNS
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.person import find_people, post_kind
-from agendaparse.grammar.names.words import COMMON_HONORIFICS, HONORIFICS, SHORT_HONORIFICS, STAFF_POSTS
+from agendaparse.grammar.names.words import CHAIR_WORDS, COMMON_HONORIFICS, HONORIFICS, SHORT_HONORIFICS, STAFF_POSTS
 from agendaparse.grammar.sentences import first_sentence
 
 MINUTES = """# Elmbury District Council
@@ -87,9 +88,23 @@ def test_every_staff_post():
         assert not is_committee(f"{post} to the Harbour Board")
 
 
-def test_no_pattern_has_its_own_copy_of_a_list():
-    lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS))
-    copy = re.compile("|".join(rf"\b(?:(?:{one})s?\?? ?\| ?){{3}}(?:{one})\b" for one in lists), re.IGNORECASE)
+def spelt_out(source):
+    """Yield the line of each pattern, string or collection that has four words of one list in a row."""
+    lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS, CHAIR_WORDS))
+    copy = re.compile("|".join(rf"\b(?:(?:{one})s?\??[\s|,/]+){{3}}(?:{one})s?\b" for one in lists))
+    for node in ast.walk(ast.parse(source)):
+        parts = (getattr(one, "value", None) for one in getattr(node, "elts", [node]))
+        text = " ".join(part for part in parts if isinstance(part, str))
+        if text and copy.search(re.sub(r"\s# .*|\\[bs]", " ", text).lower()):
+            yield node.lineno
+
+
+@pytest.mark.parametrize("source", ['{"mr", "mrs", "ms", "dr"}', '"""board | panel  # a note\n | forum | cabinet"""'])
+def test_a_copy_is_found(source):
+    assert list(spelt_out(source)) == [1]
+
+
+def test_no_module_has_its_own_copy_of_a_list():
     sources = Path(agendaparse.__file__).parent.rglob("*.py")
-    lines = [line for path in sources for line in path.read_text("utf8").splitlines() if line.count("|") >= 3]
-    assert list(filter(copy.search, lines)) == []
+    found = {path.name for path in sources if any(spelt_out(path.read_text("utf8")))}
+    assert found == {"nouns.py", "words.py", "paper_words.py"}  # the weights for kinds of paper are fitted to the last

@@ -16,7 +16,6 @@ from agendaparse.document.rows import TextCell, group_into_columns, in_one_colum
 from agendaparse.extractors.common.front_lines import is_before_items
 from agendaparse.extractors.membership.rows import SAME_EDGE, continues_overleaf, rows_of_lines
 from agendaparse.grammar.attendance.membership import (
-    CHAIR_ROLES,
     MembershipLabel,
     SectionRole,
     office_in,
@@ -29,21 +28,21 @@ from agendaparse.grammar.names.cells import is_column_header
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
     COMMITTEE_MET,
-    chairs_only_council,
+    LONE_INITIAL,
     ends_list,
-    has_initials,
     is_certain_member,
     is_chair_by_surname,
     is_proper_officer,
     is_role_or_party,
     is_vacancy,
+    may_chair_other_body,
     members_in,
     mentions_wards,
     role_of,
     with_role_in,
-    yields_role,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.grammar.names.person import CHAIR_ROLES
 from agendaparse.grammar.names.words import SURNAMES_TOO
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
@@ -132,11 +131,11 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
 def _in_body(member: ListedMember, members: Sequence[ListedMember], bodies: Sequence[str]) -> ListedMember:
     """Give the chair of the council or of a named body a role only if that body meets, and no other member has it."""
     roles = [one.role for one in members]
-    if chairs_only_council(member.person) or yields_role(member.person, (one.person for one in members)):
+    if may_chair_other_body(member.person, (one.person for one in members)):
         on_committee = any(COMMITTEE_MET.search(body) and "council" not in fold(body) for body in bodies)
         return member._replace(role="member") if on_committee or roles.count(member.role) > 1 else member
     role = with_role_in("\n".join(bodies), member.person).role if member.role == "member" else None
-    is_vacant = role in ("chair", "vice_chair") and role not in roles
+    is_vacant = role in CHAIR_ROLES and role not in roles
     return member._replace(role="chair" if role == "chair" else "vice_chair") if is_vacant else member
 
 
@@ -392,4 +391,4 @@ def _is_titled(cell: TextCell) -> bool:
 
 
 def _mostly_initials(column: Sequence[TextCell]) -> bool:
-    return 2 * sum(has_initials(cell.text) for cell in column) > len(column)
+    return 2 * sum(LONE_INITIAL.search(cell.text) is not None for cell in column) > len(column)

@@ -11,10 +11,11 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, is_next_row
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
+from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.entries import surname_first
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
+from agendaparse.grammar.names.person import CHAIR_ROLES
 from agendaparse.grammar.sentences import has_open_bracket, with_bracket_closed, without_brackets
 from agendaparse.grammar.text import join_lines
 

@@ -146,12 +146,7 @@ def _starts_end_matter(first: Block) -> bool:
 
 
 def _is_signatory_name(block: Block) -> bool:
-    return (
-        block.label is None
-        and block.position.grid != "labels"
-        and block.word_count <= _MAX_NAME_WORDS
-        and is_name(block.text)
-    )
+    return block.label is None and block.position.grid != "labels" and is_name(block.text)
 
 
 def _is_signatory_role(block: Block) -> bool:

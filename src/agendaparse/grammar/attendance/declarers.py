@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import COMMITTEE
-from agendaparse.grammar.names.known import find_known, find_same
+from agendaparse.grammar.names.known import find_holder, find_known, find_same
 from agendaparse.grammar.names.parse import (
     PersonText,
     find_people,
@@ -240,22 +240,13 @@ def _unnamed(sentence: str, names: Sequence[PersonText], named: Sequence[Subject
         elif (parse_role(match.group()) or is_job_title(match.group())) and not any(
             match.start() < one.start < match.end() for one in named
         ):
-            holder = _holder(match, names)
+            person = find_holder(match.group().lower().removeprefix("the "), parse_role(match.group()), names)
+            holder = (replace(person, raw=match.group()),) if person else ()
             others = next((one for one in named if sentence[match.end() : one.start] == " and "), None)
             if others is None:
                 yield Subject("holder", holder, *match.span())
             else:
                 yield others._replace(people=holder + others.people, start=match.start())
-
-
-def _holder(office: regex.Match[str], names: Sequence[PersonText]) -> tuple[PersonText, ...]:
-    """The person meant by "The Chair" or "The Leader", if the attendance list says who that is."""
-    role, post = parse_role(office.group()), office.group().lower().removeprefix("the ")
-    if role in ("chair", "vice_chair"):
-        holders = [one for one in names if one.role == role]
-    else:
-        holders = [one for one in names if post in ((one.position or "").lower(), (one.office or "").lower())]
-    return (replace(holders[0], raw=office.group()),) if len(holders) == 1 else ()
 
 
 def _name_only(person: PersonText, text: str, offset: int) -> PersonText:

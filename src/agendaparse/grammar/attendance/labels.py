@@ -44,11 +44,8 @@ _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
     ("parties", "applicant applicants objector objectors parties speakers"),
     ("public", "public press media residents parishioners"),
     ("substitutes", "substitute substitutes substitutions subs reserves reserve alternates eilyddion"),
-    (
-        "officer",
-        "officer officers directors official officials staff employees clerk taker taken secretary swyddogion clerc",
-    ),
-    ("officer", "secretariat recorder"),
+    ("officer", "officer officers directors official officials staff employees swyddogion"),
+    ("officer", "clerk clerc taker taken secretary secretariat recorder"),  # who takes the minutes
     ("also_present", "also others guest guests invitees visitors observer observers observing speaker hefyd"),
     ("also_present", "witnesses contributors visiting external presenters invitation invited"),
     ("present", "member members councillor representatives governors trustees aelodau optees cooptees holders"),

@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.person import parse_role, singular_office
+from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
 from agendaparse.grammar.names.words import PARTIES
+from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import fold
 
 if TYPE_CHECKING:
@@ -34,7 +35,6 @@ _SECTION = regex.compile(
     | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
     """
 )
-CHAIR_ROLES: tuple[SectionRole, ...] = ("chair", "vice_chair")
 _ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
 _PARTY_HEADING = regex.compile(
@@ -87,7 +87,6 @@ _GROUP_HEADING = regex.compile(
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
 _CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
-_REMARK = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
 MAX_LABEL_CHARS = 80
 
@@ -169,7 +168,7 @@ def _section_label(text: str) -> MembershipLabel | None:
 def _label_by_words(text: str) -> MembershipLabel | None:
     """A label made only of the usual words, in any order: "Co-optees/Non Voting Members"."""
     head, _, rest = text.partition(":")
-    words = _WORDS.findall(_REMARK.sub("", head)) if len(head) <= MAX_LABEL_CHARS else []
+    words = _WORDS.findall(without_brackets(head)) if len(head) <= MAX_LABEL_CHARS else []
     matches = [match for word in words if (match := _LABEL_WORD.fullmatch(word))]
     if not words or len(matches) < len(words):
         return None

@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.votes import SIDES
 from agendaparse.grammar.names.attendees import CLOSED_LIST, is_confirmed, is_mostly_names, people_listed, surname
 from agendaparse.grammar.names.entries import read_as_members, read_entry, without_descriptions
+from agendaparse.grammar.names.known import find_holder
 from agendaparse.grammar.names.parse import PersonText, same_person, starts_with_person
 from agendaparse.grammar.names.person import PARTICLE
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CIVIC_HEAD, MEMBER_TITLES, VICE
@@ -119,15 +120,10 @@ def is_known(text: str, attending: Sequence[PersonText]) -> bool:
 
 def holder_of(match: regex.Match[str], attending: Sequence[PersonText]) -> PersonText:
     """Return who holds the office that `OFFICE` matched; the office itself is the name if the attendance is silent."""
-    role = "vice_chair" if match["vice"] else "chair"
-    office = match["office"].lower()
-    holders = [one for one in attending if office in ((one.position or "").lower(), (one.office or "").lower())]
-    if not holders and not match["leader"]:
-        holders = [person for person in attending if person.role == role]
-    holder = holders[0] if len(holders) == 1 else PersonText(name=match.group().strip(" ;,"))
-    return replace(
-        holder, raw=match.group().strip(" ;,"), start=match.start(), end=match.end(), role=None, position=None
-    )
+    role = None if match["leader"] else "vice_chair" if match["vice"] else "chair"
+    raw = match.group().strip(" ;,")
+    holder = find_holder(match["office"], role, attending) or PersonText(name=raw)
+    return replace(holder, raw=raw, start=match.start(), end=match.end(), role=None, position=None)
 
 
 def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:

@@ -27,7 +27,7 @@ DECIDING_NOUN = any_title_case(DECIDING_NOUNS)
 ANY_BODY_NOUN = any_title_case((*DECIDING_NOUNS, "group", "partnership", "trustees"))
 
 SERVICE_WORDS = frozenset(  # the name of a department or a committee may have only these: "Finance and Resources"
-    """and & , adult children s city civic commercial commissioning communities corporate culture customer democratic
+    """and adult children city civic commercial commissioning communities corporate culture customer democratic
     development economy economic education enterprise environment environmental families finance governance growth
     health highways housing infrastructure law learning legal leisure lifelong neighbourhoods operations people place
     planning property protection public regeneration regulatory resources roads services social care support

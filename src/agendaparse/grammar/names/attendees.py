@@ -201,12 +201,8 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
 def split_long_name(person: PersonText) -> list[PersonText]:
     """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
     names = _TWO_WORDS.findall(person.name) if person.honorific is None else []
-    if (
-        len(names) < 2
-        or " ".join(names) != person.name
-        or names[1] not in person.raw
-        or is_one_long_name(person.name.split())
-    ):
+    is_in_pairs = len(names) > 1 and " ".join(names) == person.name and names[1] in person.raw
+    if not is_in_pairs or is_one_long_name(person.name.split()):
         return [person]
     at = person.raw.index(names[1])
     first = PersonText(names[0], person.office, raw=person.raw[:at].rstrip(), start=person.start)

@@ -20,6 +20,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import (
+    CHAIR_ROLES,
     HONORIFIC,
     INITIAL,
     MEMBERS,
@@ -182,7 +183,7 @@ def _class_of(word: str, following: str) -> str:
     lower = word.lower()
     if not any(map(str.isupper, word)) or not word[0].isalpha() or lower.startswith("substitut"):
         return "w"
-    if lower == "vice" or parse_role(word) in ("chair", "vice_chair"):
+    if lower == "vice" or parse_role(word) in CHAIR_ROLES:
         return "R"
     if lower in JOB_WORDS or lower.partition("-")[0] in _ONLY_POSTS:
         return "Q" if lower in SURNAMES_TOO and following != "of" else "P"  # "Acting Head of Parks"

@@ -68,8 +68,7 @@ def is_titled(text: str) -> bool:
     """Whether a text starts with an office or honorific and a name, and is not a post: "Mayor of Hazelmoor"."""
     if text.startswith("Deputy "):
         return any(person.office and text.startswith(person.raw) for person in people_listed(text))
-    titled = TITLED_NAME.match(text)
-    return titled is not None and build_person(titled, 0, titled=True) is not None
+    return build_person(TITLED_NAME.match(text)) is not None
 
 
 def is_initialled(text: str) -> bool:

@@ -117,7 +117,7 @@ def without_note(title: str) -> str:
 
 def names_other_body(text: str) -> bool:
     """Whether the words after "Chair," say what is chaired: "Housing Panel", "Planning", "Hazelmoor Trust"."""
-    is_subject = names_function(text) or (text[:1].isupper() and SERVICE_WORDS.issuperset(folded_words(text)))
+    is_subject = names_function(text) or (text[:1].isupper() and set(folded_words(text)) - {"s"} <= SERVICE_WORDS)
     return not is_job_title(text) and (is_subject or is_committee(text) or names_organisation(text))
 
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
-from agendaparse.grammar.names.person import MEMBERS, PersonText, same_person
+from agendaparse.grammar.names.person import CHAIR_ROLES, MEMBERS, PersonText, same_person
 from agendaparse.grammar.names.words import HONORIFICS
 
 # After an article they name a body: "the DC", "a member of the PC".
@@ -92,3 +92,10 @@ def find_same(person: PersonText, others: Sequence[PersonText]) -> int | None:
             exact = [index for index in found if others[index].name == person.name]
             return exact[0] if exact else None
     return None
+
+
+def find_holder(post: str, role: str | None, people: Sequence[PersonText]) -> PersonText | None:
+    """The one person who has a post such as "Leader", or else a role; None if there is none or there are several."""
+    holders = [one for one in people if post.lower() in ((one.position or "").lower(), (one.office or "").lower())]
+    holders = holders or [one for one in people if role in CHAIR_ROLES and one.role == role]
+    return holders[0] if len(holders) == 1 else None

@@ -21,6 +21,7 @@ from agendaparse.grammar.names.person import (
     is_job_title,
     is_plural_office,
     is_rare_name,
+    is_staff,
     name_shaped,
     parse_role,
     post_kind,
@@ -212,7 +213,7 @@ class _ListParser:
         if segment.kind != "job" or not ARTICLE.match(segment.value) or not self.found:
             return False
         last = self.found[-1]
-        elected = last.office is not None and _is_staff(segment.value)  # "Cllr Ash, the Clerk"
+        elected = last.office is not None and is_staff(segment.value)  # "Cllr Ash, the Clerk"
         return segment.separator == "and" or last.position is not None or elected
 
     def _belongs_to_last(self, index: int, segment: NameSegment) -> bool:
@@ -228,7 +229,7 @@ class _ListParser:
         if segment.kind == "qualifier":
             last = read_trailing(last, f" {segment.value}")[0]
         elif last.position is None:
-            is_officer = last.office is not None and not last.raw.startswith(last.office) and _is_staff(segment.value)
+            is_officer = last.office is not None and not last.raw.startswith(last.office) and is_staff(segment.value)
             last = replace(last, position=clean_title(segment.value), office=None if is_officer else last.office)
             self.office.title = self.office.title if _is_members_post(segment.value) else None
         elif segment.separator == "and" and "," not in (more := self.text[last.end : segment.end]):  # "Clerk and RFO"
@@ -465,17 +466,14 @@ def _surname(text: str, segment: NameSegment) -> PersonText | None:
     """Read a segment as a surname alone, which is valid under an office."""
     namesake = _SURNAME_AND_INITIAL.match(text, segment.start)
     match = ANY_NAME.match(text, segment.start, namesake.end("surname") if namesake else segment.end)
-    built = build_person(match, segment.start, titled=True) if match is not None else None
-    if built is None:
+    if (person := build_person(match)) is None:
         return None
-    person, used = built
     if namesake is not None:
-        person, used = replace(person, name=f"{person.name}, {namesake['initial']}"), len(namesake.group())
-    person, consumed, prose_follows, confirmed = read_trailing(person, text[segment.start + used : segment.end])
-    remainder = text[segment.start + used + consumed : segment.end]
-    if prose_follows and not confirmed and not _LOWER_CASE_NEXT.match(remainder):
+        person = replace(person, name=f"{person.name}, {namesake['initial']}", end=namesake.end())
+    person, consumed, prose_follows, confirmed = read_trailing(person, text[person.end : segment.end])
+    end = person.end + consumed
+    if prose_follows and not confirmed and not _LOWER_CASE_NEXT.match(text, end, segment.end):
         return None
-    end = segment.start + used + consumed
     return replace(person, raw=text[segment.start : end], end=end)
 
 
@@ -501,10 +499,6 @@ def _is_everyday_name(text: str) -> bool:
     is_post = post_kind(first) is not None or tokenise(text).classes[:1] not in ("N", "S")
     is_surname = last.istitle() and last.lower() in _EVERYDAY_SURNAMES and last != "Clerk"
     return (is_surname and not is_post) or is_rare_name(text)
-
-
-def _is_staff(post: str) -> bool:
-    return post_kind(post) == "paid" and not HONORARY_POST.fullmatch(post)
 
 
 def _is_members_post(post: str) -> bool:

@@ -13,7 +13,7 @@ from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.person import HONORARY_POST, POSTS, is_clerk, is_rare_name, post_kind
+from agendaparse.grammar.names.person import POSTS, is_clerk, is_rare_name, is_staff, post_kind
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLR, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
 
@@ -32,7 +32,7 @@ _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
 _SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
 _SEVERAL = regex.compile(rf"{CLLRS}\b")
 _TELEPHONE = regex.compile(r"\d{5}")
-_INITIAL = regex.compile(r"\b\p{Lu}\b")
+LONE_INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
 _AFTER_NAMES = regex.compile(  # "... and one vacancy", "... Quorum: 3"
     r"(?i)(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$|\squorum\s?[:=–-].{1,30}$"
@@ -121,16 +121,12 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
     return "co_opted" if section == "member" and co_opted else section
 
 
-def chairs_only_council(person: PersonText) -> bool:
-    """Whether a person is "(Vice-)Chair of the Council" and no other chair, which is no role on a committee."""
+def may_chair_other_body(person: PersonText, others: Iterable[PersonText]) -> bool:
+    """Whether a person is only "(Vice-)Chair of the Council", or "(Chair, North Area)" beside a plain "(Chair)"."""
+    if person.notes and (subject := _CHAIR_AND_SUBJECT.search(person.raw)):
+        rivals = (one for one in others if one.role == person.role and not _CHAIR_AND_SUBJECT.search(one.raw))
+        return person.role is not None and not ATTENDING.match(person.raw, subject.end()) and any(rivals)
     return person.role is not None and all(_CHAIRS.findall(person.raw) or [""])
-
-
-def yields_role(person: PersonText, rivals: Iterable[PersonText]) -> bool:
-    """Whether "Ann Ash (Chair, North Area)" chairs something else, because another person is plainly "(Chair)"."""
-    is_plain = (one.role == person.role and not _CHAIR_AND_SUBJECT.search(one.raw) for one in rivals)
-    subject = _CHAIR_AND_SUBJECT.search(person.raw) if person.role and person.notes else None
-    return subject is not None and not ATTENDING.match(person.raw, subject.end()) and any(is_plain)
 
 
 def with_role_in(title: str, person: PersonText) -> PersonText:
@@ -145,8 +141,7 @@ def _only_attends(post: str) -> bool:
     """Whether the holder of a post is listed with the members without being one."""
     if POSTS.find_added(post):
         return post_kind(post) != "elected"
-    is_staff = post_kind(post) == "paid" and not HONORARY_POST.fullmatch(post) and not _HAS_SEAT.search(post)
-    return is_staff or is_clerk(post) or "observer" in post.lower()
+    return (is_staff(post) and not _HAS_SEAT.search(post)) or is_clerk(post) or "observer" in post.lower()
 
 
 def is_certain_member(text: str) -> bool:
@@ -173,11 +168,6 @@ def is_role_or_party(text: str) -> bool:
     if is_party(words):
         return True
     return not words.endswith("s") and (parse_role(words) is not None or _CO_OPTED.search(words) is not None)
-
-
-def has_initials(text: str) -> bool:
-    """Whether a name is written with an initial."""
-    return _INITIAL.search(text) is not None
 
 
 def is_vacancy(text: str) -> bool:

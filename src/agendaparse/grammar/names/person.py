@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import takewhile
+from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import SURNAMES
@@ -54,6 +55,7 @@ ROLES: tuple[tuple[str, str], ...] = (
     ("member", r"(?:committee\s+)?member|non[\s-]?voting(?:\s+member)?"),
 )
 """Roles of the data model and how they are printed; chair marks may be misspelt by two letters."""
+CHAIR_ROLES: tuple[Literal["chair", "vice_chair"], ...] = ("chair", "vice_chair")
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,6 +161,7 @@ _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGN
 _POST_PART = regex.compile(r"\s(?:of|for|to)\s|[,(]|\s[-–]\s")  # "Assistant to the Mayor", "Officer (Police Liaison)"
 _MAX_POST_WORDS = 4  # in an entry of the list of posts
 _STARTS_PLACE = SURNAMES_TOO - {"april", "june"}
+_TITLES = HONORIFICS.union(OFFICES, PLURAL_OFFICES)
 _TITLES_ALONE = {*COMMON_HONORIFICS, *NOBLE_HONORIFICS, "rev"} - SURNAMES_TOO
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
 _ROLE_STEMS = "ch hair athaoir conven gad adeir presid sub reserve eilydd opt officio member voting".split()
@@ -220,6 +223,11 @@ def post_kind(text: str) -> PostKind | None:
     return "external" if "police" in text[:phrase_end] else kinds[-1] if kinds else None
 
 
+def is_staff(post: str) -> bool:
+    """Whether a post is paid, and is not one that a member may hold unpaid."""
+    return post_kind(post) == "paid" and not HONORARY_POST.fullmatch(post)
+
+
 def is_clerk(post: str) -> bool:
     """Whether a post is that of the body's own clerk or finance officer, who is never a member."""
     return _CLERK.search(post) is not None
@@ -235,11 +243,10 @@ def _people_in(text: str) -> tuple[PersonText, ...]:
     found: list[PersonText] = []
     at = 0
     while (match := TITLED_NAME.search(text, at)) is not None:
-        built = build_person(match, match.start(), titled=True)
         at = match.end()
-        if built is not None:
-            found.append(built[0])
-            at = max(match.start() + built[1], match.start() + 1)  # "seconded by Cllr Elm. Cllr Fir spoke"
+        if person := build_person(match):
+            found.append(person)
+            at = person.end  # "seconded by Cllr Elm. Cllr Fir spoke"
     return tuple(found)
 
 
@@ -294,8 +301,10 @@ def is_post_nominal(token: str) -> bool:
     return letters.upper() in _POST and (letters.isupper() or letters.lower() not in NAME_LIKE_LETTERS)
 
 
-def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[PersonText, int] | None:
-    """Build a person from a match of `ANY_NAME` or `TITLED_NAME`. Also return the length of the name."""
+def build_person(match: regex.Match[str] | None, offset: int = 0, *, titled: bool = True) -> PersonText | None:
+    """Build a person from a match of `ANY_NAME` or `TITLED_NAME` in a text that starts at `offset`."""
+    if match is None:
+        return None
     titles = match["honorific"].strip()
     printed, listed = _with_listed_name(match)
     tokens = list(_NAME_TOKEN.finditer(printed, len(match["honorific"])))
@@ -309,15 +318,10 @@ def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[
     letters = list(takewhile(is_post_nominal, words[count:])) if titled or count > 1 else []
     letters = [] if _ends_name(words[count - 1]) else letters
     last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
-    name = " ".join(([*titles.split()] if titles else []) + kept)
+    name = " ".join(titles.split() + kept)
     office = singular_office(match["office"] or "") or None
-    used = match.start("name") - match.start() + last_end
-    raw = match.string[match.start() : match.start() + used].rstrip()
-    person = PersonText(
-        name=name, office=office, post_nominals=tuple(letters), honorific=titles or None,
-        raw=raw, start=start, end=start + len(raw),
-    )  # fmt: skip
-    return person, used
+    start, raw = offset + match.start(), match.string[match.start() : match.start("name") + last_end]
+    return PersonText(name, office, tuple(letters), titles or None, raw=raw, start=start, end=start + len(raw))
 
 
 def _with_listed_name(match: regex.Match[str]) -> tuple[str, int]:
@@ -373,11 +377,8 @@ def starts_post(words: Sequence[str], *, after_full_name: bool) -> bool:
 
 def _follows_council_name(words: Sequence[str], index: int) -> bool:
     """Whether the word before `index` is a council's name, as in "B Ash Hazelmoor District Council"."""
-    is_council = words[index].lower().rstrip(".") in PRINCIPAL_COUNCILS and "".join(words[index + 1 :][:1]) in (
-        "",
-        "Council",
-    )
-    return index > 2 and is_council
+    following = "".join(words[index + 1 : index + 2])
+    return index > 2 and words[index].lower().rstrip(".") in PRINCIPAL_COUNCILS and following in ("", "Council")
 
 
 def _is_possessive(word: str) -> bool:
@@ -465,9 +466,7 @@ def _parts(name: str) -> tuple[str, list[str]]:
     last, _, initials = name.replace(" (", ", ").removesuffix(")").partition(", ")  # "Brown, G", "Brown (G)"
     words = fold(f"{initials} {last}" if initials else name).replace(".", ". ").split()
     gender = ""
-    while len(words) > 1 and (
-        words[0] in HONORIFICS or words[0].rstrip(".") in (*HONORIFICS, *OFFICES, *PLURAL_OFFICES)
-    ):
+    while len(words) > 1 and words[0].rstrip(".") in _TITLES:
         gender = gender or GENDERED.get(words[0].rstrip("."), "")
         words.pop(0)
     while len(words) > 1 and is_post_nominal(words[-1].upper() if len(words) > 2 else words[-1]):

@@ -19,6 +19,7 @@ from agendaparse.grammar.names.job_titles import (
 )
 from agendaparse.grammar.names.person import (
     ANY_NAME,
+    CHAIR_ROLES,
     COUNCIL_LETTERS,
     MEMBERS,
     OFFICE_ALONE,
@@ -167,7 +168,7 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
     name = label["label"].strip()
     office, role, is_label = OFFICE_ALONE.fullmatch(name), parse_role(name), _is_certain_label(label)
     is_post = is_job_title(name)
-    if not (office or role or is_label or is_post) or (not office and _is_titled_name(name)):
+    if not (office or role or is_label or is_post) or (not office and build_person(TITLED_NAME.fullmatch(name))):
         return None
     inner = unclassified
     if words[label.end() :].strip():
@@ -183,11 +184,6 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
     if role is not None or not is_job_title(name):
         return inner._replace(role=role or inner.role)
     return _with_post(text, inner, clean_title(name), unclassified.start, is_label=is_label)
-
-
-def _is_titled_name(text: str) -> bool:
-    titled = TITLED_NAME.fullmatch(text)
-    return titled is not None and build_person(titled, 0, titled=True) is not None
 
 
 def _is_certain_label(label: regex.Match[str]) -> bool:
@@ -216,14 +212,14 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     """
     part, start = unclassified.value, unclassified.start
     match, is_titled, role, position = _find_name(part)
-    built = build_person(match, start + match.start(), titled=is_titled) if match is not None else None
+    built = build_person(match, start, titled=is_titled)
     if match is None or built is None:
         return _as_job(unclassified) or unclassified
-    name_end = match.start() + built[1]
+    name_end = built.end - start
     if not is_titled and not match.start() and (job := _as_job(unclassified)) and not _POST_NEXT.match(part, name_end):
         return job
     name_end += _closes_bracket(part, 0, name_end)
-    person, consumed, prose_follows, confirmed = read_trailing(built[0], part[name_end:])
+    person, consumed, prose_follows, confirmed = read_trailing(built, part[name_end:])
     is_known = is_titled or MEMBERS.is_added(person.name)
     if prose_follows and not (is_known or (confirmed and person.position) or _ends_sentence(part, name_end)):
         return unclassified
@@ -301,10 +297,10 @@ def read_among_words(text: str, segment: NameSegment) -> NameSegment | None:
     if first > _MAX_LEAD_WORDS or not (is_titled or (is_description and not _OBJECT_OF.search(lead))):
         return None
     match = ANY_NAME.match(text, segment.start + len(lead), segment.end)
-    built = build_person(match, match.start(), titled=is_titled) if match is not None else None
-    if match is None or built is None or not (is_titled or name_shaped(built[0].name) or classes[first] == "I"):
+    built = build_person(match, titled=is_titled)
+    if match is None or built is None or not (is_titled or name_shaped(built.name) or classes[first] == "I"):
         return None
-    person, used, prose_follows, _ = read_trailing(built[0], text[built[0].end : segment.end])
+    person, used, prose_follows, _ = read_trailing(built, text[built.end : segment.end])
     role, post = parse_role(lead), lead.strip(" -–:(")
     position = clean_title(post) if role is None and is_job_title(post) and classes[first - 1] != "C" else None
     return segment._replace(
@@ -487,10 +483,7 @@ def apply_post(person: PersonText, post: str) -> PersonText:
     """Attach the text of the cell beside a name, such as "(AB) Clerk" or "Police Scotland", to the person."""
     keys = [one["key"] for one in _KEY_IN_BRACKETS.finditer(post)]
     person, post = replace(person, notes=(*person.notes, *keys)), _KEY_IN_BRACKETS.sub("", post).strip(" ,;:–-")
-    if (role_match := ROLE_AT_END.search(post)) is not None and (role := parse_role(role_match["role"])) in (
-        "chair",
-        "vice_chair",
-    ):
+    if (role_match := ROLE_AT_END.search(post)) is not None and (role := parse_role(role_match["role"])) in CHAIR_ROLES:
         person, post = replace(person, role=role), post[: role_match.start()]  # "Leader of the Council (Chair)"
     person, post = _without_key(person, post)
     own = person.position
@@ -515,15 +508,11 @@ def is_key(words: str, name: str) -> bool:
 def _chair_role_in(post: str) -> str | None:
     """The chair's role in a pair of posts such as "Councillor/Chairman", or None."""
     roles = (parse_role(part) for part in _TWO_POSTS.split(post))
-    return next((role for role in roles if role in ("chair", "vice_chair")), None)
+    return next((role for role in roles if role in CHAIR_ROLES), None)
 
 
 def note_substitution(person: PersonText, who: str) -> PersonText:
     """Record whom a person replaces."""
     words = who.strip(" .)")
-    absent = _read_alone(words).person
-    if absent is None:
-        core = ANY_NAME.fullmatch(who.strip(" .)"))
-        built = build_person(core, 0, titled=True) if core is not None else None
-        absent = built[0] if built is not None else None
+    absent = _read_alone(words).person or build_person(ANY_NAME.fullmatch(words))
     return replace(person, role="substitute", substituting_for=absent)

@@ -6,22 +6,13 @@ from itertools import product
 from typing import Literal
 
 from agendaparse.grammar.lazy_regex import any_title_case
-from agendaparse.grammar.meetings.nouns import BODY_NOUNS
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, SERVICE_WORDS
 
-OFFICES: dict[str, str] = {
-    "cllr": "Cllr", "cllr.": "Cllr.", "clr": "Clr", "cllor": "Cllor",
-    "cclr": "CClr", "ccllr": "CCllr", "councillor": "Councillor", "councilor": "Councilor",
-    "coun": "Coun", "coun.": "Coun.",
-    "alderman": "Alderman", "ald.": "Ald.", "alderwoman": "Alderwoman", "mayor": "Mayor",
-    "deputy mayor": "Deputy Mayor", "lord mayor": "Lord Mayor", "deputy lord mayor": "Deputy Lord Mayor",
-    "provost": "Provost", "lord provost": "Lord Provost", "depute provost": "Depute Provost", "bailie": "Bailie",
-    "depute lord provost": "Depute Lord Provost", "acting mayor": "Acting Mayor", "vice mayor": "Vice Mayor",
-    "mayor pro tem": "Mayor Pro Tem", "deputy reeve": "Deputy Reeve", "cr": "Cr", "cr.": "Cr.",
-    "councilmember": "Councilmember", "council member": "Council Member", "councilman": "Councilman",
-    "councilwoman": "Councilwoman",
-    "cynghorydd sir": "Cynghorydd Sir", "gynghorydd sir": "Gynghorydd Sir",
-    "cynghorydd": "Cynghorydd", "gynghorydd": "Gynghorydd", "cyng.": "Cyng.", "cyng": "Cyng",
-}  # fmt: skip
+_OFFICES = """Cllr, Cllr., Clr, Cllor, CClr, CCllr, Councillor, Councilor, Coun, Coun., Cr, Cr., Councilmember,
+    Council Member, Councilman, Councilwoman, Alderman, Ald., Alderwoman, Mayor, Deputy Mayor, Lord Mayor,
+    Deputy Lord Mayor, Acting Mayor, Vice Mayor, Mayor Pro Tem, Deputy Reeve, Provost, Lord Provost, Depute Provost,
+    Depute Lord Provost, Bailie, Cynghorydd, Gynghorydd, Cynghorydd Sir, Gynghorydd Sir, Cyng., Cyng"""
+OFFICES = {office.lower(): office for office in map(str.strip, _OFFICES.split(","))}
 """Offices printed before a name."""
 
 PLURAL_OFFICES: dict[str, str] = {
@@ -177,41 +168,35 @@ FIRMS: frozenset[str] = frozenset(
 )  # fmt: skip
 """Auditors, actuaries and solicitors that serve councils nationwide and are named like a person, in lower case."""
 
-_BODY_NOUNS = set(BODY_NOUNS) - {"board", "executive"}  # a surname and a post
-NEVER_NAMES: frozenset[str] = (ORGANISATIONS | _BODY_NOUNS).union(
-    """a absent accounts act at filming action actions active activity adult advisory affairs agencies agency agenda aid
-    all also amendment an and announcement announcements annual any apologies appendix appointment area arts assembly
-    assets association attendance audit authorities authority background bank body borough budget building business by
-    campaign capital care carers cemetery centre chair chairman chairperson charity child children children's children’s
-    cinema city civic close club co-operative code college commons communities community company conduct confidential
-    constituency constituent consultation corporate corporation correspondence councillor councillors councils county
-    cynghorydd gynghorydd cynghorwyr court crime culture customer cyngor data date decision decisions declaration
-    declarations democratic department deputations development devolution digital directorate disability district
-    documents downs draft early economic economy education elections employment england engagement enterprise
-    environment environmental equality estate estates european events exempt families family finance financial fire
-    first following for full fund further gallery general gmbh governance government group groups guest guests health
-    heritage highways history home homes hospital housing human in information integrated interest interests interim
-    international invitation ireland item items joint key land legal leisure libraries library licensing limited local
-    ltd maintenance management media meeting meetings member members memorial minerals minute minutes monitoring motion
-    museum name national nations natural networks next nhs no none north northern note notes notice observers of office
-    officers on open operations opposition organisation organisations other others pact pack paper papers part
-    participation partners partnership party pay pensions people performance petition petitions places plan planning
-    plans plc police policy pool portfolio position practice present presentation press procedure procurement
-    professional programme project projects property protection provision public pwyllgor quality questions
-    recommendations records recreation regeneration register regulation regulatory report reports resident residents
-    resolution resources response revenue review road roads rural safeguarding safer safety scheme school schools
-    scotland scrutiny section sector senior service services social societies society south southern special sports
+_BODY_WORDS = SERVICE_WORDS.union(BODY_NOUNS) - {"board", "executive", "law", "place"}  # surnames and a post
+NEVER_NAMES: frozenset[str] = (ORGANISATIONS | _BODY_WORDS | set(CHAIR_WORDS)).union(
+    """a absent abstained accounts act action actions active activity advisory affairs agencies agenda agreed aid all
+    also amendment an announcement announcements annual any apologies appendix application applications appointment
+    april area arrangements arts assembly assets at attendance audit august authorities authority background bank body
+    borough budget building business by campaign capital carers carried cemetery centre child children's children’s
+    chomhairleoir cinema close co-operative code comhairleoir commons community conduct confidential consideration
+    considerations constituency constituent consultation corporation correspondence councillor councillors councils
+    county court crime cynghorwyr cynghorydd cyngor data date december decision decisions declaration declarations
+    declared department deputations devolution digital directorate disability district documents downs draft early
+    elections employment engagement england equality estate estates european events exempt family february filming
+    financial fire first following for forestry formal friday full fund further gallery general government group groups
+    guest guests gynghorydd heritage historic history home homes human in information integrated interest interests
+    interim international invitation ireland item items january joint july june key land leas leas-cathaoirleach
+    leas-chathaoirleach libraries library licensing local maintenance management matter matters media meeting meetings
+    member members memorial minerals minute minutes monday monitoring motion moved museum name national nations natural
+    networks next no nominated none north northern note noted notes notice november observers october of office officers
+    on open opposition organisation organisations other others pack pact paper papers part participation partners party
+    pay pensions performance petition petitions places plan plans policy pool portfolio position practice present
+    presentation press procedure procurement professional programme project projects proposed proposer provision príomh
+    pwyllgor quality questions recommendations recording records recreation register regulation report reports resident
+    residents resolution resolved response revenue review road rural safeguarding safer safety saturday scheme schools
+    scotland scrutiny seconded seconder section sector senior september service south southern special sport sports
     staff standards standing state statement station stations strategic strategy street subgroup substitute substitutes
-    summary sundays support surgery systems team teams technology tenants the their there theatre they to together town
-    townships trading traffic transformation transport treasury trust tourism union unit united university unrestricted
-    update updates urban vacancies vacancy vacant various venue vice vice-chair vice-chairman village villages virtual
-    visitors volunteers voluntary vote wales was waste formal matter matters application applications consideration
-    considerations welcome welfare well-being wellbeing were west western with work workers working works young youth
-    cathaoirleach chathaoirleach leas leas-chathaoirleach leas-cathaoirleach príomh chomhairleoir comhairleoir these
-    those this that arrangements recording voting webcast webcasting worship worshipful abstained agreed carried
-    declared moved noted nominated proposed proposer resolved seconded seconder voted monday tuesday wednesday thursday
-    friday saturday sunday january february april june july august september october november december
-    forestry historic sport visit""".split()
+    summary sunday sundays systems team teams technology tenants that the theatre their there these they this those
+    thursday to together tourism town townships trading traffic treasury tuesday unit united unrestricted update updates
+    urban vacancies vacancy vacant various venue vice vice-chair vice-chairman village villages virtual visit visitors
+    voluntary volunteers vote voted voting wales was waste webcast webcasting wednesday welcome welfare well-being were
+    west western with work workers working works worship worshipful youth""".split()
 )
 """Words that are not part of names, in lower case."""
 

@@ -72,7 +72,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("recommendations", "taken made", "decision action to be", ""),
     ("recommendations", "asked invited requested", f"the {_BODIES} member is"
      " are to what being do decide approve", ""),
-    ("recommendations", "that", "the cabinet council committee executive", ""),
+    ("recommendations", "that", f"the {_BODIES}", ""),
     ("summary", "summary synopsis precis abstract crynodeb", "executive management brief report short overall"
      " gweithredol of the this main key issue proposal", "( and"),
     ("summary", "brief short", "summary report in", "of"),

@@ -89,7 +89,7 @@ _DEPARTMENT = regex.compile(
     """,
     _FLAGS,
 )
-_SERVICE_WORDS = frozenset(words_of(" ".join(SERVICE_WORDS)))
+_SERVICE_WORDS = frozenset(words_of(" ".join((*SERVICE_WORDS, "& , s"))))
 _SALUTATION = regex.compile(  # "To: Chair, Ladies and Gentlemen", "To: All Members"
     rf"(?:(?:all|the|and|{CHAIR}s?|ladies|gentlemen|members|councillors|colleagues)\b[\s,]*)+", regex.I
 )

@@ -14,9 +14,13 @@ from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.members import COMMITTEE_MET, chairs_only_council, with_role_in, yields_role
+from agendaparse.grammar.names.members import (
+    COMMITTEE_MET,
+    may_chair_other_body,
+    with_role_in,
+)
 from agendaparse.grammar.names.parse import PersonText, find_people
-from agendaparse.grammar.names.person import OFFICE
+from agendaparse.grammar.names.person import CHAIR_ROLES, OFFICE
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CIVIC_STYLE, VICE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -136,14 +140,14 @@ def apply_chair_of_body(title: Sequence[Block], roster: Roster) -> None:
     """Give a vacant role to the person present whose post names the body that met."""
     for entry in [one for one in roster.entries if one.status == "present" and not (one.role or one.person.role)]:
         person = with_role_in("\n".join(block.text for block in title), entry.person)
-        if person.role in ("chair", "vice_chair") and all(one.role != person.role for one in roster.entries):
+        if person.role in CHAIR_ROLES and all(one.role != person.role for one in roster.entries):
             entry.role, entry.person = person.role, person
 
 
 def remove_council_chair(title: Sequence[Block], roster: Roster) -> None:
     """Take the role from the (vice-)chair of the council or another body if a committee met, or another has it."""
     present = [one.person for one in roster.entries if one.role and one.status == "present"]
-    for entry in [one for one in roster.entries if chairs_only_council(one.person) or yields_role(one.person, present)]:
+    for entry in [one for one in roster.entries if may_chair_other_body(one.person, present)]:
         has_rival = sum(one.role == entry.role for one in roster.entries) > 1
         if has_rival or any(COMMITTEE_MET.search(block.text) for block in title):
             entry.role, entry.person = None, replace(entry.person, role=None)

@@ -18,6 +18,7 @@ from agendaparse.grammar.names.cells import forename_last
 from agendaparse.grammar.names.entries import plural_office, read_as_members, read_entry, without_descriptions
 from agendaparse.grammar.names.parse import PersonText, is_job_title
 from agendaparse.grammar.names.person import (
+    CHAIR_ROLES,
     HONORARY_POST,
     MAX_NAME_WORDS,
     is_listed_member,
@@ -125,7 +126,7 @@ def _marked_kind(line: ListLine, kind: AttendanceKind, roster: Roster) -> Attend
 def _role_at_meeting(person: PersonText, status: AttendanceStatus, kind: AttendanceKind) -> str | None:
     """A person's role as chair or vice-chair. A visitor with a post, or without an office, chairs another body."""
     is_visitor = (person.position or not person.office) and status != "present" and kind in ("officer", "also_present")
-    return person.role if person.role in ("chair", "vice_chair") and not is_visitor else None
+    return person.role if person.role in CHAIR_ROLES and not is_visitor else None
 
 
 def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
