@@ -137,3 +137,10 @@ def test_a_chair_of_something_unknown_yields_to_a_plain_chair(note, chairs):
         parse(minutes(present=f"Present: {people}")).minutes[0].attendance,
     ):
         assert [one.person.name for one in found if one.role == "chair"] == ["Bo Elm", "Cy Oak"][:chairs]
+
+
+@pytest.mark.parametrize("reason", ["as a friend of the owner and", "as he was lobbied by tenants and by"])
+def test_a_member_named_in_a_reason_declares_nothing(reason):
+    text = f"Cllr Elm declared an interest in item 2 {reason} Cllr Oak in the past."
+    found = parse(minutes(text, title="Declarations of Interest")).minutes[0].items[0].declarations
+    assert [one.person.name for one in found] == ["Elm"]

@@ -7,7 +7,7 @@ from tests.extractors.short_papers import minutes, parse, report, sheet
 NAMES = [
     "Amir Abdul Karim Rahimi", "María de los Ángeles Olmo Ruiz", "Nguyễn Thị Minh Châu", "Seán Ó Dálaigh", "Wei Ma",
     "Noor binti Abdul Halim", "Olu Adeyemi-Okafor", "Harpreet Kaur Singh Gill", "Ann Board", "Jo England", "April Hill",
-    "An Tran", "Ama Serwaa Osei Bonsu", "Fatima al-Sayed", "Venkata Naga Sai Krishna Reddy", "Ben Street",
+    "An Tran", "Ama Serwaa Osei Bonsu", "Fatima al-Sayed", "Venkata Naga Sai Krishna Reddy",
 ]  # fmt: skip
 OTHERS = {"Bo Elm", "Cy Oak", "Di Yew"}
 
@@ -104,3 +104,13 @@ def test_letters_in_title_case_are_not_part_of_a_name():
 def test_four_words_are_one_name_if_each_entry_is_delimited(present):
     name = "Ama Serwaa Osei Bonsu"
     assert names_in(minutes(present="Present: " + present.format(name)), attendees) == [name]
+
+
+@pytest.mark.parametrize("lines", ["Sunday Lunch", "In attendance:\nDi Yew\nSwim England"])
+def test_common_words_outside_a_list_of_members_are_no_name(lines):
+    assert names_in(minutes(present=f"Present: Bo Elm, Cy Oak\n{lines}"), attendees) == []
+
+
+def test_a_street_is_a_contact_only_with_a_post():
+    assert names_in(report("Contact: Ben Street, Parks Manager, 01632 960001"), contacts) == ["Ben Street"]
+    assert names_in(report("Contact: High Street, Harnwell, 01632 960001"), contacts) == [None]

@@ -94,7 +94,8 @@ def spelt_out(source):
     copy = re.compile("|".join(rf"\b(?:(?:{one})s?\??[\s|,/]+){{3}}(?:{one})s?\b" for one in lists))
     for node in ast.walk(ast.parse(source)):
         parts = (getattr(one, "value", None) for one in getattr(node, "elts", [node]))
-        text = " ".join(part for part in parts if isinstance(part, str))
+        texts = [part for part in parts if isinstance(part, str)]
+        text = texts[0] if len(texts) == 1 else " ".join(one.replace(" ", "_") for one in texts)
         if text and copy.search(re.sub(r"\s# .*|\\[bs]", " ", text).lower()):
             yield node.lineno
 

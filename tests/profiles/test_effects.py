@@ -204,19 +204,19 @@ def test_statuses():
 
 
 def test_members_with_names_of_ordinary_words():
-    text = f"{TITLE}Present: Ann Ash (Chair), June Park, Hope Young-Street, Ed Planning and Cy Fir\n\n{BUSINESS}"
-    names = ["Ann Ash", "June Park", "Hope Young-Street", "Ed Planning", "Cy Fir"]
+    text = f"{TITLE}Present: Ann Ash (Chair), Rose Park, Hope Young-Street, Ed Planning and Cy Fir\n\n{BUSINESS}"
+    names = ["Ann Ash", "Rose Park", "Hope Young-Street", "Ed Planning", "Cy Fir"]
     check(text, {"members": names}, attendance, [(name, "present") for name in names])
 
 
 def test_a_member_is_found_without_a_title_and_nobody_is_added():
-    text = TITLE + PRESENT + ITEMS.format("June Park declared a personal interest as an allotment holder.")
-    profile = {"members": ["June Park", "Di Oak"]}
+    text = TITLE + PRESENT + ITEMS.format("Rose Park declared a personal interest as an allotment holder.")
+    profile = {"members": ["Rose Park", "Di Oak"]}
 
     def declarers(pack):
         return [one.person and one.person.name for one in pack.minutes[0].items[0].declarations]
 
-    check(text, profile, declarers, ["June Park"])
+    check(text, profile, declarers, ["Rose Park"])
     assert attendance(parse(text, profile)) == attendance(parse(text))
 
 

@@ -72,7 +72,7 @@ _CLAUSE_START = regex.compile(
                  | \b(?:noted?|reported|recorded)\sthat | ^both ) \s*"""
 )
 _CONJUNCTION = regex.compile(
-    r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+(?:(?:also|by)\s)?"
+    r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+(?P<again>(?:also|by)\s)?"
 )
 _AGENT = regex.compile(
     r"""(?irx) (?: \b (?:interests?|declarations?|statements?) \b [^;]{0,120}
@@ -93,7 +93,7 @@ _OWN_SENTENCE = regex.compile(
 )
 _LINK_TO_BUSINESS = regex.compile(  # "... an interest in the rents and", with no reason that could name somebody
     r"""(?x) (?:.{0,60}\binterest)? (?P<word>\s(?:in|on|for|about|over|re|regarding)\s)
-    (?: (?! \b (?: as(?!\s(?:s?he\sis\s)?an?\s) | because | with | by | between ) \b ) . ){1,120}"""
+    (?: (?! \b (?: as(?!\s(?:s?he\sis\s)?an?(?:\s\w+){1,2}$) | because | with | by | between ) \b ) . ){1,120}"""
 )
 _HAD_INTEREST = regex.compile(r"\sha(?:d|s|ve)\san?\s(?:[\w-]+\s){0,4}interest\b")
 _OBJECT = regex.compile(r"(?r)\b(?:of|to|with|against|about|by|from|for|knew|knows)\s")
@@ -195,7 +195,8 @@ def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
     link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, one.start - len(joined.group()))
     is_parallel = link is not None and sentence.startswith((link["word"], " about "), one.end)
     has_clause = is_parallel or (joined["word"] and _OWN_SENTENCE.match(sentence, one.end))
-    return bool(has_clause or _OWN_ENTRY.match(sentence, one.end))
+    is_in_reason = joined["again"] and link is None  # "as he was lobbied by residents and by Cllr Elm"
+    return not is_in_reason and bool(has_clause or _OWN_ENTRY.match(sentence, one.end))
 
 
 def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[PersonText]) -> Iterator[Subject]:
@@ -215,8 +216,8 @@ def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[Person
 def _starts_list(sentence: str, above: Sequence[PersonText], person: PersonText) -> bool:
     """Whether a name is separate from those just before it: "On the complaint against Cllr Ash, Cllr Elm said"."""
     gap = sentence[above[-1].end : person.start]
-    has_only_notes = "(" in gap and _NOTE_AT_END.match(sentence, person.end) and not above[0].start
-    if has_only_notes or _OWN_BUSINESS.search(gap):
+    has_note = "(" in gap and not parse_role(gap.partition(")")[0])
+    if (has_note and not above[0].start and _NOTE_AT_END.match(sentence, person.end)) or _OWN_BUSINESS.search(gap):
         notes = _BRACKETS.finditer(sentence, person.end, person.end + MAX_CONTEXT_CHARS)
         return not any(_DECLARES.match(sentence, note.end()) for note in notes)
     first = Subject("person", (), above[0].start, above[-1].end)

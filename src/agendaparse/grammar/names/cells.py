@@ -18,7 +18,6 @@ from agendaparse.grammar.names.person import (
     ends_with_member,
     has_name_words,
     is_post_nominal,
-    is_rare_name,
     name_shaped,
 )
 from agendaparse.grammar.names.split import is_run_on
@@ -92,7 +91,7 @@ def is_name_cell(text: str) -> bool:
         return False
     if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) <= MAX_ACRONYM)):  # "RFO"
         return False
-    return is_rare_name(name) or (not _has_common_word(text, name, words) and bool(_NAME.fullmatch(" ".join(words))))
+    return not _has_common_word(text, name, words) and _NAME.fullmatch(" ".join(words)) is not None
 
 
 def _has_common_word(text: str, name: str, words: list[str]) -> bool:

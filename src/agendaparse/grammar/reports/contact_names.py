@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.names.parse import parse_people, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
+from agendaparse.grammar.names.posts import ADDRESS_END, has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_labels import has_label_word, is_team
 
 PUNCTUATION = " .:-–,;|•☎✆✉"
@@ -51,7 +51,8 @@ def split_name_and_role(
             found |= {"name": name, "role": role} if role else {"name": name}
             continue
         for words in _fields_in(clause):
-            if not _classify(words, found, is_expected=is_labelled and not found) and not found:
+            is_address = ADDRESS_END.search(words) and not has_job_word(clause)  # unlike "Ben Street, Clerk"
+            if not _classify(words, found, is_expected=is_labelled and not (found or is_address)) and not found:
                 return None, None
     return found.get("name") or found.get("team"), found.get("role")
 

@@ -40,6 +40,7 @@ from agendaparse.grammar.names.parse import (
     parse_role,
     starts_with_person,
 )
+from agendaparse.grammar.names.person import is_rare_name
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, CLLRS, VICE
 from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 
@@ -200,7 +201,9 @@ class _ListReader:
     def _add_or_close(self, current: NameList, at: int) -> None:
         """Add a line to the open list, or close the list if the line is a heading."""
         line = self._lines[at]
-        if current.interrupted and not current.lines and (line.block.emphasised or _is_untitled_name(line.text)):
+        if current.expects_entry and is_rare_name(line.text) and not line.block.emphasised:
+            current.add(replace(line, is_names=True, is_entry=True))
+        elif current.interrupted and not current.lines and (line.block.emphasised or _is_untitled_name(line.text)):
             self._close()  # a heading that names somebody
         elif current.skipped >= MAX_SKIPPED and not starts_with_person(line.text):
             self._close()  # the list ended further up

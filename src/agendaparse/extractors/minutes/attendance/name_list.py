@@ -72,6 +72,12 @@ class NameList:
         self.is_empty, self.strays, self.skipped = False, self.strays + self.skipped * bool(self.lines[1:]), 0
 
     @property
+    def expects_entry(self) -> bool:
+        """Whether it lists members, one to a line. Among visitors a line may be an organisation."""
+        is_members = self.kind in ("present", "apologies", "absent") and not self.interrupted
+        return is_members and all("," not in line.text for line in self.lines[-1:])
+
+    @property
     def is_unfinished(self) -> bool:
         """Whether the last line ends with a comma or "and"."""
         return bool(self.lines) and _ENDS_WITH_SEPARATOR.search(self.lines[-1].text) is not None
