@@ -2,6 +2,9 @@
 
 import pytest
 
+from agendaparse import parse_text
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.headings.titles import title_end
 from agendaparse.grammar.applications.outcomes import read_comment
 from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.reports.meeting_lines import parse_author_line
@@ -78,3 +81,18 @@ def test_a_sentence_about_an_objection_is_no_comment(text):
 def test_the_name_of_a_panel_may_contain_a_post():
     assert body_in_heading("Young Inspectors of Ambry Panel") == "Young Inspectors of Ambry Panel"
     assert body_in_heading("Senior Officers of the Audit Panel") is body_in_heading("Clerk of Ambry Panel") is None
+
+
+@pytest.mark.parametrize(
+    "title", ["Appointment of Honorary Aldermen", "Honorary Alderman Jo Yew", "Co-option of Parish Councillor"]
+)
+def test_a_title_may_contain_an_office(title):
+    assert title_end(Block("paragraph", f"{title} The council was asked for its view.")) == len(title)
+
+
+@pytest.mark.parametrize("sides", ["For: 10\n Against: 2\n", "    For: 3\n\nAgainst: 2\n\n    "])
+def test_an_indent_in_plain_text_is_not_a_column_of_voters(sides):
+    text = minutes("Cllr Elm moved that the pier be let. A recorded vote was taken.\n{}\nThe motion was carried.")
+    text = text.replace("## ", "").replace("# ", "").replace("\n", "\n\n").format(f"{sides}Cllr Oak\nCllr Yew")
+    vote = parse_text(text).minutes[0].items[0].motions[0].vote
+    assert [one.name for one in vote.noes.people] == ["Oak", "Yew"]

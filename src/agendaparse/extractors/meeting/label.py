@@ -12,9 +12,11 @@ from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
 from agendaparse.extractors.agenda import Agenda, read_agenda
 from agendaparse.extractors.meeting.announcement import Announcement, find_announcement
 from agendaparse.extractors.meeting.lines import FrontMatter, front_matter, lines_of_items
-from agendaparse.extractors.membership.label import ListedMember, find_members
+from agendaparse.extractors.membership.label import ListedMember, find_members, with_roles
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.members import is_council_meeting
 from agendaparse.grammar.text import folded_words
 from agendaparse.split import Paper
 
@@ -71,7 +73,9 @@ def label_front_sheet(
     runs = _front_sheets(papers)  # that of the agenda, which a supplement may precede, or else the first
     sheets = max(runs, key=lambda run: agenda is not None and agenda.is_read_from(_items_of(run)), default=None)
     if not sheets:
-        return FrontSheet(members=_membership(None, papers))
+        top = (one.text for paper in papers[:1] for one in islice(blocks_in(paper.items), MAX_TITLE_BLOCKS))
+        body = next((text for text in top if not is_council_meeting(text) and is_committee(text)), None)
+        return FrontSheet(members=with_roles(_membership(None, papers), None, body))
     items = _items_of(sheets)
     if agenda is None or not agenda.is_read_from(items) or (_is_supplement(sheets) and not agenda.supplement):
         agenda = label_agenda(sheets)
@@ -80,7 +84,9 @@ def label_front_sheet(
     pack_text = (block for paper in papers for block in blocks_in(paper.items))
     members = _membership(front, papers)  # first, so that a member's own council is not taken for this one
     front.member_blocks = frozenset(id(block) for member in members for block in member.line.sources)
-    return FrontSheet(agenda, find_announcement(front, properties, pack_text), members)
+    found = find_announcement(front, properties, pack_text)
+    council, body = (one.name if one else None for one in ((found.council, found.committee) if found else (None, None)))
+    return FrontSheet(agenda, found, with_roles(members, council, body))
 
 
 def _front_sheets(papers: Sequence[Paper]) -> Iterator[list[Paper]]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, cast
 
 from agendaparse.document import Block, Box
 from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
@@ -22,12 +22,10 @@ from agendaparse.grammar.attendance.membership import (
     read_list_label,
 )
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
-from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.attendees import is_plausible_list
 from agendaparse.grammar.names.cells import is_column_header
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
-    COMMITTEE_MET,
     LONE_INITIAL,
     ends_list,
     is_certain_member,
@@ -35,11 +33,10 @@ from agendaparse.grammar.names.members import (
     is_proper_officer,
     is_role_or_party,
     is_vacancy,
-    may_chair_other_body,
     members_in,
     mentions_wards,
     role_of,
-    with_role_in,
+    roles_at,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.person import CHAIR_ROLES
@@ -123,20 +120,14 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
         members = _members(found)
         is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
         if is_long_enough and _is_plausible(found, members):
-            bodies = [line.text for line in lines if is_before_items(line) and is_committee(line.text)]
-            return [_in_body(one, members, bodies) for one in members]
+            return members
     return []
 
 
-def _in_body(member: ListedMember, members: Sequence[ListedMember], bodies: Sequence[str]) -> ListedMember:
-    """Give the chair of the council or of a named body a role only if that body meets, and no other member has it."""
-    roles = [one.role for one in members]
-    if may_chair_other_body(member.person, (one.person for one in members)):
-        on_committee = any(COMMITTEE_MET.search(body) and "council" not in fold(body) for body in bodies)
-        return member._replace(role="member") if on_committee or roles.count(member.role) > 1 else member
-    role = with_role_in("\n".join(bodies), member.person).role if member.role == "member" else None
-    is_vacant = role in CHAIR_ROLES and role not in roles
-    return member._replace(role="chair" if role == "chair" else "vice_chair") if is_vacant else member
+def with_roles(members: Sequence[ListedMember], council: str | None, body: str | None) -> list[ListedMember]:
+    """The members with the roles that they have in the body that meets."""
+    roles = roles_at(council, body, [(one.person, one.role) for one in members])
+    return [one._replace(role=cast("MemberRole", role or "member")) for one, role in zip(members, roles, strict=True)]
 
 
 def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:
@@ -325,7 +316,8 @@ def _members(found: _MembershipList) -> list[ListedMember]:
         for person, cell in _people_in(section) if section.role != "advising" else ():
             role = role_of(person, section.role)
             if role is not None:
-                member = ListedMember(person, role, person.party or section.party, cell.block)
+                named = replace(person, role=None) if role == section.role else person  # the label gives the role
+                member = ListedMember(named, role, person.party or section.party, cell.block)
                 members.setdefault((fold(person.name), role), member)
     chairs = {name for name, role in members if role in CHAIR_ROLES}
     listed = [member for (name, role), member in members.items() if role != "member" or name not in chairs]

@@ -11,7 +11,7 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_CABINET
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.job_titles import names_other_body
 from agendaparse.grammar.names.person import parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
@@ -85,7 +85,7 @@ _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official sec
 _SURNAMES = frozenset("ward parish lay link".split())  # and also words of labels
 _NEVER_FIRST = frozenset("of to for by from and with a as at on secretary was were is are".split())
 _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
-    rf"""(?ix) \bother\b | \bnon\s (?:(?:{COMMITTEE_OR_CABINET}|executive)\s)? members?\b
+    rf"""(?ix) \bother\b | \bnon\s (?:{COMMITTEE_OR_EXECUTIVE}\s)? members?\b
     | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
 _WORD = regex.compile(r"(?:[\s&/]*|-|(?<=Also),\s)(?P<word>[Oo] (?i:bell)\b|\p{L}+)(?:\([sS]\))?")

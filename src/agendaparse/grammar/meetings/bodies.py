@@ -9,7 +9,13 @@ from itertools import dropwhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
-from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_OR_CABINET, DECIDING_NOUNS, WELSH_HEADS
+from agendaparse.grammar.meetings.nouns import (
+    COMMITTEE,
+    COMMITTEE_OR_CABINET,
+    COMMITTEE_OR_EXECUTIVE,
+    DECIDING_NOUNS,
+    WELSH_HEADS,
+)
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.reports.appendices import APPENDIX
@@ -118,7 +124,7 @@ _NO_START = regex.compile(
     (?: minutes? | proceedings | (?:un)?confirmed | approved | draft | records?\s+of | decisions     # Draft Minutes ...
       | schedule | agenda | summons | notice | meetings? | (?:un)?restricted | dates? | next
       | reports? | referrals? | update | apologies | questions? | declarations? | membership         # titles of items
-      | appointments?\s+(?:of|to) | terms | recommendations? | matters | motions?
+      | appointments?\s+(?:of|to) | terms | recommendations? | matters | motions? | (?:public|open)\s+forum$
       | chair\p{L}* | leader | members?(?!\s+(?:development|training|standards|conduct|services)) # Chair of the Council
       | guide | guidance | information\s+(?:for|about|on) | about | welcome | speaking | attending   # guidance
       | protocol | notes? | role | purpose | contact
@@ -254,7 +260,7 @@ _BEFORE_NAME = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_BODY_OF = regex.compile(rf"^.*\b(?:{COMMITTEE_OR_CABINET}|executive)\s+of\s+(?:the\s+)?", regex.IGNORECASE)
+_BODY_OF = regex.compile(rf"^.*\b{COMMITTEE_OR_EXECUTIVE}\s+of\s+(?:the\s+)?", regex.IGNORECASE)
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",
     "UTHORITY",

@@ -9,7 +9,12 @@ from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.meetings.bodies import OFFICER, has_name_form, is_committee, is_council_name, may_name_body
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
-from agendaparse.grammar.meetings.nouns import COMMITTEE, COMMITTEE_NOUNS, COMMITTEE_OR_CABINET, WELSH_HEADS
+from agendaparse.grammar.meetings.nouns import (
+    COMMITTEE,
+    COMMITTEE_NOUNS,
+    COMMITTEE_OR_EXECUTIVE,
+    WELSH_HEADS,
+)
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
 from agendaparse.grammar.reports.meeting_lines import body_words
 from agendaparse.grammar.text import fold, lower_case_words
@@ -40,7 +45,7 @@ _MEETING_OF = regex.compile(
     (?P<body> [\p{{Lu}}\d] [^.;:]{{2,110}}? (?: \s \( [^().;:]{{1,40}} \) (?: \s [A-H] \b )? )? )
     (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | which | that | are | be | \p{{L}}{{3,6}}day
                | (?: public\s+ )? meeting ) \b
-      | (?<= (?i: {COMMITTEE_OR_CABINET} | executive ) ) \s+ was \b
+      | (?<= (?i: {COMMITTEE_OR_EXECUTIVE} ) ) \s+ was \b
       | \s* [,.;:(] | \s+ [-–—] \s | \s* $ )
     """
 )

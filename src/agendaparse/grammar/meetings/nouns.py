@@ -9,6 +9,7 @@ from agendaparse.grammar.lazy_regex import any_title_case
 COMMITTEE_NOUNS = ("committee", "sub-committee", "subcommittee", "panel", "board", "forum", "commission")
 COMMITTEE = any_title_case(COMMITTEE_NOUNS)
 COMMITTEE_OR_CABINET = any_title_case((*COMMITTEE_NOUNS, "cabinet"))  # not "council", which is in every letterhead
+COMMITTEE_OR_EXECUTIVE = any_title_case((*COMMITTEE_NOUNS, "cabinet", "executive"))  # where no post can be meant
 MEETING_NOUN = any_title_case((*COMMITTEE_NOUNS, "cabinet", "council"))  # not "executive", which is also a post
 PARENT_BODY = any_title_case(("council", "cabinet", "executive"))  # to which a committee recommends
 OWN_BODY = any_title_case(("council", "committee", "panel", "meeting"))  # after "Chair of the"; a board may be another

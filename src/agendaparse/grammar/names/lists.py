@@ -278,7 +278,8 @@ class _ListParser:
         among_people = sum(one.person is not None for one in neighbours) > (0 if is_pair else 1)
         has_post = segment.position or any(map(is_job_title, notes))
         is_expected = has_post or (among_people and not (self.found and self.found[-1].position))
-        if is_expected and _is_everyday_name(name):
+        is_ward = self.found and self.found[-1].office and any(map(_is_members_post, notes))  # "Ambry South (Leader)"
+        if is_expected and not is_ward and _is_everyday_name(name):
             return _as_person(self.text, segment)
         found = read_among_words(self.text, segment)
         if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):

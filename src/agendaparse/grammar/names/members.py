@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
-from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.person import POSTS, is_clerk, is_rare_name, is_staff, post_kind
-from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLR, CLLRS, RANK, VICE
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CHAIR_OF, CLLR, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
+from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.values import has_digits
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MemberRole
@@ -37,13 +39,9 @@ _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
 _AFTER_NAMES = regex.compile(  # "... and one vacancy", "... Quorum: 3"
     r"(?i)(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$|\squorum\s?[:=–-].{1,30}$"
 )
-COMMITTEE_MET: regex.Pattern[str] = regex.compile(  # in a title, but not in a post, an item or a venue ("The Forum")
-    rf"""(?ix) \b (?<! \b(?:chief|public|open)\s ) (?! (?<=(?<!of\s)the\s) forum )
-    (?:{COMMITTEE_OR_CABINET}|executive|working) s?\b (?! \s+(?:room|suite|men) )"""
-)
-_ROLE_AND_BODY = regex.compile(r"(?P<role>[^,]+?)(?:[,:]|\s[-–—])\s(?P<body>.+)")
-_CHAIR_AND_SUBJECT = regex.compile(rf"(?<!(?:Co|Joint)[ -]){CHAIR}(?:[,:]|\s[-–—])\s(?=\p{{Lu}}\D*$)")
-_CHAIRS = regex.compile(rf"(?i){CHAIR}(\s+of\s+(?:the\s+)?council)?")
+_COMMITTEE = regex.compile(rf"(?i)\b(?:{COMMITTEE_OR_EXECUTIVE}|working|pwyllgor)s?\b")
+_JOINT = regex.compile(rf"(?:Co|Joint)[ -]{CHAIR}")
+_NOT_DISTINCTIVE = frozenset("and annual committee extraordinary full meeting special the".split())  # in a body's name
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
     rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
 )
@@ -121,20 +119,42 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
     return "co_opted" if section == "member" and co_opted else section
 
 
-def may_chair_other_body(person: PersonText, others: Iterable[PersonText]) -> bool:
-    """Whether a person is only "(Vice-)Chair of the Council", or "(Chair, North Area)" beside a plain "(Chair)"."""
-    if person.notes and (subject := _CHAIR_AND_SUBJECT.search(person.raw)):
-        rivals = (one for one in others if one.role == person.role and not _CHAIR_AND_SUBJECT.search(one.raw))
-        return person.role is not None and not ATTENDING.match(person.raw, subject.end()) and any(rivals)
-    return person.role is not None and all(_CHAIRS.findall(person.raw) or [""])
+def is_council_meeting(body: str | None) -> bool:
+    """Whether the body that meets may be the whole council."""
+    return _COMMITTEE.search(body or "") is None
 
 
-def with_role_in(title: str, person: PersonText) -> PersonText:
-    """Give "Ann Ash (Chair, Housing Panel)" her role if the lines of a title name that body."""
-    if person.role or not (post := _ROLE_AND_BODY.fullmatch(person.position or "")):
-        return person
-    own = rf"(?im)(?:^|\b(?:the|of|council)\s){regex.escape(post['body'])}(?:\scommittee)?(?:$|\s(?:held|meeting|on)\b)"
-    return replace(person, role=parse_role(post["role"])) if regex.compile(own).search(title) else person
+def roles_at(
+    council: str | None, body: str | None, listed: Sequence[tuple[PersonText, str | None]]
+) -> list[str | None]:
+    """Correct the listed roles: a chair of a named body has that role only if it meets, and nobody else has it."""
+    names = [body, *regex.split(r"(?i),| and | & ", body or "")]  # "Planning" is short for "Planning and Highways"
+    own = [_key_words(name) for name in ([body, council, "Council"] if is_council_meeting(body) else names) if name]
+    posts = [_chair_post(person, role) for person, role in listed]
+    roles = [None if post else role for post, (_, role) in zip(posts, listed, strict=True)]
+    stated = set(roles)
+    for index, post in ((index, post) for index, post in enumerate(posts) if post):
+        role = parse_role(post["role"])
+        may_be_ward = role == listed[index][1] and post["body"].lower() != "council"  # "(Chair, North Area)"
+        if role not in stated and (may_be_ward or (_key_words(post["body"]) in own and role not in roles)):
+            roles[index] = role
+    return roles
+
+
+def _key_words(body: str) -> set[str]:
+    return set(folded_words(body)) - _NOT_DISTINCTIVE
+
+
+def _chair_post(person: PersonText, role: str | None) -> regex.Match[str] | None:
+    """A person's post as the chair of a named body, unless a label or other words give them a role."""
+    if role in (None, "member"):
+        return CHAIR_OF.match(person.position or "")
+    post = CHAIR_OF.search(person.raw) if role == person.role and not _JOINT.search(person.raw) else None
+    if post is None or ATTENDING.match(post["body"]) or has_digits(post["body"]):
+        return None
+    rest = regex.split(r"[(),]", person.raw.replace(post.group(), ",").replace(person.name, ","))
+    is_stated = parse_role(post["role"]) != role or role in map(parse_role, rest)  # "(Chair of the Council) presiding"
+    return post if not is_stated and (post["body"].lower() == "council" or post["body"] in person.notes) else None
 
 
 def _only_attends(post: str) -> bool:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import CHAIRS
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.boundaries import BRACKETS, tokenise
 from agendaparse.grammar.names.job_titles import (
     ARTICLE,
@@ -35,7 +36,7 @@ from agendaparse.grammar.names.person import (
     post_kind,
 )
 from agendaparse.grammar.names.split import DASH, LABEL, initials_after_surname
-from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CIVIC_STYLE, CLLR, VICE
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR_OF, CIVIC_STYLE, CLLR
 from agendaparse.grammar.names.words import JOB_WORDS, PARTIES
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
@@ -79,7 +80,6 @@ class NameSegment(NamedTuple):
 
 ROLE_AT_END = regex.compile(r"\s\((?P<role>[^()]{4,30})\)$")
 _NEXT_SENTENCE = regex.compile(r"\s+\p{Lu}\p{Ll}+\s+\p{Ll}")
-_CHAIR_OF = regex.compile(rf"(?i)(?:the\s+)?{VICE}?(?:{CHAIR}|trustee)(?:\s+of|,)\s+(?:the\s+)?\p{{Lu}}")
 _MAX_LABELLED_WORDS = 150  # in a segment that is searched for nested labels
 _MAX_LEAD_WORDS = 8  # in a job title before a name
 _LEAD_WORDS = frozenset(("present", "from", "apologies", "absent", "attendance", "and", "also", "by"))
@@ -151,7 +151,8 @@ def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
         return unclassified._replace(kind="office", value=match["office"])
     if role := parse_role(words):
         return unclassified._replace(kind="role", value=role)
-    if POSTS.is_added(words) or (_CHAIR_OF.match(words) and not TITLED_NAME.match(words.partition("(")[2])):
+    post = CHAIR_OF.match(words)
+    if POSTS.is_added(words) or (post and not post["dash"] and not TITLED_NAME.match(words.partition("(")[2])):
         return unclassified._replace(kind="job", value=words)
     letters = words.partition("(")[0].split()
     if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(words):
@@ -469,7 +470,8 @@ def _apply_compound(person: PersonText, words: str, *, post: bool) -> tuple[Pers
     if key is not None and not parties:  # "AB, Clerk"
         parts.remove(key)
         return apply_qualifier(replace(person, notes=(*person.notes, key)), ", ".join(parts), post=post)
-    if any(roles) and any(names_other_body(part) for part in parts if part not in parties):
+    names_body = is_committee if "/" in words else names_other_body  # "Vice Chair / Planning" is a role and a remit
+    if any(roles) and any(names_body(part) for part in parts if part not in parties):
         return replace(person, position=words), True
     if not any(roles) and not parties:
         return None

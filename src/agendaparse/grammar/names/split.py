@@ -33,8 +33,8 @@ from agendaparse.grammar.names.person import (
     parse_role,
     post_kind,
 )
-from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CLLR
-from agendaparse.grammar.names.words import NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR_OF, CLLR
+from agendaparse.grammar.names.words import CHAIR_WORDS, NEVER_NAMES, PLURAL_OFFICES
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
@@ -63,7 +63,6 @@ _TITLE_END = regex.compile(
     rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
 )
 _FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
-_CHAIRED = regex.compile(rf"(?<=(?<!the\s)(?i:{CHAIR})),\s(?P<body>[^,;(\n]{{3,60}}?)(?=\.?$|[,;(\n]|\sand\s{CLLR})")
 _TITLE_IN_BRACKETS = regex.compile(rf"\({CLLR}\.?\s")
 _COUNCIL_OF = regex.compile(r"\b(?:Council|Borough|District)\sof(?:\s\p{Lu}[\p{L}'’-]+){1,2}$")  # "... and Hazel Moor"
 _POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
@@ -170,9 +169,16 @@ def initials_after_surname(text: str, at: int) -> str | None:
     return initials["initials"] if initials is not None and not is_post_nominal(initials["initials"]) else None
 
 
+def _chaired_around(text: str, start: int, at: int) -> regex.Match[str] | None:
+    """The post that has a separator inside it: "Chair, Audit and Risk Panel", but not "in the Chair, Ann Board"."""
+    start = max(start, at - _NEAR)
+    post = CHAIR_OF.search(text, start, at + _NEAR) if contains_any(text[start:at].lower(), CHAIR_WORDS) else None
+    return post if post and post["comma"] and not post["article"] and post.start() < at < post.end() else None
+
+
 def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
     """Whether a comma is inside a post: "Chair, Housing Panel", "Director, Support Services (Ms B Fir)"."""
-    if chaired := _CHAIRED.match(text, comma.start()):
+    if chaired := _chaired_around(text, start, comma.start()):
         body = chaired["body"]
         return names_other_body(body) and not (TITLED_NAME.search(body) or has_name_words(body.split()))
     field = _FIELD.match(text, comma.end())
@@ -184,7 +190,7 @@ def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
     before = text[start:end].strip()
     if "(" in before:
         return False
-    if (chaired := _CHAIRED.search(text, start, resume + _NEAR)) and chaired.start() < end < chaired.end():
+    if chaired := _chaired_around(text, start, end):
         return is_committee(chaired["body"]) and not is_committee(text[chaired.start("body") : end])
     if _TITLE_END.match(text, resume) is not None and is_job_title(before):
         return True

@@ -6,6 +6,7 @@ motions, votes and headings alike. Each part is a group without capture, and has
 
 from __future__ import annotations
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.lazy_regex import any_title_case
 from agendaparse.grammar.names.words import CHAIR_WORDS, COMMON_HONORIFICS, NOBLE_HONORIFICS, SHORT_HONORIFICS
 
@@ -51,6 +52,11 @@ CIVIC_STYLE = (
 
 CHAIR = any_title_case(CHAIR_WORDS)
 VICE = r"(?:(?:Vice|Deput[ey]|Dirprwy|Leas)[\s-]*|Is-)"
+CHAIR_OF: regex.Pattern[str] = regex.compile(  # "Chairman of the Council", "Vice-Chair, Housing Panel"
+    rf"""(?ix) \b (?P<article>the\s+)? (?P<role>{VICE}?{CHAIR}|trustee)
+    (?: \s+of | (?P<comma>,) | (?P<dash>:|\s[-–—]) ) \s+ (?:the\s+)?
+    (?P<body>\p{{L}}[^,;()\n]*?) (?= \.?$ | [,;()\n] | \sand\s{CLLR} )"""
+)
 CIVIC_HEAD = "(?:Mayor|Provost)"
 PRESIDER = f"(?:{CHAIR}|{CIVIC_HEAD}|Leader)"  # of a committee, the council or the cabinet
 CABINET_MEMBER = r"(?:(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder))"

@@ -14,14 +14,10 @@ from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.members import (
-    COMMITTEE_MET,
-    may_chair_other_body,
-    with_role_in,
-)
+from agendaparse.grammar.names.members import is_council_meeting, roles_at
 from agendaparse.grammar.names.parse import PersonText, find_people
-from agendaparse.grammar.names.person import CHAIR_ROLES, OFFICE
-from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CIVIC_STYLE, VICE
+from agendaparse.grammar.names.person import OFFICE
+from agendaparse.grammar.names.titles import CHAIR, CHAIR_OF, CIVIC_HEAD, CIVIC_STYLE, VICE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -67,9 +63,8 @@ _MENTIONS_CHAIR = regex.compile(rf"{CHAIR}|to\s+order", regex.IGNORECASE)
 _MAX_BEFORE_CUE = 120  # characters of `_OPENED_MEETING` before the word for the chair
 _MAYOR = regex.compile(
     rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
-    (?:(?:town|lord|city|civic|madam|mr)\s+)? {CIVIC_HEAD} (?:\s+of\s.*)?"""
+    (?:(?:town|lord|city|civic|madam|mr)\s+)? (?: {CIVIC_HEAD} (?:\s+of\s.*)? | speaker | president )"""
 )
-_COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|president|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
 
 
@@ -136,28 +131,20 @@ def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[
         yield Election(people[-1], "vice_chair" if role["vice"] else "chair")
 
 
-def apply_chair_of_body(title: Sequence[Block], roster: Roster) -> None:
-    """Give a vacant role to the person present whose post names the body that met."""
-    for entry in [one for one in roster.entries if one.status == "present" and not (one.role or one.person.role)]:
-        person = with_role_in("\n".join(block.text for block in title), entry.person)
-        if person.role in CHAIR_ROLES and all(one.role != person.role for one in roster.entries):
-            entry.role, entry.person = person.role, person
+def apply_body(council: str | None, body: str | None, roster: Roster) -> None:
+    """Give the members the roles that they have in the body that met."""
+    entries = (one for one in roster.entries if not one.is_absent_chair)
+    members = [one for one in entries if one.role or (one.status == "present" and not one.person.role)]
+    for entry, role in zip(members, roles_at(council, body, [(one.person, one.role) for one in members]), strict=True):
+        if role != entry.role:
+            entry.role, entry.person = role, replace(entry.person, role=role)
 
 
-def remove_council_chair(title: Sequence[Block], roster: Roster) -> None:
-    """Take the role from the (vice-)chair of the council or another body if a committee met, or another has it."""
-    present = [one.person for one in roster.entries if one.role and one.status == "present"]
-    for entry in [one for one in roster.entries if may_chair_other_body(one.person, present)]:
-        has_rival = sum(one.role == entry.role for one in roster.entries) > 1
-        if has_rival or any(COMMITTEE_MET.search(block.text) for block in title):
-            entry.role, entry.person = None, replace(entry.person, role=None)
-
-
-def remove_absent_chair(title: Sequence[Block], roster: Roster) -> None:
+def remove_absent_chair(body: str | None, roster: Roster) -> None:
     """Take the role from an absent chair if another presided, or if they chair the council and a committee met."""
     for entry in [one for one in roster.entries if one.is_absent_chair]:
-        chairs_council = any(_COUNCIL_CHAIR.search(block.text) for block in entry.sources)
-        if roster.has_presider or (chairs_council and any(COMMITTEE_MET.search(block.text) for block in title)):
+        chaired = (post["body"].lower() for block in entry.sources for post in CHAIR_OF.finditer(block.text))
+        if roster.has_presider or (not is_council_meeting(body) and any(one.startswith("council") for one in chaired)):
             entry.role, entry.person = None, replace(entry.person, role=None)
 
 
@@ -216,16 +203,11 @@ def _words_beside(person: PersonText, lists: Sequence[Block]) -> Iterator[str]:
         yield from (before, after.partition(";")[0] if after.startswith(",") else "") if name else ()
 
 
-def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:
-    """At a meeting of the full council, take the mayor or speaker who is listed first as the chair.
-
-    Args:
-        title: The blocks above the attendance list.
-        roster: The people.
-    """
-    if not roster.entries or roster.has_presider or COMMITTEE_MET.search(" ".join(one.text for one in title)):
+def apply_civic_office(body: str | None, roster: Roster) -> None:
+    """At a meeting of the full council, take the mayor or speaker who is listed first as the chair."""
+    first = next((one for one in roster.entries if one.status != "officer"), None)
+    if first is None or roster.has_presider or not is_council_meeting(body):
         return
-    first = roster.entries[0]
     offices = (first.position or "", first.person.office or "", *first.person.notes)
-    if first.status == "present" and any(_MAYOR.fullmatch(one) or _COUNCIL_CHAIR.fullmatch(one) for one in offices):
+    if first.status == "present" and any(map(_MAYOR.fullmatch, offices)):
         first.role = "chair"

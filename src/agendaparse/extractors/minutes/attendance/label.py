@@ -12,15 +12,14 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.extractors.minutes.attendance.chair import (
     Election,
+    apply_body,
     apply_chair_from_welcome,
     apply_chair_label,
-    apply_chair_of_body,
     apply_civic_office,
     apply_elections,
     apply_listed_post,
     elections_in,
     remove_absent_chair,
-    remove_council_chair,
 )
 from agendaparse.extractors.minutes.attendance.list_lines import classify_lines, has_verb
 from agendaparse.extractors.minutes.attendance.lists import MIN_COLUMN, read_lists
@@ -59,7 +58,6 @@ UNTITLED_ITEMS = 6  # the first items, which may record attendance if they have 
 MIN_QUORUM = 3  # people present, from which the list is taken to have been read
 LATE_ITEM = 5  # the index from which an item is after the opening business
 LABEL_BLOCKS = 3  # at the end of the preamble, in which a label may still wait for its names
-TITLE_BLOCKS = 4  # the first blocks, which name the body that met
 MAX_TITLE_LENGTH = 120  # characters in the title of an item on attendance
 _LISTS = ("present", "apologies", "attending")
 _ABSENCE = regex.compile(r"app?oll?og|ymddiheur|absence|regrets", regex.IGNORECASE)
@@ -121,16 +119,15 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
         _read_list_at_end(outline, tables, roster)
     resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
     roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
-    title = list(takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS]))
-    remove_council_chair(title, roster)
-    apply_chair_of_body(title, roster)
+    council, body = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
+    apply_body(council, body, roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
     apply_listed_post(outline.preamble, roster)
-    apply_civic_office(title, roster)
-    remove_absent_chair(title, roster)
+    apply_civic_office(body, roster)
+    remove_absent_chair(body, roster)
     return roster
 
 

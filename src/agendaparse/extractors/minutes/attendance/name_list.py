@@ -113,7 +113,8 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
             read_substitute_note(person, roster, sources)
         position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
         role = _role_at_meeting(person, status, kind) or names.role
-        attendee = Attendee(person, status, role, position, person.substituting_for, sources, listed_as=kind)
+        named = replace(person, role=None) if role and role == names.role else person  # the label gives the role
+        attendee = Attendee(named, status, role, position, person.substituting_for, sources, listed_as=kind)
         attendee.starred = any(line.text.endswith("*") for line in own)
         roster.add(attendee, list_start=list_start)
         names.role = None

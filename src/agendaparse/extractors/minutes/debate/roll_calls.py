@@ -42,11 +42,13 @@ class RollSide:
     mentions: int = 0  # of the side: one for each voter in "Ash aye, Elm aye"
 
     def is_beside(self, other: RollSide) -> bool:
-        """Whether two headings are in one row. Plain text keeps only indents, so there no voter is between them."""
-        own, theirs = (one.block.first_line_box if one.block else None for one in (self, other))
-        is_open = self is other or self.heading.count != 0  # unlike "Against: None"
-        is_next = is_open and self.voters_before == other.voters_before
-        return abs(own.top - theirs.top) <= ROW_TOLERANCE if own and theirs else is_next
+        """Whether a later heading is in the same row. In plain text it is a column further right, before any voter."""
+        if self is other or self.block is None or other.block is None:
+            return self is other
+        if (own := self.block.first_line_box) and (theirs := other.block.first_line_box):
+            return abs(own.top - theirs.top) <= ROW_TOLERANCE
+        is_waiting = self.heading.count != 0 and self.voters_before == other.voters_before  # unlike "Against: None"
+        return is_waiting and other.block.left - self.block.left > COLUMN_TOLERANCE
 
 
 @dataclass(slots=True)

@@ -61,7 +61,7 @@ _UPPER_CASE_TITLE = regex.compile(
 _FIRST_STOP = regex.compile(r"[.:](?<=\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
     rf"""
-    (?=\s[\p{{Lu}}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&) | [:;(–—-] )
+    (?=\s[\p{{Lu}}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&|Honorary) | [:;(–—-] )
     \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?!Dr|Miss)(?P<member>{ANY_TITLE}) )\b  # "Near Miss"
          | (?P<list> • | i\. | \(?[ai]\) )\s )""",
     regex.VERBOSE,
@@ -70,7 +70,8 @@ _ENDS_TITLE = regex.compile(  # "Parish Councillor – The ...", "County Council
     rf"""(?x) (?! \S++ \s (?i:resolved|agreed|noted|approved)\b )
     (?! (?<!\b(?i:{"|".join(OFFICE_KINDS)}|unitary)\s) {CLLR} \s reports\b )     # a verb, unless "County" is before it
     \w++ (?:['’]s?)? (?: \s (?:\p{{Lu}}[\w-]*+|reports?|updates?|vacanc\w+|and|for|(?<=['’]s?\s)\w++) ){{0,4}}
-    (?: \s?[:–—] | \s?-\s | (?<=\w{{6}})\.\s | (?<=['’]s?\s\w+) \s (?=(?:The|There|It|No|None|{ANY_TITLE})\b) )"""
+    (?: \s?[:–—] | \s?-\s | (?<=\w{{6}})\.\s | \s(?:The|There|It)\s
+      | (?<=['’]s?\s\w+) \s (?=(?:No|None|{ANY_TITLE})\b) )"""
 )
 _EXCLUSION_TITLE = regex.compile(
     r"""
