@@ -55,3 +55,8 @@ def test_the_chair_of_the_council_may_be_said_to_chair_a_committee(present):
 def test_a_ward_or_agency_with_a_post_is_no_person(rest):
     found = attendance(f"Present: Cllr Bo Elm (Chair), Cllr Cy Oak\nIn attendance: County Cllr Al Fir, {rest}")
     assert list(found) == ["Bo Elm", "Cy Oak", "Al Fir"]
+
+
+def test_a_visiting_chair_does_not_displace_the_chair_of_the_council():
+    present = "Present: Cllr Bo Elm (Chair of the Council), Cllr Cy Oak\nIn attendance: Mr Al Fir (Chair)"
+    assert attendance(present) == {"Bo Elm": "chair", "Cy Oak": None, "Mr Al Fir": None}

@@ -54,7 +54,13 @@ def test_an_invitation_is_not_part_of_the_venue(line):
 
 
 @pytest.mark.parametrize(
-    "line", ["Venue: Full Council Meeting", "Venue: The hall is closed", "Meeting held on 4 June 2030 at Ambry Forum"]
+    "line",
+    [
+        "Venue: Full Council Meeting",
+        "Venue: Finance Working Group",
+        "Venue: The hall is closed",
+        "Meeting held on 4 June 2030 at Ambry Forum",
+    ],
 )
 def test_a_rejected_venue_is_reported(line):
     pack = parse(sheet(line))
@@ -96,3 +102,8 @@ def test_an_indent_in_plain_text_is_not_a_column_of_voters(sides):
     text = text.replace("## ", "").replace("# ", "").replace("\n", "\n\n").format(f"{sides}Cllr Oak\nCllr Yew")
     vote = parse_text(text).minutes[0].items[0].motions[0].vote
     assert [one.name for one in vote.noes.people] == ["Oak", "Yew"]
+
+
+def test_a_heading_with_a_short_answer_ends_the_contents():
+    (found,) = parse(report("## Contents\nThe Pier\nCosts\n## Legal Implications\nNone")).reports
+    assert [one.text for one in found.implications] == ["None"]

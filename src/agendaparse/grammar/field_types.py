@@ -14,7 +14,7 @@ from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.listed import is_listed_value
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading, names_function
-from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
+from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.meetings.venues import PLACE_WORDS, is_place
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import HONORIFIC, has_name_words
@@ -45,7 +45,9 @@ _PAPER_LETTER = regex.compile(r"(?:document|paper|enclosure|report|item)\s+(?:\p
 _ADDRESSEES = regex.compile(r"(?:(?:to|all|the)\s+){0,3}(?:members|councillors)\s+of\s", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|are|was|were|has)\s")  # "This meeting will be streamed"
 _ADDRESS_PARTS = regex.compile(r",\s|\s[-–—]\s|\s(?:at|of)\s")
-_NEVER_A_BUILDING = regex.compile(rf"(?i)\b(?!forum){COMMITTEE_OR_CABINET}(?:$|\s[-–—(])|^[^,]*\s(?:council|meeting)$")
+_NEVER_A_BUILDING = regex.compile(
+    rf"(?i)\b(?!forum)(?:{COMMITTEE_OR_EXECUTIVE}|scrutiny|working\s\w+)(?:$|\s[-–—(])|^[^,]*\s(?:council|meeting)$"
+)
 _SERVICE = regex.compile(r"(?i)\w{4}(?:ment|tion|ship|logy|(?:ance|ity)$)s?\b")  # "Enforcement", but not "Clement"
 _HONORIFICS = regex.compile(rf"^(?:{HONORIFIC}\s){{1,3}}")
 _STRAY_WORD = regex.compile(  # of a label, a party or a post. "Head" and "Board" are surnames if they come last

@@ -39,6 +39,7 @@ from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
+from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
 from agendaparse.grammar.reports.recommendations import reads_as_recommendation
 from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
 from agendaparse.grammar.text import fold
@@ -399,8 +400,9 @@ def _contents_entry(block: Block) -> str:
 def _has_content(block: Block, below: Block | Table | None) -> bool:
     """Whether a line has a value or text of its own, unlike an entry of a list of contents."""
     label, heading = block.field_label or read_label(block.text), known_heading(block)
-    if heading is not None and heading.kind == "recommendations" and isinstance(below, Block):
-        return _is_prose(below) or (reads_as_recommendation(below.text) and below.word_count > 2)
+    if heading is not None and isinstance(below, Block) and below.text:
+        is_proposal = heading.kind == "recommendations" and reads_as_recommendation(below.text) and below.word_count > 2
+        return is_proposal or _is_prose(below) or fold(below.text) in EMPTY_VALUES
     return _is_prose(below) or bool(label and label.marked and label.value and label.field not in (*_LISTS, "other"))
 
 

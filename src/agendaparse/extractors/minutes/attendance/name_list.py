@@ -112,7 +112,8 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         if status in ("apologies", "absent"):
             read_substitute_note(person, roster, sources)
         position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
-        role = _role_at_meeting(person, status, kind) or names.role
+        is_visiting_chair = status == "also_present" and person.role == "chair" and roster.has_presider
+        role = names.role if is_visiting_chair else _role_at_meeting(person, status, kind) or names.role
         named = replace(person, role=None) if role and role == names.role else person  # the label gives the role
         attendee = Attendee(named, status, role, position, person.substituting_for, sources, listed_as=kind)
         attendee.starred = any(line.text.endswith("*") for line in own)
