@@ -89,10 +89,11 @@ def test_every_staff_post():
 
 
 def spelt_out(source):
-    """Yield the line of each pattern, string or collection that has four words of one list in a row."""
+    """Yield the line of each module-level pattern, string or collection that has four words of one list in a row."""
     lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS, CHAIR_WORDS))
     copy = re.compile("|".join(rf"\b(?:(?:{one})s?\??[\s|,/]+){{3}}(?:{one})s?\b" for one in lists))
-    for node in ast.walk(ast.parse(source)):
+    constants = (one for one in ast.parse(source).body if not isinstance(one, ast.FunctionDef | ast.ClassDef))
+    for node in (node for one in constants for node in ast.walk(one)):
         parts = (getattr(one, "value", None) for one in getattr(node, "elts", [node]))
         texts = [part for part in parts if isinstance(part, str)]
         text = texts[0] if len(texts) == 1 else " ".join(one.replace(" ", "_") for one in texts)

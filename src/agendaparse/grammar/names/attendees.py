@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import islice, pairwise, takewhile
@@ -91,7 +91,8 @@ def _without_firms(text: str, people: list[PersonText]) -> list[PersonText]:
     firms = {
         at
         for at, (before, one) in enumerate(pairwise(people), start=1)
-        if _is_name_alone(one) and not before.position and f"{before.raw}, {one.raw}" in text
+        if one.raw.rstrip(".") == one.name and not (is_confirmed(one) or before.position)
+        if f"{before.raw}, {one.raw}" in text
     }
     others = {at: one for at, one in enumerate(people) if at not in firms}
     if not firms or not all(is_formal(one) and not one.office for one in others.values()):
@@ -109,13 +110,10 @@ def is_formal(person: PersonText) -> bool:
     return person.honorific is not None or _INITIAL.fullmatch(person.name.partition(" ")[0]) is not None
 
 
-def is_confirmed(person: PersonText) -> bool:
+def is_confirmed(person: PersonText, is_post: Callable[[str], bool] = bool) -> bool:
     """Whether a title, an initial, a role, a post or a party shows that some words are a name."""
-    return bool(person.position) or _is_titled_or_marked(person)
-
-
-def _is_titled_or_marked(person: PersonText) -> bool:
-    return bool(person.office or person.role or person.party) or is_listed_member(person.name) or is_formal(person)
+    is_marked = person.office or person.role or person.party or (person.position and is_post(person.position))
+    return bool(is_marked) or is_listed_member(person.name) or is_formal(person)
 
 
 def is_mostly_names(text: str, people: Sequence[PersonText]) -> bool:
@@ -135,15 +133,11 @@ def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays
         lines: The lines that they were read from. One that ends with a page number counts against the list.
         strays: The number of other lines among these, which name nobody.
     """
-    confirmed = sum(_is_titled_or_marked(one) or is_job_title(one.position or "") for one in people)
+    confirmed = sum(is_confirmed(one, is_job_title) for one in people)
     if 2 * confirmed >= len(people):
         return True
     entries_of_contents = sum(_PAGE_NUMBER.search(line) is not None for line in lines)
     return strays + 2 * entries_of_contents <= sum(" " in one.name for one in people)
-
-
-def _is_name_alone(person: PersonText) -> bool:
-    return person.raw.rstrip(".") == person.name and not (person.position or person.office or is_formal(person))
 
 
 def _with_shared_posts(people: list[PersonText]) -> list[PersonText]:

@@ -313,7 +313,7 @@ def build_person(match: regex.Match[str] | None, offset: int = 0, *, titled: boo
         listed = max(listed, _length_to_listed_surname(words, titled=titled))
     count = max(_name_length(words, titled=titled), listed)
     kept = _without_ending(words[:count])
-    if not _is_name(kept, titled=titled or listed > 1):
+    if not kept or kept[-1].lower() in _TITLES_ALONE or not (titled or listed > 1 or _is_full_name(kept)):
         return None
     letters = list(takewhile(is_post_nominal, words[count:])) if titled or count > 1 else []
     letters = [] if _ends_name(words[count - 1]) else letters
@@ -401,12 +401,10 @@ def _without_ending(words: Sequence[str]) -> list[str]:
     return [*words[:-1], last.rstrip(".")]
 
 
-def _is_name(words: Sequence[str], *, titled: bool) -> bool:
-    """Whether words are a name. Without an office or honorific they must be a full name and not a common phrase."""
-    if not words or words[-1].lower() in _TITLES_ALONE:
-        return False
+def _is_full_name(words: Sequence[str]) -> bool:
+    """Whether words without an office or honorific are a name, and not a common phrase."""
     is_formal = len(words) > 1 and _INITIALS_CLOSED.fullmatch(words[0]) is not None
-    return titled or (words[0].lower() not in JOB_WORDS and has_name_words(words, is_expected=is_formal))
+    return words[0].lower() not in JOB_WORDS and has_name_words(words, is_expected=is_formal)
 
 
 def singular_office(office: str) -> str:

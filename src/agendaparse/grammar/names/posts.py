@@ -15,8 +15,7 @@ ADDRESS_END = regex.compile(  # the last word of a line of an address
 )
 
 
-_POST_AFTER_DASH = regex.compile(r"(.{3,50}?)\s+[-–—]\s+(.+)")
-_POST_IN_BRACKETS = regex.compile(r"([^()]{3,50}?)\s*\(([^()]{4,})\)")
+_NAME_AND_POST = regex.compile(r"(?|(.{3,50}?)\s+[-–—]\s+(.+)|([^()]{3,50}?)\s*\(([^()]{4,})\))")
 _NOT_IN_NAMES = regex.compile(r"[\d:]")
 
 
@@ -41,10 +40,8 @@ def is_name(text: str, *, is_expected: bool = False) -> bool:
 def split_name_and_post(text: str) -> tuple[str | None, str | None]:
     """Split a line that names one person into the name and the post; (None, None) for any other line."""
     name, _, post = text.partition(",")
-    if not post or "(" in name:
-        match = _POST_AFTER_DASH.match(text) or _POST_IN_BRACKETS.match(text)
-        if match is not None:
-            name, post = match.group(1), match.group(2)
+    if (not post or "(" in name) and (match := _NAME_AND_POST.match(text)):
+        name, post = match.groups()
     name = name.strip()
     if is_name(name, is_expected=has_job_word(post)):
         return name, post.strip(" ,;") or None

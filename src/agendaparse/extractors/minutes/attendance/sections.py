@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import names_somebody, parse_role
+from agendaparse.grammar.names.person import CHAIR_ROLES
 from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 
@@ -99,7 +100,7 @@ def _join_personal_labels(spans: Sequence[ListSpan]) -> list[ListSpan]:
     found: list[ListSpan] = []
     for span in spans:
         label = found[-1].text if found else ""
-        is_label_cell = label.endswith(":") or (len(found) == 1 and _is_chair(label))
+        is_label_cell = label.endswith(":") or (len(found) == 1 and parse_role(label) in CHAIR_ROLES)
         if is_label_cell and _PERSONAL_LABEL.fullmatch(label) and _is_unmarked_name(span):
             found[-1] = replace(found[-1], text=f"{label.rstrip(': ')}:").joined(span)
         else:
@@ -109,10 +110,6 @@ def _join_personal_labels(spans: Sequence[ListSpan]) -> list[ListSpan]:
 
 def _is_unmarked_name(span: ListSpan) -> bool:
     return len(span.text) > 2 and span.text[0].isalpha() and not span.mark and not is_label(span.text)
-
-
-def _is_chair(text: str) -> bool:
-    return parse_role(text) in ("chair", "vice_chair")
 
 
 def _is_label_at(spans: Sequence[ListSpan], at: int, open_sections: Sequence[ListSection]) -> bool:
@@ -204,7 +201,7 @@ def _bridges_gap(above: str, below: ListSpan) -> bool:
 
 def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
     """Whether two lines can be parts of one label, and not two labels."""
-    if above.endswith((":", ":-")) or _is_chair(above):
+    if above.endswith((":", ":-")) or parse_role(above) in CHAIR_ROLES:
         return False
     if not is_label(above):
         return in_margin or label_before_names(f"{above} present") is not None or below[:1].islower()
