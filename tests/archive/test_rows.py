@@ -10,7 +10,7 @@ import pytest
 from agendaparse import models as m
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import meeting_key, person_key
-from agendaparse.archive.writing.rows import rows_of, tables_of
+from agendaparse.archive.writing.rows import rows_of, to_arrow
 from tests.models.example import pack as example_pack
 
 LINKED = {"item_id", "item_evidence", "matter_id", "person_id", "proposer_id", "seconder_id", "substituting_for_id"}
@@ -29,7 +29,7 @@ def rows(pack):
 
 
 def test_every_table_has_rows_that_fit_its_schema(pack, rows):
-    tables = tables_of(pack)
+    tables = {name: to_arrow(name, rows) for name, rows in rows_of(pack).items() if rows}
     assert set(tables) == set(RECORD_TABLES)
     for name, table in tables.items():
         assert table.schema.equals(TABLES[name].schema, check_metadata=True)

@@ -14,7 +14,7 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import compress, decompress, json_name, open_store
 from agendaparse.archive.storage.manifest import Manifest, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import upgrade
-from agendaparse.archive.writing.rows import tables_of, to_arrow
+from agendaparse.archive.writing.rows import rows_of, to_arrow
 from agendaparse.archive.writing.writer import commit_tables, read_part, write_chunk
 from agendaparse.errors import SourceError, UsageError
 
@@ -166,7 +166,7 @@ def test_an_older_part_is_read_with_the_current_columns():
 
 
 def test_current_parts_are_not_migrated():
-    for name, table in tables_of(pack("one")).items():
+    for name, table in ((name, to_arrow(name, rows)) for name, rows in rows_of(pack("one")).items() if rows):
         assert upgrade(name, table).equals(table)
 
 

@@ -58,11 +58,6 @@ def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> d
     return paper.rows
 
 
-def tables_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> dict[str, pa.Table]:
-    """Convert a pack to Arrow tables, as `rows_of` does. Tables without rows are left out."""
-    return {name: to_arrow(name, rows) for name, rows in rows_of(pack, context).items() if rows}
-
-
 def meeting_rows(pack: models.AgendaPack, context: MeetingContext) -> list[Row]:
     """Return the rows of `meetings` for the pack as a whole, without those of its minutes."""
     return _add_meeting(RowNode.of_pack(pack, context), pack).rows["meetings"]

@@ -6,8 +6,9 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
+from operator import attrgetter
 
-from agendaparse.document import Box, Run, Shape
+from agendaparse.document import Run, Shape
 from agendaparse.layout.lines import rows_of
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
@@ -70,17 +71,14 @@ def undrawn_grid(shapes: Sequence[Shape], xs: list[float], ys: list[float], runs
 def vertical_edges(runs: Sequence[Run], xs: Sequence[float], ys: Sequence[float]) -> list[Edge]:
     """An edge at each of `xs` in each row between `ys`, except where text crosses it."""
     edges: list[Edge] = []
-    boxes = sorted((run.box for run in runs), key=_mid_y)
+    mid_y = attrgetter("mid_y")
+    boxes = sorted((run.box for run in runs), key=mid_y)
     for top, bottom in pairwise(ys):
-        in_row = boxes[bisect_left(boxes, top, key=_mid_y) : bisect_left(boxes, bottom, key=_mid_y)]
+        in_row = boxes[bisect_left(boxes, top, key=mid_y) : bisect_left(boxes, bottom, key=mid_y)]
         for x in xs:
             if not any(box.x0 + MIN_CROSSING < x < box.x1 - MIN_CROSSING for box in in_row):
                 edges.append(Edge(x, top, bottom, False))
     return edges
-
-
-def _mid_y(box: Box) -> float:
-    return (box.top + box.bottom) / 2
 
 
 def extents_of(spans: Iterable[tuple[int, float, float]]) -> dict[int, Interval]:

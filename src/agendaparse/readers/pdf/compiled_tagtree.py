@@ -115,19 +115,15 @@ def walk_tree(
             byref(tree),
         ):
             return None
-        alts = _unpack(_ALT, tree.alts, tree.alt_count)
+        alts = _ALT.iter_unpack(ctypes.string_at(tree.alts.data, tree.alt_count * _ALT.size))
         return FlatTree(
             [_between(name.at, name.end) for name in tree.names[: tree.name_count]],
             _between(tree.role_map.at, tree.role_map.end),
-            _unpack(_NODE, tree.nodes, tree.node_count),
+            _NODE.iter_unpack(ctypes.string_at(tree.nodes.data, tree.node_count * _NODE.size)),
             [(_between(at, end), number, generation) for at, end, number, generation in alts],
         )
     finally:
         library.free_tree(byref(tree))
-
-
-def _unpack(layout: struct.Struct, buffer: _Buffer, count: int) -> Iterator[tuple[int, ...]]:
-    return layout.iter_unpack(ctypes.string_at(buffer.data, count * layout.size) if count else b"")
 
 
 def _between(at: int | None, end: int) -> bytes:
