@@ -144,3 +144,31 @@ def test_a_member_named_in_a_reason_declares_nothing(reason):
     text = f"Cllr Elm declared an interest in item 2 {reason} Cllr Oak in the past."
     found = parse(minutes(text, title="Declarations of Interest")).minutes[0].items[0].declarations
     assert [one.person.name for one in found] == ["Elm"]
+
+
+def with_item(title, text):
+    head = "# Minutes of the Council held on 4 May 2031\n\nPresent: Cllrs Ash, Elm, Fir and Oak"
+    return agendaparse.parse_text(f"{head}\n\n## 1. {title}\n\n{text}\n\n## 2. Pond\n\nThe pond was full.\n")
+
+
+@pytest.mark.parametrize(
+    ("text", "kinds", "items"),
+    [
+        ("Cllrs Elm and Fir declared personal interests in items 3 and 4 respectively.", ["personal"] * 2, "3 4"),
+        ("Cllrs Elm and Fir declared personal and pecuniary interests respectively in item 3.", [None] * 2, "3 3"),
+        ("Cllrs Elm and Fir declared interests in items 3 and 4 as chair and coach respectively.", [None] * 2, "34 34"),
+        ("Cllr Elm item 3 personal Cllr Fir item 4 pecuniary", ["personal", "pecuniary"], "3 4"),
+    ],
+)
+def test_declarers_in_one_sentence_share_only_what_is_said_of_both(text, kinds, items):
+    found = with_item("Declarations of Interest", text).minutes[0].items[0].declarations
+    assert [one.person.name for one in found] == ["Elm", "Fir"]
+    assert [one.kind for one in found] == kinds
+    assert ["".join(one.items) for one in found] == items.split()
+
+
+@pytest.mark.parametrize(("row", "reasons"), [("Cllr Fir", ("vote-unclaimed",)), ("Cllr Fir\t\t", ())])
+def test_a_voter_below_the_table_of_votes_is_reported(row, reasons):
+    table = f"For\tAgainst\tAbstain\nCllr Ash\tCllr Elm\tCllr Oak\n{row}"
+    pack = with_item("Fence", f"Cllr Ash moved, seconded by Cllr Fir, that it be mended.\n\n{table}\n\nCARRIED")
+    assert pack.quality.reasons == reasons

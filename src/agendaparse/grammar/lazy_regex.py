@@ -36,27 +36,9 @@ from regex import (
 from agendaparse.grammar.precompiled import PatternKey, compile_pattern
 
 __all__ = [
-    "DOTALL",
-    "IGNORECASE",
-    "MULTILINE",
-    "VERBOSE",
-    "VERSION0",
-    "I",
-    "Match",
-    "Pattern",
-    "S",
-    "any_of",
-    "any_title_case",
-    "compile",
-    "either",
-    "escape",
-    "findall",
-    "finditer",
-    "fullmatch",
-    "match",
-    "search",
-    "split",
-    "sub",
+    "DOTALL", "IGNORECASE", "MULTILINE", "VERBOSE", "VERSION0", "I", "Match", "Pattern", "S",
+    "any_of", "any_title_case", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search",
+    "split", "sub",
 ]  # fmt: skip
 
 

@@ -14,6 +14,7 @@ from agendaparse.grammar.debates.move_cues import MoveCue, find_seconder_cues
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.voters import casts_no_vote
 from agendaparse.grammar.names.attendees import is_formal, people_listed, surname
+from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
@@ -195,17 +196,19 @@ def _check_voters(item: MinuteItem, texts: Sequence[str], surnames: AbstractSet[
     uncounted = any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
     missed = sum(not listed <= voters for listed in _voter_lists([*texts, *rows], surnames))
     if voters and not missed and not any(side.count for side in sides):
-        missed = len(set(_surnames_under_sides(texts)) - {surname(one.name) for side in sides for one in side.people})
+        printed = set(_surnames_under_sides(texts, has_table=bool(rows)))
+        missed = len(printed - {surname(one.name) for side in sides for one in side.people})
     if announced or uncounted or missed:
         return unclaimed("vote-unclaimed", item, "a named vote", announced or missed, 0)
     return None
 
 
-def _surnames_under_sides(texts: Sequence[str]) -> Iterator[str]:
+def _surnames_under_sides(texts: Sequence[str], *, has_table: bool) -> Iterator[str]:
     """Yield the surname of each titled or initialled name in the entries from the heading of a side onwards."""
     in_side = False
     for text in texts:
         side = parse_side(text) if _SIDE_LABEL.match(text) else None
+        in_side = in_side or (has_table and is_person_name(text))  # a short last row may fall outside its table
         people = people_listed(side.names if side else text) if side or in_side else []
         in_side = bool(side or (people and people[0].start == 0 and not _STATEMENT.search(text)))
         named = (one for one in people if in_side and (one.office or is_formal(one)))

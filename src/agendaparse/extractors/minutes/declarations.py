@@ -240,7 +240,8 @@ class _Reader:
             details = details.completed_by(self._lead_in.details)
         people = statement.subject.people if statement.subject else ()
         declarers: list[tuple[PersonText | None, str]] = [(one, one.raw) for one in people] or [(None, statement.who)]
-        self._latest = [self._record(person, who, interest, details, sources) for person, who in declarers]
+        shares = zip(declarers, details.divided(statement.text, len(declarers)), strict=True)
+        self._latest = [self._record(person, who, interest, own, sources) for (person, who), own in shares]
 
     def _record(
         self, person: PersonText | None, who: str, interest: str | None, details: InterestDetails, sources: Sources

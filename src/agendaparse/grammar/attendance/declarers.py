@@ -44,6 +44,7 @@ _CAPITALISED_NEXT = regex.compile(rf"(?<!\.) (?!{ANY_TITLE}\b)\p{{Lu}}\p{{Ll}}")
 _PLURAL_TITLE = regex.compile(f"{CLLRS}|Messrs|Mesdames")
 _SEPARATOR = regex.compile(rf"{_AND}(?:by\s)?")
 _OWN_BUSINESS = regex.compile(r"\d|(?i:interest|personal|prejudicial|pecuniary|financial)")
+_ENTRY_END = regex.compile(rf"(?r)(?:{_OWN_BUSINESS.pattern})\s")
 _NOTE_AT_END = regex.compile(rf"{_BRACKETS.pattern}\.?$")
 _APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
 _DECLARES = regex.compile(rf"\s?{ADVERBS}(?:ha[ds]\s)?{ADVERBS}(?i:declare[ds]|disclose[ds]|ddatgan)\b")
@@ -189,6 +190,8 @@ def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
         return True
     if previous.kind == "holder" and one.kind == "member" and before.endswith(" that "):  # the clerk speaks for them
         return _HAD_INTEREST.match(sentence, one.end) is not None
+    if one.kind == "member" and _ENTRY_END.match(before):  # lines that run on: "... item 3 Cllr Elm - item 4"
+        return _OWN_ENTRY.match(sentence, one.end) is not None
     joined = _CONJUNCTION.match(before)
     if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
         return False

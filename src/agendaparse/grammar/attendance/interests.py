@@ -14,6 +14,9 @@ if TYPE_CHECKING:
 
 MAX_CLAUSE_CHARS = 160  # searched before a word for a denial or a condition
 
+_RESPECTIVELY = regex.compile(  # of the interests, unlike "as chair and treasurer respectively"
+    r"(?:(?!\b(?:as|because|being|virtue|who|due)\b).)*\brespectively\b"
+)
 _CLASS = regex.compile(
     r"""(?ix) \m (?:
       (?P<non_pecuniary> non\W{0,3} (?:disclos\w+\s)? (?:pecuniary|financial) | (?-i:NPIs?) )
@@ -104,6 +107,15 @@ class InterestDetails(NamedTuple):
         """Return these details, with any that are missing taken from others."""
         withdrew = other.withdrew if self.withdrew is None else self.withdrew
         return InterestDetails(self.kind or other.kind, self.items or other.items, withdrew)
+
+    def divided(self, text: str, count: int) -> list[InterestDetails]:
+        """Return the details for each of several declarers: "in items 3 and 4 respectively" gives them one each."""
+        if count == 1 or not _RESPECTIVELY.match(text):
+            return [self] * count
+        kind = self.kind if len(find_classes(text)) < 2 or "personal and prejudicial" in text.lower() else None
+        if len(self.items) == count:
+            return [InterestDetails(kind, (item,), self.withdrew) for item in self.items]
+        return [InterestDetails(kind, self.items if len(self.items) == 1 else (), self.withdrew)] * count
 
 
 class ItemMention(NamedTuple):
