@@ -93,6 +93,7 @@ VOTE = "Councillor Elm moved that the pier be let. A recorded vote was taken.\n{
     [
         "For             Against         Abstain\nCllr Ash        Cllr Oak        Cllr Yew\nCllr Elm",
         "Cllr Ash   For\nCllr Oak   Against\nCllr Elm   For\nCllr Yew   Abstain",
+        "Cllr Ash   For\nCllr Fir   Absent\nCllr Oak   Against\nCllr Elm   For\nCllr Yew   Abstain",
     ],
 )
 def test_voters_in_columns_of_plain_text_are_on_their_own_side(columns):
@@ -172,3 +173,37 @@ def test_a_voter_below_the_table_of_votes_is_reported(row, reasons):
     table = f"For\tAgainst\tAbstain\nCllr Ash\tCllr Elm\tCllr Oak\n{row}"
     pack = with_item("Fence", f"Cllr Ash moved, seconded by Cllr Fir, that it be mended.\n\n{table}\n\nCARRIED")
     assert pack.quality.reasons == reasons
+
+
+@pytest.mark.parametrize(
+    ("body", "present", "chairs", "count"),
+    [
+        ("Cabinet", "Councillors Ann Ash (Chair), Bo Elm, Jane Harris Tom Yew, Cy Fir", ["Ann Ash"], 5),
+        ("Cabinet", "Councillors Ash, Chair, Young, Fir and Elm", ["Ash"], 4),
+        ("Cabinet", "Cllr Ash (Chair), Cllr Elm (Chair - first item)", ["Ash", "Elm"], 2),
+        ("Cabinet", "Cllr Ash (Chair), Cllr Elm\nIn attendance: An Objector", ["Ash"], 2),
+        ("Housing Panel", "Cllr Ash (Chair - Housing), Cllr Elm", ["Ash"], 2),
+        ("above Committee", "Cllr Ash (Mayor), Cllr Elm", [], 2),
+    ],
+)
+def test_the_people_and_the_chair_of_an_irregular_list(body, present, chairs, count):
+    found = parse(minutes(present=f"Present: {present}").replace("Cabinet", body)).minutes[0].attendance
+    assert ([one.person.name for one in found if one.role == "chair"], len(found)) == (chairs, count)
+
+
+@pytest.mark.parametrize(
+    "subject", ["the motion of Cllr Oak and Cllr Fir relating to tolls", "his wife, Cllr Fir item 3"]
+)
+def test_a_member_who_is_only_mentioned_declares_nothing(subject):
+    pack = with_item("Declarations of Interest", f"Cllr Elm declared an interest in {subject}.")
+    assert [one.person.name for one in pack.minutes[0].items[0].declarations] == ["Elm"]
+
+
+def test_too_many_voters_on_one_side_are_reported():
+    pack = parse(minutes(VOTE.format("For (2): Cllrs Ash, Elm\nAgainst (1): Cllrs Fir, Oak, Yew")))
+    assert "vote-count-mismatch" in pack.quality.reasons
+
+
+def test_a_time_that_the_chair_reports_is_not_the_close():
+    pack = parse(minutes() + "\nThe Convener advised that the consultation ends at 5pm on Friday.")
+    assert pack.minutes[0].concluded is None

@@ -44,7 +44,8 @@ _CAPITALISED_NEXT = regex.compile(rf"(?<!\.) (?!{ANY_TITLE}\b)\p{{Lu}}\p{{Ll}}")
 _PLURAL_TITLE = regex.compile(f"{CLLRS}|Messrs|Mesdames")
 _SEPARATOR = regex.compile(rf"{_AND}(?:by\s)?")
 _OWN_BUSINESS = regex.compile(r"\d|(?i:interest|personal|prejudicial|pecuniary|financial)")
-_ENTRY_END = regex.compile(rf"(?r)(?:{_OWN_BUSINESS.pattern})\s")
+_ENTRY_END = regex.compile(rf"(?r)(?:{_OWN_BUSINESS.pattern})[,;]?\s(?:and\s)?")
+_OWN_ITEM = regex.compile(r"(?i)\s(?:agenda\s)?items?\s\d")
 _NOTE_AT_END = regex.compile(rf"{_BRACKETS.pattern}\.?$")
 _APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
 _DECLARES = regex.compile(rf"\s?{ADVERBS}(?:ha[ds]\s)?{ADVERBS}(?i:declare[ds]|disclose[ds]|ddatgan)\b")
@@ -86,7 +87,7 @@ _AGENT = regex.compile(
 _LIKEWISE = regex.compile(r"(?r),?\sas\sdid\s")
 _OWN_ENTRY = regex.compile(  # "... and Cllr Elm - item 6", "... and Cllr Elm a personal interest"
     r"""(?ix) \s? (?: [-–—:(] | (?:re|regarding|concerning)\b | as\s(?:an?|s?he)\s | an?\s(?:[\w-]+\s){0,4}interest
-                    | (?:one|did\sso) \s (?:in|on|for)\b | (?:agenda\s)?items?\s\d | relating\sto\b
+                    | (?:one|did\sso) \s (?:in|on|for)\b
                     | (?:in|on|for|with) \s (?:agenda|item|minute|re(?:lation|spect|gard)|connection) )"""
 )
 _OWN_SENTENCE = regex.compile(
@@ -190,13 +191,14 @@ def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
         return True
     if previous.kind == "holder" and one.kind == "member" and before.endswith(" that "):  # the clerk speaks for them
         return _HAD_INTEREST.match(sentence, one.end) is not None
-    if one.kind == "member" and _ENTRY_END.match(before):  # lines that run on: "... item 3 Cllr Elm - item 4"
-        return _OWN_ENTRY.match(sentence, one.end) is not None
+    starts_entry = _OWN_ENTRY.match(sentence, one.end) or _OWN_ITEM.match(sentence, one.end)
+    if one.kind == "member" and starts_entry and _ENTRY_END.match(before):  # "... item 3 Cllr Elm item 4"
+        return True
     joined = _CONJUNCTION.match(before)
     if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
         return False
     link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, one.start - len(joined.group()))
-    is_parallel = link is not None and sentence.startswith((link["word"], " about "), one.end)
+    is_parallel = link is not None and sentence.startswith(link["word"], one.end)
     has_clause = is_parallel or (joined["word"] and _OWN_SENTENCE.match(sentence, one.end))
     is_in_reason = joined["again"] and link is None  # "as he was lobbied by residents and by Cllr Elm"
     return not is_in_reason and bool(has_clause or _OWN_ENTRY.match(sentence, one.end))

@@ -66,7 +66,7 @@ GROUP_HEADING: regex.Pattern[str] = regex.compile(
 CONCLUDED: regex.Pattern[str] = regex.compile(
     rf"""
       ^(?:the\s+)?{MEETING_NOUN}\s+(?=rose\b|adjourned\b)                               # The Committee rose
-    | (?:meeting|session|proceedings|business|{CHAIR})\b.{{0,80}}?
+    | (?:meeting|session|proceedings|business|{CHAIR}(?!\s\w+\sthat\s(?!.*\bmeeting)))\b.{{0,80}}?
       \b(?: clos(?:ed?|ing) | conclud(?:ed?|ing) | end(?:ed|ing|s)? | finish(?:ed|ing)? | terminat(?:ed?|ing) | rose
           | adjourned | declared\s+closed )\b                                           # The meeting ended
     | ^\s*(?:time\s+)?(?:closed|ended|concluded|finished|finish|end)(?:\s+at)?\b        # Closed at

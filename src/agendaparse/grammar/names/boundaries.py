@@ -72,6 +72,7 @@ _ENTRY_END = regex.compile(r"[BK]*(?:$|[-.:/|RPQT(])")
 _BRITISH_SURNAME = regex.compile(
     rf"""(?ix) (?! (?:ann|john|jean|paul|singh|kaur|luis|carlos|noor) $ )          # usual middle names
     (?: y?[^aeiouy]* [aeiou]+ [^aeiouy]+ | (?:ma?c|o['’]).+ | {SECOND_SURNAMES}    # one syllable: "Croft"; "McAsh"
+      | white | patel | harris | morris | martin | morgan | clarke | moore | allen | lee
       | .+ (?: [st]on | [ln]ey | er | ford | wood | field | ham | ck | ll | tt | [^aiou]s ) )"""
 )
 _ONLY_POSTS = JOB_WORDS - SURNAMES_TOO

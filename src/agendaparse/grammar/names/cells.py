@@ -52,7 +52,7 @@ _GROUP = regex.compile(
                | (?:the\s)? (?:administration|opposition) (?:\s members)?
     ) (?:\s*\(\d+\))? :?"""
 )
-_COUNT = regex.compile(r"\s*(?:\(\d+\))?\s*:?$")
+_COUNT = regex.compile(r"(?r)\s*(?:\(\d+\))?\s*:?$")
 _COLUMN_HEADER = regex.compile(
     r"(?:names?|job\s+title|title|role|position|post|designation|organisation|representing|portfolios?|wards?|party|"
     r"divisions?|(?:political\s+)?group|department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
@@ -136,7 +136,7 @@ def is_one_person(text: str) -> bool:
 
 def is_group_heading(text: str) -> bool:
     """Whether a text is the name of a political group or a ward. "Ann Ward" and "Green" may be people."""
-    name = _COUNT.sub("", text).lower()
+    name = _COUNT.sub("", text, count=1).lower()
     if name in PARTIES:
         return name != "green" or name != text.lower()
     if _GROUP.fullmatch(text) is None or is_titled(text) or ("," in text and is_name_cell(text)):

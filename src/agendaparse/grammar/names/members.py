@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
-from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_EXECUTIVE
+from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
@@ -130,13 +130,15 @@ def roles_at(
     """Correct the listed roles: a chair of a named body has that role only if it meets, and nobody else has it."""
     names = [body, *regex.split(r"(?i),| and | & ", body or "")]  # "Planning" is short for "Planning and Highways"
     own = [_key_words(name) for name in ([body, council, "Council"] if is_council_meeting(body) else names) if name]
+    subjects = [words - {"sub", *COMMITTEE_NOUNS} for words in own]  # and for "Planning Panel"
     posts = [_chair_post(person, role) for person, role in listed]
     roles = [None if post else role for post, (_, role) in zip(posts, listed, strict=True)]
     stated = set(roles)
     for index, post in ((index, post) for index, post in enumerate(posts) if post):
         role = parse_role(post["role"])
         may_be_ward = role == listed[index][1] and post["body"].lower() != "council"  # "(Chair, North Area)"
-        if role not in stated and (may_be_ward or (_key_words(post["body"]) in own and role not in roles)):
+        is_own = _key_words(post["body"]) in (own if _COMMITTEE.search(post["body"]) else subjects)
+        if role not in stated and (may_be_ward or (is_own and role not in roles)):
             roles[index] = role
     return roles
 
@@ -154,7 +156,8 @@ def _chair_post(person: PersonText, role: str | None) -> regex.Match[str] | None
         return None
     rest = regex.split(r"[(),]", person.raw.replace(post.group(), ",").replace(person.name, ","))
     is_stated = parse_role(post["role"]) != role or role in map(parse_role, rest)  # "(Chair of the Council) presiding"
-    return post if not is_stated and (post["body"].lower() == "council" or post["body"] in person.notes) else None
+    is_named = post["body"] in person.notes and not post["body"].islower()  # unlike "(Chair - first item)"
+    return post if not is_stated and (post["body"].lower() == "council" or is_named) else None
 
 
 def _only_attends(post: str) -> bool:

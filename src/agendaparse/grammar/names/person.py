@@ -282,7 +282,8 @@ def is_rare_name(text: str) -> bool:
     """Whether two words are a name if a label announces people, although one is a common word: "An Tran"."""
     first, _, last = text.lower().partition(" ")
     is_rare = first in RARE_GIVEN_NAMES or last in ("england", "ireland")  # other rare surnames end the names of wards
-    return is_rare and last.isalpha() and name_shaped(text, is_expected=True)
+    is_article = first == "an" and last[:1] in "aeiou"  # "An Objector"
+    return is_rare and not is_article and last.isalpha() and name_shaped(text, is_expected=True)
 
 
 def is_listed_member(name: str) -> bool:

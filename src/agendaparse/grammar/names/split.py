@@ -180,7 +180,8 @@ def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
     """Whether a comma is inside a post: "Chair, Housing Panel", "Director, Support Services (Ms B Fir)"."""
     if chaired := _chaired_around(text, start, comma.start()):
         body = chaired["body"]
-        return names_other_body(body) and not (TITLED_NAME.search(body) or has_name_words(body.split()))
+        may_be_name = has_name_words(body.split(), is_expected=" " not in body)
+        return names_other_body(body) and not (TITLED_NAME.search(body) or may_be_name)
     field = _FIELD.match(text, comma.end())
     return field is not None and is_job_title(text[start : comma.start()]) and not is_job_title(field["field"])
 

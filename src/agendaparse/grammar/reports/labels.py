@@ -37,7 +37,8 @@ PROTECTIVE_MARKINGS = r"""
 """Markings of the government's security classification, which many councils print on every page."""
 
 GENERIC_TITLES = rf"""
-      (?:(?:{BODY_NOUN}|officer'?s?|decision|public|open|full|covering|cover|key|delegated
+      (?:(?:(?!commission|panel|forum){BODY_NOUN}                    # their reports go to another body under that title
+           |officer'?s?|decision|public|open|full|covering|cover|key|delegated
            |joint|agenda|member|scrutiny|overview|planning|report|staff|information|action|administrative
            |city|town|corporate|briefing)\s+)*
       (?: (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                # Cabinet Decision Form

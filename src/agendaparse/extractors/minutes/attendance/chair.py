@@ -203,10 +203,10 @@ def _words_beside(person: PersonText, lists: Sequence[Block]) -> Iterator[str]:
         yield from (before, after.partition(";")[0] if after.startswith(",") else "") if name else ()
 
 
-def apply_civic_office(body: str | None, roster: Roster) -> None:
+def apply_civic_office(title: str, roster: Roster) -> None:
     """At a meeting of the full council, take the mayor or speaker who is listed first as the chair."""
     first = next((one for one in roster.entries if one.status != "officer"), None)
-    if first is None or roster.has_presider or not is_council_meeting(body):
+    if first is None or roster.has_presider or not is_council_meeting(title):
         return
     offices = (first.position or "", first.person.office or "", *first.person.notes)
     if first.status == "present" and any(map(_MAYOR.fullmatch, offices)):

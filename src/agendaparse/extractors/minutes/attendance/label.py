@@ -126,7 +126,8 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
     apply_listed_post(outline.preamble, roster)
-    apply_civic_office(body, roster)
+    title = next((one.text for one in outline.preamble if "minutes" in one.text.lower()), "")
+    apply_civic_office(f"{body or ''} {title}", roster)  # the title may name a committee that was not extracted
     remove_absent_chair(body, roster)
     return roster
 

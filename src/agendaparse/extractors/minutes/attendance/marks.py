@@ -39,7 +39,6 @@ _STATUS_CELL = regex.compile(
     (?: ,\s+ (?P<virtual>virtual) )?                                                     # "Present, virtual"
     | (?P<unknown> expected | not\s+required )"""
 )
-_ANY_MEANING = regex.compile(f"(?ix){_MEANING}")
 _KEY_ENTRY = regex.compile(
     rf"""(?ix) (?:^|(?<=[\s,;(]))
     \(? (?P<mark> {_SYMBOL}                 # "* Absent"
@@ -79,7 +78,7 @@ def take_key(rows: Sequence[ListRow]) -> tuple[MarkKey, list[ListRow]]:
     others: list[ListRow] = []
     for row in rows:
         text = row.text
-        legend = text if len(text) < MAX_KEY_LENGTH and _ANY_MEANING.search(text) else ""
+        legend = text if len(text) < MAX_KEY_LENGTH else ""
         entries = list(_KEY_ENTRY.finditer(legend))
         key.update((entry["mark"], _meaning(entry)) for entry in (*entries, *_KEY_MEANING_FIRST.finditer(legend)))
         is_key = bool(entries) and text[: entries[0].start()].strip(" (:").lower() in ("", "key", "note")

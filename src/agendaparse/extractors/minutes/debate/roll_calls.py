@@ -14,7 +14,13 @@ from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
-from agendaparse.grammar.debates.voters import find_voters, is_known, is_name_list, split_count, starts_with_voter
+from agendaparse.grammar.debates.voters import (
+    find_voters,
+    is_known,
+    is_name_list,
+    split_count,
+    starts_with_voter,
+)
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.members import is_vacancy
 from agendaparse.grammar.names.parse import PersonText, is_person_name, starts_with_person
@@ -82,7 +88,8 @@ class Roll:
         if len(sides) < 2 and not any(side.voters for side in sides.values()):
             return None
         *others, last = self.sides
-        if last.votes.count and len(last.votes.voters) == sum(one.votes.count or 0 for one in known) > last.votes.count:
+        unnamed = sum(one.votes.count or 0 for one in others if not one.votes.voters)
+        if unnamed and last.votes.count and len(last.votes.voters) == unnamed + last.votes.count:
             last.votes.voters.clear()  # the counts show that these are the names of every side
         has_bare_headings = last.votes.count is None and not any(one.heading.names for one in others)
         if others and has_bare_headings and known == [last] and last.block is not None:
@@ -152,14 +159,19 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
 
 def _read_rows(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
     """Read rows of a name and, to its right, the vote, which must not be taken for the heading of the next name."""
-    roll, end = Roll(), start
-    while end + 1 < len(body) and body[end + 1].left > body[end].left + COLUMN_TOLERANCE:
-        name, side = body[end], parse_side(body[end + 1].text)
-        if side is None or side.names or side.count is not None or not _is_voter(name.text, attending):
+    roll, end, at = Roll(), start, start
+    while at + 1 < len(body):
+        name, is_beside = body[at], body[at + 1].left > body[at].left + COLUMN_TOLERANCE
+        side = parse_side(body[at + 1].text) if is_beside else None
+        is_row = not side.names and side.count is None if side else at > start  # an absent member has no vote
+        if not (is_row and (_is_voter(name.text, attending) or is_person_name(name.text))):
             break
-        _add_side(roll, replace(side, names=name.text), name, attending)
-        end += 2
-    event = roll.to_event(body[start:end]) if end - start >= 2 * MIN_VOTERS_CALLED else None
+        at += 1 + is_beside
+        if side is not None:
+            _add_side(roll, replace(side, names=name.text), name, attending)
+            end = at
+    is_list = sum(len(one.votes.voters) for one in roll.sides) >= MIN_VOTERS_CALLED
+    event = roll.to_event(body[start:end]) if is_list else None
     return RollCall(event, end) if event is not None else None
 
 
