@@ -20,6 +20,7 @@ from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvid
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.text import fold
+from agendaparse.grouping import group_pairs
 
 Aliases = Mapping[str, Mapping[str, str]]
 """Council, or "" for any → a spelling → the name of the person that a profile says it is."""
@@ -338,10 +339,7 @@ def _minutes_id(mention: Mention) -> str:
 
 def _with_evidence(spelling: _Spelling, stated: Mapping[str, str]) -> _Spelling:
     """Add evidence for the mentions whose spelling differs from the one that their meeting or a profile gives."""
-    others: dict[str, list[Mention]] = {}
-    for mention in spelling.mentions:
-        if _plain(mention.name) != _plain(spelling.name):
-            others.setdefault(mention.name, []).append(mention)
+    others = group_pairs((one.name, one) for one in spelling.mentions if _plain(one.name) != _plain(spelling.name))
     for name, mentions in others.items():
         meetings = len({mention.meeting_key or _minutes_id(mention) for mention in mentions})
         where = "a meeting" if meetings == 1 else f"{meetings} meetings"

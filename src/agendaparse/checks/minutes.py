@@ -15,6 +15,7 @@ from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import parse_int
+from agendaparse.grouping import group_by
 from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes, Section
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
@@ -121,9 +122,7 @@ def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
 
     For a few people that is the writer's slip, and `info`. For most of those absent, a list was probably misread.
     """
-    namesakes: dict[str, list[Attendance]] = {}
-    for entry in minutes.attendance:
-        namesakes.setdefault(surname(entry.person.name), []).append(entry)
+    namesakes = group_by(minutes.attendance, lambda entry: surname(entry.person.name))
     pairs = (pair for entries in namesakes.values() for pair in combinations(entries, 2))
     conflicts = [
         (entry, other)

@@ -11,6 +11,7 @@ from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
 from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.grouping import group_by
 from agendaparse.models import CorrectionAction, Where
 from agendaparse.readers.source import decode
 
@@ -76,10 +77,7 @@ def load_corrections(place: str | os.PathLike[str]) -> dict[str, Corrections]:
         SourceError: A file cannot be read.
         UsageError: A file is not a corrections file.
     """
-    found: dict[str, list[Corrections]] = {}
-    for path in _files(Path(place)):
-        one = _read(path)
-        found.setdefault(one.sha256, []).append(one)
+    found = group_by(map(_read, _files(Path(place))), lambda one: one.sha256)
     return {paper: _merged(sorted(several, key=lambda one: one.saved)) for paper, several in found.items()}
 
 

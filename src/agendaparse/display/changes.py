@@ -9,6 +9,7 @@ from itertools import zip_longest
 from typing import Any, Literal, NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
+from agendaparse.grouping import group_by
 from agendaparse.models import AgendaPack, Evidence, MinuteItem, Person, Record
 
 _NAMES = ("person", "name", "title", "text", "reference", "number")  # the first that a record has identifies it
@@ -120,10 +121,8 @@ class ProfileComparison:
     @property
     def groups(self) -> dict[tuple[str, str], list[FactChange]]:
         """The changes by their `change` and `fact`: those lost, then those gained, then those changed."""
-        groups: dict[tuple[str, str], list[FactChange]] = defaultdict(list)
-        for one in sorted(self.changes, key=lambda one: one.change, reverse=True):
-            groups[one.change, one.fact].append(one)
-        return dict(groups)
+        ordered = sorted(self.changes, key=lambda one: one.change, reverse=True)
+        return dict(group_by(ordered, lambda one: (one.change, one.fact)))
 
     def __str__(self) -> str:
         """The number of papers changed, the groups, and the entries without effect."""

@@ -13,6 +13,7 @@ from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.display.changes import ProfileComparison
 from agendaparse.display.tables import E, markup, table
+from agendaparse.grouping import group_by
 from agendaparse.models import AgendaPack, Diagnostic
 
 MAX_FINDINGS_SHOWN = 12  # of one group
@@ -131,9 +132,7 @@ class CheckReport:
     @cached_property
     def groups(self) -> tuple[ReviewGroup, ...]:
         """The papers that need review, grouped by council and main reason. The most serious reason comes first."""
-        grouped: dict[tuple[str, str], list[CheckedPaper]] = {}
-        for paper in self.needing_review:
-            grouped.setdefault(((paper.council or "").casefold(), paper.reasons[0]), []).append(paper)
+        grouped = group_by(self.needing_review, lambda paper: ((paper.council or "").casefold(), paper.reasons[0]))
         members = sorted(grouped.values(), key=lambda papers: (_worst_first(papers[0])[:2], -len(papers)))
         return tuple(ReviewGroup(papers[0].council, papers[0].reasons[0], tuple(papers)) for papers in members)
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, runtime_checkable
 from agendaparse.arguments import checks_types
 from agendaparse.display.picture import SCALE, draw_text
 from agendaparse.errors import UsageError
+from agendaparse.grouping import group_pairs
 from agendaparse.models import Where
 from agendaparse.readers import Source, SourceLike, only_paper, open_source, read
 from agendaparse.readers.pdf import opened
@@ -69,9 +70,7 @@ def show_evidence(source: SourceLike | Originals, record: Any, *, password: str 
     """
     from PIL import Image
 
-    boxes_by_page: dict[CitedPage, list[Box]] = {}
-    for cited, box in _cited_boxes(record):
-        boxes_by_page.setdefault(cited, []).append(box)
+    boxes_by_page = group_pairs(_cited_boxes(record))
     shown = dict(islice(boxes_by_page.items(), MAX_PAGES))
     strips: list[Image.Image] = []
     find = getattr(source, "source", None)  # an archive; importing its class needs the `archive` extra

@@ -23,6 +23,7 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
+from agendaparse.grouping import group_by
 from agendaparse.layout.tables import stitch
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.split import Paper
@@ -244,9 +245,7 @@ def _wrapped(name: str, text: str) -> str:
 
 def _collapsed(fields: list[str]) -> list[str]:
     """Collapse paths that differ only in their indices."""
-    alike: dict[str, list[str]] = {}
-    for field in fields:
-        alike.setdefault(_INDEX.sub("", field), []).append(field)
+    alike = group_by(fields, lambda field: _INDEX.sub("", field))
     return [f"{one[0]} (and {len(one) - 1} more like it)" if len(one) > 1 else one[0] for one in alike.values()]
 
 

@@ -14,12 +14,12 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import NamedTuple, Protocol, TypeVar, cast
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document.blocks import Block, Cell, Item, Table
 from agendaparse.document.content import Run
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.texts import blocks_in
+from agendaparse.grouping import group_consecutive
 
 T = TypeVar("T")
 

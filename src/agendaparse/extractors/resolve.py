@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.text import fold
+from agendaparse.grouping import group_pairs
 from agendaparse.models import Meeting, Minutes, RagTable, Report
 
 # In minutes, these generic names refer to the pack's own committee.
@@ -27,10 +28,7 @@ def resolve_minutes(minutes: Sequence[Minutes], meeting: Meeting | None) -> tupl
 
 def resolve_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tuple[RagTable, ...]:
     """Give each RAG table the title of its report, if its item has only one report."""
-    titles: dict[str, list[str]] = {}
-    for report in reports:
-        if report.agenda_item and report.title:
-            titles.setdefault(report.agenda_item, []).append(report.title)
+    titles = group_pairs((one.agenda_item, one.title) for one in reports if one.agenda_item and one.title)
     unique = {item: found[0] for item, found in titles.items() if len(found) == 1}
     return tuple(
         table.model_copy(update={"report": unique.get(table.agenda_item or "", table.report)}) for table in tables

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import repeat
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.grammar.text_widths import margin_windows
+from agendaparse.grouping import group_consecutive
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.continuation import completes_broken_word, continued_paragraph, is_next_line
 from agendaparse.layout.labels import is_label

@@ -11,9 +11,9 @@ from itertools import pairwise
 from operator import attrgetter
 from statistics import median_low
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Box, Line, Run, Segment
 from agendaparse.grammar.text import SOFT_HYPHENS, normalise
+from agendaparse.grouping import group_consecutive
 from agendaparse.layout.labels import is_label
 
 SAME_BASELINE = 0.25  # a bold number and its text may differ by a point

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import heapq
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -20,6 +19,7 @@ from agendaparse.document import (
     Run,
     Table,
 )
+from agendaparse.grouping import group_by
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
 from agendaparse.layout.block_builder import make_block
@@ -127,10 +127,7 @@ def _furniture(
         if not halves:
             return take_furniture(document.pages, traits, grids, wording)
         found = take_furniture_from_halves(document.pages, halves, traits, wording)
-    by_page: dict[int, list[Furniture]] = defaultdict(list)
-    for furniture in found:
-        by_page[furniture.page].append(furniture)
-    return by_page
+    return group_by(found, lambda furniture: furniture.page)
 
 
 def _report_textless(pages: Sequence[Page]) -> list[Notice]:

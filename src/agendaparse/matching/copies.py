@@ -10,7 +10,7 @@ difference in the papers.
 from __future__ import annotations
 
 import re
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
@@ -20,6 +20,7 @@ from itertools import combinations, pairwise, product
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.editions import without_marks
 from agendaparse.grammar.numbers.sums import sums_in
+from agendaparse.grouping import group_by
 from agendaparse.matching.editions import Edition, Record, fuller_first, in_order, why_preferred
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
@@ -246,9 +247,7 @@ def _letters(text: str) -> str:
 
 def _papers(contents: Sequence[_Content]) -> list[list[_Content]]:
     """Group the editions of each paper, the most similar first. Records in one file are never the same paper."""
-    by_name: dict[Terms, list[_Content]] = defaultdict(list)
-    for content in contents:
-        by_name[name_of(getattr(content.edition.record, "title", None))].append(content)
+    by_name = group_by(contents, lambda content: name_of(getattr(content.edition.record, "title", None)))
     unnamed = by_name.get(frozenset(), [])
     pairs = [pair for same in by_name.values() for pair in combinations(same, 2)]
     pairs += [pair for name, same in by_name.items() if name for pair in product(same, unnamed)]

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from agendaparse.consecutive import group_consecutive, join_consecutive
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.tables.headers import is_usual_header
+from agendaparse.grouping import group_consecutive, join_consecutive
 from agendaparse.readers.html.tables import check_table_size
 
 MIN_COLUMNS = 3  # two may be a number and its paragraph, or a label and its value

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from string import ascii_lowercase
 
@@ -10,6 +9,7 @@ from agendaparse.document import Notice
 from agendaparse.document.texts import OPENING_BLOCKS
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.label_features import SUBJECT_LABEL, label_count
+from agendaparse.grouping import group_pairs
 from agendaparse.models.common import number_key
 from agendaparse.split.assignment import Listing
 from agendaparse.split.pages.first_pages import TITLE_BLOCK_LABELS
@@ -61,10 +61,7 @@ def _wrong_ranges(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, 
     """Report each range that differs from its item's papers, and each item that has papers but no range."""
     if paging.shift is None or not ranges:
         return
-    by_item: dict[str, list[Paper]] = defaultdict(list)
-    for paper in papers:
-        if paper.agenda_item:
-            by_item[number_key(paper.agenda_item)].append(paper)
+    by_item = group_pairs((number_key(paper.agenda_item), paper) for paper in papers if paper.agenda_item)
     if any(paging.pdf_page(first) for first, _ in ranges.values()):  # a front sheet published alone has none of them
         starts_only = all(first == last for first, last in ranges.values())
         for item, (low, high) in ranges.items():

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
+from agendaparse.grouping import group_pairs
 from agendaparse.models import AgendaPack, Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import file_of
@@ -89,11 +90,8 @@ def pages_of_rows(block: SectionBlock, first: int, end: int) -> tuple[Where, ...
 
 def _by_section(pack: AgendaPack, records: Sequence[Minutes | Report]) -> dict[int, list[int]]:
     """Map the identity of a section to the indexes of the records that were read from it."""
-    found: dict[int, list[int]] = {}
-    for index, record in enumerate(records):
-        if (section := pack.section_of(record)) is not None:
-            found.setdefault(id(section), []).append(index)
-    return found
+    sections = map(pack.section_of, records)
+    return group_pairs((id(section), index) for index, section in enumerate(sections) if section is not None)
 
 
 def _resumed_in(section: Section, pack: AgendaPack) -> list[int]:

@@ -25,6 +25,7 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import fold, folded_words
+from agendaparse.grouping import group_by
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.text.passages import passages_of
@@ -99,9 +100,7 @@ def _meetings(archive: Archive) -> list[_Meeting]:
 
 
 def _grouped(meetings: Iterable[_Meeting], *columns: str) -> list[list[_Meeting]]:
-    groups: dict[tuple[str, ...], list[_Meeting]] = defaultdict(list)
-    for meeting in meetings:
-        groups[tuple(fold(meeting.row[column] or "") for column in columns)].append(meeting)
+    groups = group_by(meetings, lambda meeting: tuple(fold(meeting.row[column] or "") for column in columns))
     return list(groups.values())
 
 

@@ -7,8 +7,7 @@ pack. `matching/` decides what is a copy. Only the files whose records may be co
 from __future__ import annotations
 
 import datetime as dt
-from collections import defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Final
@@ -23,6 +22,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.rows import to_arrow, with_column
+from agendaparse.grouping import group_by
 from agendaparse.matching.copies import Copy, find_copies, name_of
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.items import is_same_entry
@@ -107,10 +107,8 @@ class Comparison:
             for row in part.filter(wanted).to_pylist():
                 row["id"] = "/".join(row["id"].split("/")[:3])
                 records.setdefault(row["id"], row)
-        found: dict[str | None, list[Row]] = defaultdict(list)
-        for _, row in sorted(records.items()):
-            found[self.successors.get(row["meeting_key"], row["meeting_key"])].append(row)
-        return found
+        rows = (row for _, row in sorted(records.items()))
+        return group_by(rows, lambda row: self.successors.get(row["meeting_key"], row["meeting_key"]))
 
     def _file(self, row: Row) -> MeetingFile | None:
         if row["pack"] not in self._loaded:
@@ -178,18 +176,11 @@ def _is_full_agenda(row: Row) -> bool:
     return bool(row["items"]) and not row["supplement"]
 
 
-def _grouped(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> list[list[Row]]:
-    groups: dict[Hashable, list[Row]] = defaultdict(list)
-    for row in rows:
-        groups[key(row)].append(row)
-    return list(groups.values())
-
-
 def _with_namesakes(rows: Sequence[Row], title: str) -> list[Row]:
     """The records whose title is in another file too. One without a title may repeat any of its item."""
-    groups = _grouped(rows, lambda row: name_of(row[title]))
+    groups = list(group_by(rows, lambda row: name_of(row[title])).values())
     untitled = {row["item_id"] for row in rows if not name_of(row[title])}
-    groups += _grouped((row for row in rows if row["item_id"] in untitled), lambda row: row["item_id"])
+    groups += group_by((row for row in rows if row["item_id"] in untitled), lambda row: row["item_id"]).values()
     return list({row["id"]: row for same in groups if _in_several_packs(same) for row in same}.values())
 
 
@@ -202,14 +193,14 @@ def _with_same_text(catalogue: Catalogue, sets: Sequence[Row]) -> list[list[Row]
             if (record := "/".join(row["id"].split("/")[:3])) in longest:
                 longest[record] = max(longest[record], row["text"] or "", key=len)
     starts = {record: normalise_name(text)[:UNDATED_KEY_CHARS] for record, text in longest.items()}
-    return _grouped(sets, lambda row: (row["council"], row["committee"], starts[row["id"]]))
+    return list(group_by(sets, lambda row: (row["council"], row["committee"], starts[row["id"]])).values())
 
 
 def _repeated_rows(key: str | None, agendas: Sequence[Row], rows: Iterable[Row], column: str) -> Iterator[Row]:
     """The entries or members of later agendas that an earlier one has too. `column` identifies them."""
     order = {agenda["pack"]: index for index, agenda in enumerate(agendas)}
     rows = sorted((row for row in rows if row[column]), key=lambda row: order.get(row["pack"], len(order)))
-    for first, *others in _grouped(rows, lambda row: row[column]):
+    for first, *others in group_by(rows, lambda row: row[column]).values():
         for row in others:
             if row["pack"] != first["pack"] and is_same_entry(row.get("title"), first.get("title")):
                 yield _copy_row(key, row, first)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
@@ -32,6 +31,7 @@ from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.rows import to_arrow
 from agendaparse.archive.writing.writer import commit_tables, rewrite_chunks, select_files, write_chunk
+from agendaparse.grouping import group_by, group_pairs
 
 ALLOCATIONS_PER_COLLECTION = 100_000
 
@@ -125,10 +125,8 @@ def _moves_linked_files(groups: Groups, moved: Moves, new_chunks: Collection[str
 
 def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: str | None) -> None:
     """Build the rows of some moved files again, from their JSON."""
-    by_chunk: dict[str, list[Row]] = defaultdict(list)
-    for member in (member for members in groups.values() for member in members if member.published):
-        if row := moved.get(member.file.row["id"]):
-            by_chunk[member.file.chunk].append(row)
+    published = (member.file for members in groups.values() for member in members if member.published)
+    by_chunk = group_pairs((file.chunk, moved_row) for file in published if (moved_row := moved.get(file.row["id"])))
     for chunk, rows in sorted(by_chunk.items()):
         write_chunk(store, new_chunk(), rows, [chunk], run)
 
@@ -136,11 +134,8 @@ def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: 
 def _with_matters(new: list[Row], kept: list[Row], stored: list[Row]) -> list[Row]:
     """All rows of `items`, with the matters found again around those that are new, changed or gone."""
     kept_ids = {row["id"] for row in kept}
-    rows, changed = defaultdict[str, list[Row]](list), defaultdict[str, list[Row]](list)
-    for row in (*new, *kept):
-        rows[_council_of(row)].append(row)
-    for row in (row for row in (*new, *stored) if row["id"] not in kept_ids):
-        changed[_council_of(row)].append(row)
+    rows = group_by((*new, *kept), _council_of)
+    changed = group_by((row for row in (*new, *stored) if row["id"] not in kept_ids), _council_of)
     result = {row["id"]: row for row in kept}
     for council, some in changed.items():
         affected = affected_by(some, rows[council])

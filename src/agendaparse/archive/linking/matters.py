@@ -10,7 +10,7 @@ from __future__ import annotations
 import datetime as dt
 import hashlib
 from bisect import bisect_left, bisect_right
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -21,6 +21,7 @@ from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.writing.collect import Row
 from agendaparse.grammar.dates import MONTHS
+from agendaparse.grouping import group_by, group_pairs
 from agendaparse.matching.titles import (
     ROUTINE_WORDS,
     STAGE_WORDS,
@@ -141,9 +142,7 @@ def affected_by(changed: Sequence[Row], rows: Sequence[Row]) -> list[Row]:
     if len(ids) * MIN_ITEMS_PER_CHANGE > len(rows):
         return list(rows)
     items = sorted(map(_Item, rows), key=lambda item: item.date)
-    sharing: dict[str, list[_Item]] = defaultdict(list)
-    for item in (one for one in items if one.row["reference"]):
-        sharing[item.row["reference"]].append(item)
+    sharing = group_by((one for one in items if one.row["reference"]), lambda item: item.row["reference"])
     reached = {item for item in items if item.row["id"] in ids}
     pending = [item for item in map(_Item, changed) if not item.is_routine]
     while pending:
@@ -173,18 +172,13 @@ def _matter_id(first: _Item) -> str:
 
 
 def _by_reference(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
-    groups: dict[str, list[_Item]] = defaultdict(list)
-    for item in (one for one in items if one.row["reference"]):
-        groups[item.row["reference"]].append(item)
+    groups = group_by((one for one in items if one.row["reference"]), lambda item: item.row["reference"])
     return ((earlier, later, "reference") for same in groups.values() for earlier, later in pairwise(same))
 
 
 def _with_similar_titles(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, None]]:
     """Pair each item with those of the months around it that have one of its rarest words."""
-    with_word: dict[str, list[_Item]] = defaultdict(list)
-    for item in (one for one in items if one.row["meeting_date"]):
-        for word in item.words:
-            with_word[word].append(item)
+    with_word = group_pairs((word, item) for item in items if item.row["meeting_date"] for word in item.words)
     counts = Counter({word: len(found) for word, found in with_word.items()})
     pairs: dict[tuple[_Item, _Item], None] = {}
     for item in (one for one in items if one.row["meeting_date"]):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 
@@ -14,6 +13,7 @@ from agendaparse.archive.people import Aliases, namesakes_key, resolve_people, s
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.persons import ArchivedPerson, Mention
 from agendaparse.archive.writing.collect import Row
+from agendaparse.grouping import group_pairs
 
 Namesakes = tuple[str, str]
 """A council and a surname. People are resolved within these."""
@@ -42,9 +42,7 @@ def link_persons(parts: Mapping[str, pa.Table], packs: Collection[str] | None, a
     `parts` has the rows of `people` by chunk.
     """
     found = LinkedPersons()
-    groups: dict[Namesakes, list[tuple[str, Row]]] = defaultdict(list)
-    for chunk, row in _mentions(parts, packs, aliases):
-        groups[namesakes_key(row, aliases)].append((chunk, row))
+    groups = group_pairs((namesakes_key(row, aliases), (chunk, row)) for chunk, row in _mentions(parts, packs, aliases))
     for key, rows in groups.items():
         mentions = [from_row(Mention, row, {}) for _, row in rows]
         people = [one for one in resolve_people(mentions, stated_names(rows[0][1]["council"], aliases)) if one.id]

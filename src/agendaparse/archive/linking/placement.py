@@ -14,6 +14,7 @@ from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.linking.schedule import NotHeld, Schedule
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.grouping import group_by, group_pairs
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 
@@ -50,9 +51,7 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
 
     The files of a meeting that was moved are with those of its new date.
     """
-    by_folder: dict[str, list[StoredFile]] = defaultdict(list)
-    for file in files:
-        by_folder[file.folder].append(file)
+    by_folder = group_by(files, lambda file: file.folder)
     folders = {path: _Folder(inside) for path, inside in by_folder.items()}
     meetings = {row: meeting for folder in folders.values() for row, meeting in folder.meetings.items()}
     listings, schedule = Listings(catalogue, meetings, files), Schedule(files, meetings, catalogue)
@@ -130,10 +129,8 @@ class _Folder:
         return 2 * dates.count(meeting.date) + 1 >= len(dates) if meeting.date else True
 
     def _share_councils(self, is_single: bool) -> None:
-        by_date: dict[dt.date | None, list[tuple[StoredFile, NamedMeeting]]] = defaultdict(list)
-        for file in self._files:
-            if file.own_council and (named := _main_meeting(file)).date:
-                by_date[named.date].append((file, named))
+        meetings = ((file, _main_meeting(file)) for file in self._files if file.own_council)
+        by_date = group_pairs((named.date, (file, named)) for file, named in meetings if named.date)
         of_folder = _stated_council(self._files) if is_single else None
         for file in self._files:
             if file.council is None:

@@ -19,6 +19,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.rows import with_column
 from agendaparse.grammar.meetings.editions import DateChange
+from agendaparse.grouping import group_pairs
 from agendaparse.matching.editions import change_in
 from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of
 from agendaparse.matching.titles import KINDS_OF_BODY, terms_of
@@ -62,11 +63,9 @@ class Schedule:
         self._unusual.update(day.id for day in self._sittings)
 
     def _split_days(self) -> None:
-        days: dict[Meeting, list[NamedMeeting]] = defaultdict(list)
-        for row, (_, named) in self._documents.items():
-            if self.meetings[row].key and named.items:
-                days[self.meetings[row]].append(named)
-        days = {day: documents for day, documents in days.items() if _may_be_several(documents)}
+        dated = ((self.meetings[row], named) for row, (_, named) in self._documents.items())
+        by_day = group_pairs((day, named) for day, named in dated if day.key and named.items)
+        days = {day: documents for day, documents in by_day.items() if _may_be_several(documents)}
         outlines = self._outlines([one.row for documents in days.values() for one in documents])
         for day, documents in days.items():
             rows = {outlines[one.row]: one.row for one in documents}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import replace
 
@@ -23,6 +22,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.views.members import AttendanceCounter
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.parse import parse_person, same_person
+from agendaparse.grouping import group_pairs
 
 __all__ = ["ArchivedPerson", "Mention", "MergeEvidence", "find_people", "resolve_people"]
 
@@ -40,9 +40,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
     printed = [one for one in pc.unique(people.to_arrow("name")["name"]).to_pylist() if surname_of(one) in surnames]
     rows = people.filter(is_in("name", printed)).rows()
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
-    groups: dict[tuple[str, str], list[Mention]] = defaultdict(list)
-    for row in rows:
-        groups[namesakes_key(row, aliases)].append(from_row(Mention, row, files))
+    groups = group_pairs((namesakes_key(row, aliases), from_row(Mention, row, files)) for row in rows)
     copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
     found = [
         _without_copies(person, copies)

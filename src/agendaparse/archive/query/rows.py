@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterable, Mapping
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from agendaparse.grouping import group_by
+
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader
 
@@ -23,7 +25,4 @@ def by_id(table: TableReader, *columns: str) -> dict[str, Row]:
 def grouped(rows: Iterable[T], key: str | Callable[[T], object]) -> defaultdict[Any, list[T]]:
     """Group rows by a column or a function, keeping their order."""
     key_of: Callable[[Any], object] = itemgetter(key) if isinstance(key, str) else key
-    groups = defaultdict(list)
-    for row in rows:
-        groups[key_of(row)].append(row)
-    return groups
+    return group_by(rows, key_of)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from itertools import islice
@@ -25,6 +25,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.payments import money_in
+from agendaparse.grouping import group_pairs
 from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, terms_of, words_only
 
 if TYPE_CHECKING:
@@ -128,10 +129,7 @@ def timeline_of_hits(tables: Tables, words: str, hits: SearchResults) -> Timelin
 
     An item that only mentions the words is followed only if no title has them, and its matter is not a running one.
     """
-    by_item: dict[str | None, list[Hit]] = defaultdict(list)
-    for hit in hits:
-        for item_id in (hit.item_id, *hit.other_items):
-            by_item[item_id].append(hit)
+    by_item = group_pairs((item_id, hit) for hit in hits for item_id in (hit.item_id, *hit.other_items))
     matching = tables["items"].filter(is_in("id", filter(None, by_item))).rows()
     named = [item for item in matching if _is_named(item, hits.query)]
     matters = {item["matter_id"] for item in named or matching}
@@ -289,11 +287,7 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
     votes = {row["motion"]: row for row in rows["votes"]}
     rows["motions"] = [row | {"vote": votes.get(row["id"])} for row in rows["motions"]]
     _add_contexts(tables, rows)
-    records: dict[tuple[str, str], list[Row]] = defaultdict(list)
-    for name, found in rows.items():
-        for row in found:
-            records[name, row["item_id"]].append(row)
-    return records
+    return group_pairs(((name, row["item_id"]), row) for name, found in rows.items() for row in found)
 
 
 def _add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]]) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
@@ -14,6 +13,7 @@ from agendaparse.archive.writing.collect import Row, RowNode, table_text
 from agendaparse.grammar.numbers.amounts import SCALE
 from agendaparse.grammar.tables.money_columns import column_units
 from agendaparse.grammar.text import WORD, words_in
+from agendaparse.grouping import group_pairs
 from agendaparse.text.passages import Passage, passages_of
 
 MIN_QUOTE_CHARS = 25  # a shorter text may recur by chance, so it is indexed wherever it is printed
@@ -41,10 +41,7 @@ class _Indexed:
 
 def add_full_text(paper: RowNode, pack: models.AgendaPack) -> None:
     """Add every block that is not yet in `paragraphs`. The rows of all typed records must have been added."""
-    by_page: dict[int | None, list[Row]] = defaultdict(list)
-    for row in paper.rows["paragraphs"]:
-        if row["kind"] != "section":
-            by_page[row["page"]].append(row)
+    by_page = group_pairs((row["page"], row) for row in paper.rows["paragraphs"] if row["kind"] != "section")
     scopes: dict[range, tuple[_Indexed, _Indexed]] = {}
     for number, passage in enumerate(passages_of(pack)):
         pages = passage.section.pages

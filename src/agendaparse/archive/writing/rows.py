@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -18,6 +17,7 @@ from agendaparse.archive.writing.collect import Row, RowNode
 from agendaparse.archive.writing.full_text import add_full_text
 from agendaparse.archive.writing.meeting_context import MeetingContext, context_of
 from agendaparse.archive.writing.rag_rows import add_rag_rows
+from agendaparse.grouping import group_pairs
 from agendaparse.matching.editions import notice_in
 from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.papers import appendix_heading
@@ -149,9 +149,8 @@ def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: mo
         )
         node.add_person(entry.person, entry.role or entry.status, position=entry.position)
         node.add_person(substituted, "substituted")
-    concerns: dict[tuple[int, int], list[str]] = defaultdict(list)
-    for link in link_declarations(minutes):
-        concerns[link.item, link.declaration].append(f"{meeting.id}/items/{link.business}")
+    links = link_declarations(minutes)
+    concerns = group_pairs(((link.item, link.declaration), f"{meeting.id}/items/{link.business}") for link in links)
     for index, item in enumerate(minutes.items):
         _add_minute(meeting, item, index, [concerns[index, at] for at in range(len(item.declarations))])
 

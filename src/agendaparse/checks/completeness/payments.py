@@ -13,7 +13,6 @@ from typing import NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks
-from agendaparse.consecutive import group_consecutive
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
@@ -51,6 +50,7 @@ from agendaparse.grammar.tables.payments import (
     subject_under,
     suggests_other_amounts,
 )
+from agendaparse.grouping import group_consecutive
 from agendaparse.models import Diagnostic, Minutes, Section, SectionBlock, Table
 
 MAX_HEADING_WORDS = 10

@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_HEADINGS
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.text import contains_any, lower_case_words
+from agendaparse.grouping import group_pairs
 from agendaparse.models import Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.navigation import section_at
 
@@ -47,9 +48,7 @@ def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: st
     if len(papers) == len(records):
         yield from zip(records, (paper.blocks for paper in papers), strict=True)
         return
-    by_page: dict[int | None, list[SectionBlock]] = {}
-    for block in (block for paper in papers for block in paper.blocks if block.where):
-        by_page.setdefault(block.where[0].page, []).append(block)
+    by_page = group_pairs((block.where[0].page, block) for paper in papers for block in paper.blocks if block.where)
     for record in records:
         cited: list[Where] = [one.where[0] for one in record.items if one.where] if isinstance(record, Minutes) else []
         if cited and cited[0].bbox:  # minutes that resume may share a page with those that are bound into them

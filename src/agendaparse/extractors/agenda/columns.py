@@ -15,6 +15,7 @@ from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell
 from agendaparse.grammar.reports.contacts import find_telephones
+from agendaparse.grouping import group_by
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import text_of
 
@@ -137,9 +138,7 @@ class LooseColumns:
             return
         lines_by_role: dict[str, list[Line]] = {"title": [], "other": [], "pages": [], "contact": []}
         for line in block.lines:
-            by_role: dict[str, list[Segment]] = {}
-            for segment in self._cut(line.segments):
-                by_role.setdefault(self._role(segment), []).append(segment)
+            by_role = group_by(self._cut(line.segments), self._role)
             for role, segments in by_role.items():
                 lines_by_role[role].append(line if len(by_role) == 1 else Line(line.page, segments))
         if len(lines_by_role["title"]) == len(block.lines) and not any(

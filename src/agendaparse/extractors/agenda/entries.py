@@ -12,7 +12,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, zip_longest
 
-from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
 from agendaparse.document.rows import group_into_rows, top_of
 from agendaparse.extractors.agenda.columns import (
@@ -37,6 +36,7 @@ from agendaparse.grammar.numbers.pages import find_page_range, without_page_rang
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.values import parse_int
+from agendaparse.grouping import join_consecutive
 from agendaparse.layout.block_builder import make_block
 
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"

@@ -12,7 +12,6 @@ from itertools import pairwise
 from math import floor, sqrt
 from typing import NamedTuple
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
 from agendaparse.extractors.agenda.classify import EntryClassifier
 from agendaparse.extractors.agenda.entries import has_page_range
@@ -32,6 +31,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.members import is_certain_member
+from agendaparse.grouping import group_consecutive
 from agendaparse.readings import Choice, Reading, choose
 
 RULES = "rules"  # the source of the default reading

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
@@ -14,6 +13,7 @@ from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score, starts_site
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.text import join_lines
+from agendaparse.grouping import join_consecutive
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket

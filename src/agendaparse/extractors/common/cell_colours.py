@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Cell, Table
 from agendaparse.grammar.tables.colours import GRADES, Colour, is_pale, is_signal, name_colour, plain_name
+from agendaparse.grouping import group_by
 
 MAX_HIGHLIGHTED_SHARE = 0.3  # of the rows; a fill across more of them is banding
 
@@ -38,10 +39,8 @@ def is_stripe(cells: Sequence[Cell]) -> bool:
 
 def _without_stripes(colours: Colours, table: Table) -> Colours:
     """Leave out the rows and columns that are stripes. A table's only row under its header is not one."""
-    columns: dict[int, list[Cell]] = defaultdict(list)
-    for cell in table.cells:
-        if cell.colspan == 1 or (cell.row, cell.column) in colours:
-            columns[cell.column].append(cell)
+    counted = (cell for cell in table.cells if cell.colspan == 1 or (cell.row, cell.column) in colours)
+    columns = group_by(counted, lambda cell: cell.column)
     down = {column for column, cells in columns.items() if len(table.rows) > 1 and is_stripe(cells)}
     across = {row for row, cells in enumerate(table.rows) if len(table.rows) > 2 and is_stripe(cells)}
     return {(row, column): name for (row, column), name in colours.items() if row not in across and column not in down}

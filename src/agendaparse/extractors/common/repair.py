@@ -13,7 +13,6 @@ from dataclasses import replace
 from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
-from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Line, Position
 from agendaparse.document.rows import start_level
 from agendaparse.extractors.common.outlines.listed import listed_title_end
@@ -29,6 +28,7 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.sentences import has_open_bracket, is_finished
 from agendaparse.grammar.text import join_lines
+from agendaparse.grouping import join_consecutive
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.breaks import next_word_fitted
 

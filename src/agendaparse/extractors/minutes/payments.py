@@ -7,13 +7,11 @@ Under a heading such as "Finance", which does not say, the rows themselves decid
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise, takewhile
 from typing import NamedTuple
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Box, Role, RoleName, Table
 from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, printed_cells, with_positions
 from agendaparse.document.texts import blocks_in
@@ -53,6 +51,7 @@ from agendaparse.grammar.tables.payments import (
     subject_under,
     with_purposes_last,
 )
+from agendaparse.grouping import group_consecutive, group_pairs
 from agendaparse.layout.labels import split_label
 
 MAX_HEADING_WORDS = 12
@@ -208,10 +207,8 @@ def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
     printed = [  # an amount without a pound sign may have been taken for the number of the block beside it
         (one, block) for block in blocks for one in (block.sources if has_money(block.label or "") else [block])
     ]
-    amounts: dict[int, list[Box]] = defaultdict(list)
-    for one, _ in printed:
-        if one.lines and _is_amount(one.full_text):
-            amounts[one.lines[0].page].append(one.lines[0].box)
+    amount_lines = (one.lines[0] for one, _ in printed if one.lines and _is_amount(one.full_text))
+    amounts = group_pairs((line.page, line.box) for line in amount_lines)
     for one, block in printed:
         beside: list[Box] = []
         if len(one.lines) > 1 and len(one.pages) == 1 and len(one.text) <= MAX_CELL_CHARS:

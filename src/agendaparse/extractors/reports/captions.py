@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections import Counter
-
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, section_kind_of
 from agendaparse.extractors.reports.structure import Caption
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.recommendations import read_lead_in
 from agendaparse.grammar.tables.columns import names_unit
+from agendaparse.grouping import commonest
 
 _MAX_NOTES = 3
 _MAX_CAPTION_WORDS, _MAX_NOTE_WORDS = 30, 60
@@ -66,11 +65,8 @@ def _caption(flow: Flow, index: int, heading: Block | None, body_size: float) ->
 
 def _body_size(flow: Flow) -> float:
     """The type size of most of the text; 0 without geometry."""
-    sizes = Counter[float]()
-    for item in flow:
-        if isinstance(item, Block) and item.style is not None:
-            sizes[item.style.size] += len(item.text)
-    return max(sizes, key=lambda size: sizes[size], default=0.0)
+    sizes = ((item.style.size, len(item.text)) for item in flow if isinstance(item, Block) and item.style is not None)
+    return commonest(sizes, default=0.0)
 
 
 def _is_note(block: Block, body: float) -> bool:

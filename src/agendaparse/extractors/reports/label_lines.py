@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, rows_of, section_kind_of
@@ -16,6 +15,7 @@ from agendaparse.extractors.reports.title_block.extent import starts_margin_head
 from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
+from agendaparse.grouping import group_consecutive
 
 _SAME_EDGE_PT = 5.0
 _MAX_LINE_STEP = 1.5  # in line heights, between the lines of one label

@@ -8,6 +8,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans import LabelledPlan
 from agendaparse.extractors.work_plans.entries import PlannedItem
 from agendaparse.grammar.tables.plan_dates import has_no_date, printed_date
+from agendaparse.grouping import group_pairs
 from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 
 
@@ -54,9 +55,7 @@ def _entries_by_date(
     items: Sequence[PlannedItem], register: Sequence[RegisterEntry], ctx: Context
 ) -> list[WorkPlanEntry]:
     """The titles planned for each date, in order of first appearance. `register` has an entry for each item."""
-    by_date: dict[object, list[int]] = {}
-    for number, entry in enumerate(register):
-        by_date.setdefault(entry.date or entry.date_raw, []).append(number)
+    by_date = group_pairs((entry.date or entry.date_raw, number) for number, entry in enumerate(register))
     return [
         WorkPlanEntry(
             date=register[numbers[0]].date,

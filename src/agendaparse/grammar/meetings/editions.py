@@ -12,6 +12,7 @@ from agendaparse.grammar.dates import DateText, find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
+from agendaparse.grouping import group_pairs
 
 MAX_LINE_CHARS = 400
 LEAD_IN_CHARS = 60  # before a date, in which words say what it is the date of
@@ -257,9 +258,7 @@ def _dates_near(line: str, own: dt.date | None) -> Iterator[DateText]:
     """The dates in a line. One without a year has that which puts it nearest to the others."""
     near = own or next((found.date for found in find_dates(line)), None)
     years = (near.year, near.year - 1, near.year + 1) if near else (None,)
-    readings: dict[int, list[DateText]] = {}
-    for found in (found for year in years for found in find_dates(line, default_year=year)):
-        readings.setdefault(found.start, []).append(found)
+    readings = group_pairs((found.start, found) for year in years for found in find_dates(line, default_year=year))
     return (min(same, key=lambda one: abs(one.date - (near or one.date))) for same in readings.values())
 
 

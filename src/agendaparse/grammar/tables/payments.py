@@ -14,6 +14,7 @@ from agendaparse.grammar.names.titles import COMMON_HONORIFIC
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.text import contains_any
+from agendaparse.grouping import group_consecutive
 
 Subject = Literal["payments", "receipts", "balances", "other"]
 """What the amounts under a heading are. "other" is for budgets, quotations, and receipts mixed with payments."""
@@ -479,12 +480,7 @@ _Group = list["regex.Match[str]"]
 
 def _groups(line: str, found: Iterable[regex.Match[str]]) -> list[_Group]:
     """Group the amounts by payment. An amount that is added to another is a payment too, unless the sum is printed."""
-    groups: list[_Group] = []
-    for match in found:
-        if groups and _is_same_payment(line, groups[-1], match):
-            groups[-1].append(match)
-        else:
-            groups.append([match])
+    groups = group_consecutive(found, lambda group, match: _is_same_payment(line, group, match))
     return [
         part
         for group in groups

@@ -15,6 +15,7 @@ from agendaparse.document import FurnitureKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import bare_page_number, counted_page, item_page_stamp, item_stamp, page_stamp
 from agendaparse.grammar.values import parse_int
+from agendaparse.grouping import group_by
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.tolerances import CORNER_LABEL_SPREAD_PT, MAX_TITLE_GAP_PT, MIN_CORNER_LEFT_PT
 
@@ -149,9 +150,7 @@ def _without_item_numbers(plain: Sequence[_Number], strips: Sequence[MarginStrip
 
 def _own_numbers(plain: Sequence[_Number], last_page: int) -> Iterator[_Number]:
     """The papers' own page numbers ("3", "- 3 -", "3 of 12"). A number without words must count up with the pages."""
-    by_offset: dict[tuple[bool, int], list[_Number]] = defaultdict(list)
-    for number in plain:
-        by_offset[number.strip.at_top, number.offset].append(number)
+    by_offset = group_by(plain, lambda number: (number.strip.at_top, number.offset))
     for series in by_offset.values():
         counts_up = len({number.strip.page for number in series}) > 1  # two equal numbers in one row do not
         yield from (number for number in series if counts_up or _is_certain(number, last_page))

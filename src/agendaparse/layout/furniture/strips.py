@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
+from agendaparse.grouping import group_by
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tolerances import FOOTER_SHARE, HEADER_SHARE, SIDE_SHARE, TEXT_MARGIN_PT
 
@@ -128,10 +129,8 @@ def _stamps_between_lines(runs: Sequence[Run]) -> set[int]:
 
 def _rotated_lines(page: Page) -> Iterator[list[Run]]:
     """The runs of each rotated line in a margin, in reading order."""
-    lines: dict[tuple[int, int], list[Run]] = defaultdict(list)
-    for run in [run for run in page.runs if run.rotation]:
-        if _is_in_margin(run, page):
-            lines[run.rotation, round(run.baseline)].append(run)
+    rotated = [run for run in page.runs if run.rotation and _is_in_margin(run, page)]
+    lines = group_by(rotated, lambda run: (run.rotation, round(run.baseline)))
     for (rotation, _), runs in lines.items():
         yield sorted(runs, key=lambda run: run.box.top, reverse=rotation == 270)
 

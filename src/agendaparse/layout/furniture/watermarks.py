@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Box, Furniture, Page, Run
+from agendaparse.grouping import group_consecutive
 from agendaparse.layout.tolerances import MIN_WATERMARK_SIZE_PT
 
 MIN_CROSSINGS = 3  # runs of the text that a watermark must touch

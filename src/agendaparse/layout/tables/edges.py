@@ -11,8 +11,8 @@ from collections.abc import Iterable
 from operator import itemgetter
 from typing import NamedTuple
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Box, Run, Shape
+from agendaparse.grouping import group_consecutive
 
 SNAP = 3.0  # lines this close look like one: a double border, or the sides of neighbouring fills
 MIN_LENGTH = 5.0

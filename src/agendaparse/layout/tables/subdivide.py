@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
+from agendaparse.grouping import group_pairs
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import extent, find_gaps, is_numeric, overlapping, runs_by_line, vertical_edges
 from agendaparse.layout.tables.edges import Edge
@@ -43,10 +44,7 @@ def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     """A grid of fills with its columns continued through unshaded rows and bands, wherever their text has a gap."""
     if grid.ruled or len(grid.regions) == len(grid.region_indices):
         return grid
-    merged: dict[int, list[Run]] = {}
-    for run, index in runs_in_cells(grid, runs):
-        if grid.regions[index].colspan > 1:
-            merged.setdefault(index, []).append(run)
+    merged = group_pairs((index, run) for run, index in runs_in_cells(grid, runs) if grid.regions[index].colspan > 1)
     added: list[Edge] = []
     for index, inside in merged.items():
         box, gaps = grid.box_of(grid.regions[index]), find_gaps(map(extent, inside), len(runs_by_line(inside)))

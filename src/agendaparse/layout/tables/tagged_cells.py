@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
 from agendaparse.document import Run, Spans, Tag
+from agendaparse.grouping import group_by
 from agendaparse.layout.tables.columns import Interval, extents_of
 
 RunsAt = Callable[[tuple[int, int]], Sequence[Run]]
@@ -72,10 +72,7 @@ def read_cells(table: Tag, runs_at: RunsAt) -> list[TaggedCell]:
 
 def by_row(cells: Iterable[TaggedCell]) -> dict[int, list[TaggedCell]]:
     """The cells of each row."""
-    rows: dict[int, list[TaggedCell]] = defaultdict(list)
-    for cell in cells:
-        rows[cell.row].append(cell)
-    return rows
+    return group_by(cells, lambda cell: cell.row)
 
 
 def empty_cells(cells: Iterable[TaggedCell]) -> dict[tuple[int, int], TaggedCell]:

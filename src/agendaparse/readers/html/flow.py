@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, BlockKind, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grouping import group_consecutive
 from agendaparse.readers.html import elements
 from agendaparse.readers.html.attendance import attendance_kind, read_attendance
 from agendaparse.readers.html.inline import LineBreak, TextSpan, cleaned, make_block, text_of

@@ -11,10 +11,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from agendaparse.consecutive import join_consecutive
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import printed_length
+from agendaparse.grouping import join_consecutive
 
 Rows = list[list[str]]
 

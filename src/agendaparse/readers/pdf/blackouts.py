@@ -8,12 +8,12 @@ on black passes that test. Pages on which nothing black crosses the middle of a 
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Box, Page, Run, Shape
+from agendaparse.grouping import group_pairs
 from agendaparse.readers.invisible import WHITE, is_black
 from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of
@@ -126,10 +126,8 @@ def _along(run: Run, box: Box) -> Box:
 def close_gaps(page: Page) -> None:
     """Extend the text beside covered words over their place, so that the gap ends neither a column nor a paragraph."""
     covered = [run for run in page.invisible if run.style.colour != WHITE and not run.rotation]
-    lines: dict[float, list[Run]] = defaultdict(list)
-    for run in page.runs if 0 < len(covered) * len(page.runs) <= MAX_COMPARISONS else ():
-        if not run.rotation:
-            lines[round(run.baseline)].append(run)
+    compared = page.runs if 0 < len(covered) * len(page.runs) <= MAX_COMPARISONS else ()
+    lines = group_pairs((round(run.baseline), run) for run in compared if not run.rotation)
     covered.sort(key=lambda run: run.box.x0)
     for gap in (*covered, *reversed(covered)):  # backwards too, for several at the start of a line
         line, slack = lines[round(gap.baseline)], MAX_WORD_GAP_EMS * gap.style.size

@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from agendaparse.document import Box, Run, Style
+from agendaparse.grouping import group_pairs
 from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
 from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
@@ -160,9 +161,7 @@ def _bold(words: Sequence[Word], strokes: Pixels) -> list[bool]:
         return [False] * len(words)
     plain = _plain_thickness(np.array([thickness[i] for i in long_enough for _ in words[i].text]))
     found = [thickness[i] >= BOLD_THICKNESS * plain for i in range(len(words))]
-    lines: dict[int, list[int]] = defaultdict(list)
-    for i, word in enumerate(words):
-        lines[word.line].append(i)
+    lines = group_pairs((word.line, i) for i, word in enumerate(words))
     reliable = set(long_enough)
     for members in lines.values():
         for at, i in enumerate(members):

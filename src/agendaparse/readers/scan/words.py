@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from statistics import fmean
+
+from agendaparse.grouping import group_by
 
 
 @dataclass(slots=True)
@@ -57,9 +58,7 @@ class Word:
 
 def by_line(words: Iterable[Word]) -> list[list[Word]]:
     """Group words into lines, each from left to right."""
-    lines: dict[int, list[Word]] = defaultdict(list)
-    for word in words:
-        lines[word.line].append(word)
+    lines = group_by(words, lambda word: word.line)
     return [sorted(line, key=lambda word: word.x0) for line in lines.values()]
 
 

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grouping import group_consecutive
 
 TAB = 8
 COLUMN_GAP_CHARS = 3  # the words of a justified line may be two spaces apart

@@ -10,6 +10,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.grammar.values import parse_int
+from agendaparse.grouping import commonest
 from agendaparse.split.pages.page_cache import cached_on_page
 
 REPEATED_HEAD_BLOCKS = 5  # leading blocks that are equal when a title block is printed again
@@ -98,10 +99,8 @@ def body_font(page: PageLayout) -> tuple[str, int] | None:
     for block in islice(blocks_in(page.items), STYLE_SAMPLE_BLOCKS):
         if block.style is not None:
             characters[block.style.font, block.size] += len(block.text)
-    families: Counter[tuple[str, int]] = Counter()
-    for (font, size), count in characters.items():
-        families[_FONT_VARIANT.sub("", font).lower(), size] += count
-    return families.most_common(1)[0][0] if families else None
+    families = (((_FONT_VARIANT.sub("", font).lower(), size), count) for (font, size), count in characters.items())
+    return commonest(families, default=None)
 
 
 @cached_on_page

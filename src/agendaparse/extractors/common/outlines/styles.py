@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable
 from functools import cache
 from itertools import compress
 from typing import NamedTuple
 
 from agendaparse.document import Block
+from agendaparse.grouping import commonest
 
 MIN_LEAD_CHARS = 3  # an emphasised opening shorter than this is a symbol, not a title
 MIN_CAPITALS_CHARS = 4  # shorter text in capitals is an abbreviation
@@ -81,9 +81,6 @@ def body_style(blocks: Iterable[Block]) -> BlockStyle:
 
     The body is never taken to be bold or in capitals, although in short minutes most of the text may be headings.
     """
-    characters: Counter[tuple[int, bool, int]] = Counter()
-    for block in blocks:
-        if block.style is not None:
-            characters[block.size, block.italic, block.style.colour] += len(block.text)
-    size, italic, colour = max(characters, key=characters.__getitem__, default=(0, False, 0))
+    styles = (((one.size, one.italic, one.style.colour), len(one.text)) for one in blocks if one.style is not None)
+    size, italic, colour = commonest(styles, default=(0, False, 0))
     return BlockStyle(size=size, italic=italic, colour=colour)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.extractors.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine, is_staff_label
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.extractors.minutes.attendance.sentences import read_substitute_note
@@ -27,6 +26,7 @@ from agendaparse.grammar.names.person import (
     singular_office,
 )
 from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.grouping import group_consecutive
 from agendaparse.models import AttendanceStatus
 
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")

@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, RoleName, Table
 from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
@@ -44,6 +43,7 @@ from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.numbers.labels import follows
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.grouping import join_consecutive
 from agendaparse.layout.page_breaks import is_footnote
 
 IN_HEADING = -1  # the index at which a motion starts if its movers are the heading of the minute

@@ -10,7 +10,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from statistics import median
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block
 from agendaparse.extractors.common.repair import merge_blocks
 from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
@@ -20,6 +19,7 @@ from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.sentences import ends_clause, first_sentence, has_subject_heading, is_finished
 from agendaparse.grammar.tables.payments import read_entries
+from agendaparse.grouping import group_consecutive
 
 MIN_CLAUSE_WORDS = 6
 MIN_PROSE_WORDS = 10  # in a line of running text

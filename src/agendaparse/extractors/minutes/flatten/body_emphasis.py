@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
 from agendaparse.document import Block
+from agendaparse.grouping import commonest
 
 MAX_HEADING_CHARS = 80  # characters; longer blocks are taken to be body text
 BODY_SHARE = 0.75  # of the characters that must have an emphasis for it to be the style of the body
@@ -17,10 +17,7 @@ def clear_body_emphasis(lines: Iterable[Block]) -> None:
     A block that is smaller than the body text and not emphasised stops being a heading too.
     """
     blocks = list(lines)
-    characters: Counter[int] = Counter()
-    for block in blocks:
-        characters[block.size] += len(block.text)
-    body_size = max(characters, key=characters.__getitem__, default=0)
+    body_size = commonest(((block.size, len(block.text)) for block in blocks), default=0)
     for block in blocks:
         emphasised = block.bold or block.underlined or block.capitals
         if block.kind == "heading" and 0 < block.size < body_size and not emphasised:

@@ -34,6 +34,7 @@ from agendaparse.grammar.numbers.heading_numbers import parse_number, step_betwe
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grouping import commonest, group_by
 
 Features = dict[str, float]
 WordOdds = Mapping[str, float]
@@ -167,10 +168,7 @@ def _style_key(block: Block, heading: HeadingCandidate) -> Hashable:
 
 def _text_margin(blocks: Sequence[Block]) -> float:
     """The left edge that most of the text has."""
-    characters: Counter[int] = Counter()
-    for block in blocks:
-        characters[round(block.left)] += len(block.text) if block.table is None else 0
-    return max(characters, key=characters.__getitem__, default=0)
+    return commonest(((round(one.left), len(one.text) if one.table is None else 0) for one in blocks), default=0)
 
 
 def _gaps(blocks: Sequence[Block]) -> list[float]:
@@ -352,11 +350,7 @@ def _groupings(candidates: Sequence[Candidate]) -> dict[str, Iterable[list[Candi
         "emphasis": lambda one: (one.heading.shape, one.features["number parts"], one.heading.emphasis),
         "chain": lambda one: one.chain,
     }
-    groups: dict[str, dict[Hashable, list[Candidate]]] = {name: defaultdict(list) for name in keys}
-    for name, key in keys.items():
-        for one in candidates:
-            groups[name][key(one)].append(one)
-    return {name: grouped.values() for name, grouped in groups.items()}
+    return {name: group_by(candidates, key).values() for name, key in keys.items()}
 
 
 def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], business: Business) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from agendaparse.consecutive import group_consecutive
 from agendaparse.document import Block, Box, Line, Run
 from agendaparse.document.blocks import Segment
 from agendaparse.document.rows import group_into_rows, is_next_row, printed_blocks
@@ -13,6 +12,7 @@ from agendaparse.extractors.reports.flow_blocks import Flow
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
+from agendaparse.grouping import group_consecutive
 from agendaparse.layout.lines import cut_segment, text_of
 
 ALIGNMENT_PT = 4.0

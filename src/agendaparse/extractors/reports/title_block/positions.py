@@ -14,7 +14,6 @@ from itertools import accumulate, pairwise
 from operator import add
 from typing import Literal
 
-from agendaparse.consecutive import join_consecutive
 from agendaparse.document import Block, Position
 from agendaparse.extractors.reports.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order
 from agendaparse.grammar import lazy_regex as regex
@@ -26,6 +25,7 @@ from agendaparse.grammar.reports.labels import LabelText, label_field, opening_f
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import fold
+from agendaparse.grouping import join_consecutive
 
 LabelStyle = Literal["bold", "left column", "wording", "colon"]
 """What marks a label that has no colon: bold type, a position in the left column, known words, or nothing."""

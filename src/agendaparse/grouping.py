@@ -1,14 +1,35 @@
-"""Group or join consecutive things, such as the lines of a paragraph or the cells of a row.
+"""Group things by a key, or group or join consecutive things such as the lines of a paragraph.
 
-The caller supplies the test. Unlike the key of `itertools.groupby`, it sees what has been collected so far.
+The test for consecutive things, unlike the key of `itertools.groupby`, sees what has been collected so far.
 """
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
+K = TypeVar("K")
 T = TypeVar("T")
+
+
+def group_by(things: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
+    """Group things by a function, keeping their order."""
+    return group_pairs((key(thing), thing) for thing in things)
+
+
+def group_pairs(pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:
+    """Group the values of `(key, value)` pairs, keeping their order."""
+    groups = defaultdict(list)
+    for key, value in pairs:
+        groups[key].append(value)
+    return groups
+
+
+def commonest(weighted: Iterable[tuple[T, int]], default: T) -> T:
+    """The value with the greatest total weight in `(value, weight)` pairs. The earliest wins a tie."""
+    weights = group_pairs(weighted)
+    return max(weights, key=lambda value: sum(weights[value]), default=default)
 
 
 def group_consecutive(things: Iterable[T], belongs: Callable[[list[T], T], object]) -> list[list[T]]:
