@@ -58,7 +58,7 @@ def _column_table(columns: Iterable[ArchiveColumn]) -> list[str]:
     lines = ["| column | type | meaning |", "| --- | --- | --- |"]
     for column in columns:
         reference = f" → `{column.references}`" if column.references else ""
-        lines.append(f"| `{column.name}` | {_type_name(column.type)} | {column.meaning}{reference} |")
+        lines.append(f"| `{column.name}` | {_TYPE_NAMES[column.type]} | {column.meaning}{reference} |")
     return [*lines, ""]
 
 
@@ -68,10 +68,6 @@ _TYPE_NAMES = {
     CLAUSES: "label, text pairs", CELLS: "column, text pairs", DOCUMENTS: "title, url pairs",
     LOCATIONS: "offset, page, label, bbox groups",
 }  # fmt: skip
-
-
-def _type_name(kind: pa.DataType) -> str:
-    return _TYPE_NAMES[kind]
 
 
 if __name__ == "__main__":

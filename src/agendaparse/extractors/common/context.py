@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Hashable, Iterable, Mapping
-from typing import Any, TypeVar
+from collections.abc import Callable, Iterable, Mapping
+from typing import TypeVar
 
 from agendaparse.diagnostics import Severity
 from agendaparse.document import Block, Box, Cell, Line, Table
@@ -47,18 +47,10 @@ class Context:
         self.diagnostics: list[Diagnostic] = []
         self._locations_by_id: dict[int, tuple[Citable, list[Location]]] = {}  # keyed by id()
         self._citations: dict[tuple[int | None, Box | None], Where] = {}
-        self._cache: dict[Hashable, Any] = {}
 
     def fresh(self) -> Context:
         """A context for the same document without any diagnostics, for an alternative reading."""
         return Context(self.labels, self.properties, paged=self.paged, measured=self.measured)
-
-    def cached(self, key: Hashable, make: Callable[[], T]) -> T:
-        """Call `make` once for this key, and share the result between extractors."""
-        if key not in self._cache:
-            self._cache[key] = make()
-        result: T = self._cache[key]
-        return result
 
     def guarded(self, extract: Callable[..., T], *arguments: object, about: Iterable[Citable] = ()) -> T | None:
         """Call an extractor. If it raises, log the traceback, add an `extractor-failed` diagnostic and return None.

@@ -107,9 +107,9 @@ def number_stem(number: str | None) -> str:
     return stem if dot and decimals and not decimals.strip("0") else number or ""
 
 
-def with_text(block: Block, text: str, label: str | None = None) -> Block:
+def with_text(block: Block, text: str) -> Block:
     """A copy of a block with other text, such as what follows its heading."""
-    return replace(block, text=text, label=label)
+    return replace(block, text=text, label=None)
 
 
 def is_heading(block: Block) -> bool:

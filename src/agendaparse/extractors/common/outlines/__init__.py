@@ -6,7 +6,6 @@ that is not a list of items. `grammar.numbers.heading_numbers` parses the number
 """
 
 from agendaparse.extractors.common.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate, describe_heading
-from agendaparse.extractors.common.outlines.objections import objection_to
 from agendaparse.extractors.common.outlines.proposals import Proposal, propose_by_style
 from agendaparse.extractors.common.outlines.scoring import score_outline
 from agendaparse.extractors.common.outlines.series import continuity, find_series
@@ -21,7 +20,6 @@ __all__ = [
     "continuity",
     "describe_heading",
     "find_series",
-    "objection_to",
     "propose_by_style",
     "score_outline",
     "style_of",

@@ -36,14 +36,11 @@ class Proposal:
     headings: tuple[HeadingCandidate, ...]
 
 
-def propose_by_style(
-    blocks: Sequence[Block], exclude: Callable[[HeadingCandidate], bool] = lambda _: False
-) -> list[Proposal]:
+def propose_by_style(blocks: Sequence[Block]) -> list[Proposal]:
     """Propose an outline for each style of emphasised block.
 
     Args:
         blocks: The blocks of a paper in reading order.
-        exclude: Whether a candidate cannot be a heading in this kind of paper, such as "RESOLVED" in minutes.
 
     Returns:
         The distinct outlines of two or more headings: numbered sequences first, then unnumbered styles.
@@ -57,7 +54,7 @@ def propose_by_style(
         and style_of(block).stands_out_from(body)
         and not _emphasises_first_word(block)
     )
-    candidates = [one for one in emphasised if _can_be_title(one.title) and not exclude(one)]
+    candidates = [one for one in emphasised if _can_be_title(one.title)]
     distinct: dict[tuple[HeadingCandidate, ...], Proposal] = {}
     for proposal in (*_numbered_outlines(candidates), *_unnumbered_outlines(candidates, blocks)):
         if len(proposal.headings) >= MIN_HEADINGS:
