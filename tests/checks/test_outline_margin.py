@@ -6,7 +6,7 @@ import agendaparse
 from agendaparse.checks.readings import check_outline
 from agendaparse.document import PageLayout
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.common.outlines import HeadingCandidate
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.readings import Reading, choose
 from agendaparse.split import Paper

@@ -21,7 +21,7 @@ from contextlib import contextmanager
 
 import agendaparse
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout.tables import stitch
+from agendaparse.layout.tables.stitch import stitch
 from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read

@@ -20,7 +20,7 @@ from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvid
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.text import fold
-from agendaparse.grouping import group_pairs
+from agendaparse.grouping import group_by, group_pairs
 
 Aliases = Mapping[str, Mapping[str, str]]
 """Council, or "" for any → a spelling → the name of the person that a profile says it is."""
@@ -275,9 +275,8 @@ def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> b
 def _spellings(mentions: list[Mention], stated: Mapping[str, str]) -> Iterator[_Spelling]:
     mentions.sort(key=_order)
     groups: dict[tuple[str, bool], _Spelling] = {}
-    forms: dict[str, list[str]] = defaultdict(list)  # a profile's name → the printed names that it gives for it
-    for printed in sorted({mention.name for mention in mentions if _plain(mention.name) in stated}):
-        forms[stated[_plain(printed)]].append(printed)
+    printed = sorted({mention.name for mention in mentions if _plain(mention.name) in stated})
+    forms = group_by(printed, lambda name: stated[_plain(name)])  # a profile's name → the printed names for it
     for mention, name in zip(mentions, _names_in_meeting(mentions, stated, forms), strict=True):
         fullness = _fullness(name)
         # A full name identifies one person. Initials and surnames are separated by capacity and by term.

@@ -277,11 +277,8 @@ class Archive(NotebookDisplay):
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""
-        seen: set[str] = set()
-        for row in self.tables["files"].rows("json"):
-            if row["json"] and row["json"] not in seen:
-                seen.add(row["json"])
-                yield read_pack(self.store, row["json"])
+        for name in dict.fromkeys(row["json"] for row in self.tables["files"].rows("json") if row["json"]):
+            yield read_pack(self.store, name)
 
     @checks_types()
     def chunks(self, max_chars: float = MAX_CHARS) -> Iterator[TextChunk]:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.common.outlines import HeadingCandidate
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.objections import MIN_JUDGED_HEADINGS
 from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.models import Diagnostic

@@ -24,7 +24,7 @@ from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
 from agendaparse.grouping import group_by
-from agendaparse.layout.tables import stitch
+from agendaparse.layout.tables.stitch import stitch
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.split import Paper
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of

@@ -16,7 +16,7 @@ from agendaparse.extractors.common.printed_tables import has_traffic_lights, rea
 from agendaparse.extractors.page_breaks import table_locations, with_page_breaks
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
-from agendaparse.layout.tables import join_cut_rows
+from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.split import Paper
 
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action

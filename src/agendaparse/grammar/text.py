@@ -76,6 +76,7 @@ TOP_LEVEL_DOMAINS: tuple[str, ...] = (
 WORD = re.compile(r"[^\W_]+")
 """A word or number: a run of letters and digits."""
 
+SUPERSCRIPT_DIGITS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")  # otherwise "38" with footnote 1 would read 381
 UPPER_CASE_SHARE = 0.9  # of the letters of a text that counts as upper case
 MAX_LOWER_CASE_SHARE = 0.1  # of its characters
 

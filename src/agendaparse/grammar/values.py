@@ -13,6 +13,11 @@ from typing import TypeVar
 
 T = TypeVar("T")
 MAX_DIGITS = 15  # longer numbers are not counts, and Python refuses very long ones
+ONES = [
+    "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
+    "thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen",
+]  # fmt: skip
+TENS = ["twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety"]
 # characters that case-insensitive patterns match as i, s and k
 _CASE_VARIANTS = str.maketrans({"İ": "i", "ı": "i", "ſ": "s", "\u212a": "k"})
 

@@ -12,7 +12,7 @@ from operator import attrgetter
 from statistics import median_low
 
 from agendaparse.document import Box, Line, Run, Segment
-from agendaparse.grammar.text import SOFT_HYPHENS, normalise
+from agendaparse.grammar.text import SOFT_HYPHENS, SUPERSCRIPT_DIGITS, normalise
 from agendaparse.grouping import group_consecutive
 from agendaparse.layout.labels import is_label
 
@@ -35,7 +35,6 @@ AT_TAB_STOP_PT = 1.0  # how far from a tab stop a run may start
 EVEN_PT, EVEN_SHARE = 1.5, 0.4  # how much equal gaps may differ: in points, and as a share of the usual gap
 
 _ORDINAL_SUFFIXES = frozenset(("st", "nd", "rd", "th"))
-_SUPERSCRIPT_DIGITS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")  # otherwise "38" with footnote 1 would read 381
 _SINGLE_WORD = re.compile(r"(?:\W )?\S+")  # with an optional bullet
 _left_edge = attrgetter("box.x0")
 _baseline_then_left_edge = attrgetter("baseline", "box.x0")
@@ -258,7 +257,7 @@ def text_of(runs: Iterable[Run]) -> str:
             gap = run.box.x0 - last.box.x1
             if gap > limit * last.style.size and gap > limit * run.style.size:
                 parts.append(" ")
-        parts.append(run.text.translate(_SUPERSCRIPT_DIGITS) if run.superscript else run.text)
+        parts.append(run.text.translate(SUPERSCRIPT_DIGITS) if run.superscript else run.text)
         last = run
     return _normalise_line("".join(parts))
 

@@ -17,7 +17,7 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.tables import GridCache
+from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tolerances import ALIGNED_PT, FOOTER_SHARE, HEADER_SHARE, MIN_GUTTER_PT
 from agendaparse.layout.wording import Wording
 

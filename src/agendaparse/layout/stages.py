@@ -38,9 +38,11 @@ from agendaparse.layout.lines import lines_of
 from agendaparse.layout.sheets import find_halves, take_furniture_from_halves
 from agendaparse.layout.side_tables import order_side_by_side
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
-from agendaparse.layout.tables import FoundTable, GridCache, find_ruled_tables, with_marks, without
+from agendaparse.layout.tables.cells import FoundTable, without
 from agendaparse.layout.tables.data_bars import without_data_bars
-from agendaparse.layout.tables.marks import loose_marks
+from agendaparse.layout.tables.grid import GridCache
+from agendaparse.layout.tables.marks import loose_marks, with_marks
+from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tagged import join_labels, rotated_lines
 from agendaparse.layout.wording import NO_WORDING, Wording
 

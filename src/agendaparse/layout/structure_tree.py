@@ -9,7 +9,9 @@ from dataclasses import dataclass, field
 from agendaparse.document import Block, Box, Document, Furniture, Item, Page, Run, Table
 from agendaparse.layout.aligned_tables.numeric import join_typed_rows
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.tables import GridCache, TaggedTables, is_numeric
+from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.layout.tables.grid import GridCache
+from agendaparse.layout.tables.tagged import TaggedTables
 from agendaparse.layout.tagged import TagFlow
 
 MIN_SPREADSHEET_LINES = 4

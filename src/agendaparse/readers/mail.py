@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from codecs import BOM_UTF8
-from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from email.errors import HeaderParseError
@@ -12,6 +11,7 @@ from email.message import Message
 from pathlib import PureWindowsPath
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grouping import group_pairs
 from agendaparse.readers.html.web_archive import MimePart, is_web_archive, mime_message, to_utf8
 from agendaparse.readers.source import Source, decode, from_bytes
 
@@ -71,9 +71,8 @@ def open_mail(source: Source) -> Mail:
 def _add_message(mail: Mail, message: MimePart, name: str) -> None:
     """Add the files and the text of a message. Pictures and files may cut its text into several parts."""
     place = len(mail.texts)
-    texts = defaultdict(list)
-    for kind, text in _unpack(mail, message):
-        texts[kind].append(_END_OF_PAGE.sub("", text) if kind == "text/html" else text)
+    unpacked = _unpack(mail, message)
+    texts = group_pairs((kind, _END_OF_PAGE.sub("", text) if kind == "text/html" else text) for kind, text in unpacked)
     for kind, parts in reversed(texts.items()):
         is_first = kind == next(iter(texts))
         mail.texts.insert(place, from_bytes(name if is_first else f"{name} ({kind})", "\n\n".join(parts).encode()))

@@ -4,17 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from agendaparse.grammar.values import ONES, TENS
+
 BULLET = "•"
 
 _ROMAN = (
     (1000, "m"), (900, "cm"), (500, "d"), (400, "cd"), (100, "c"), (90, "xc"), (50, "l"), (40, "xl"), (10, "x"),
     (9, "ix"), (5, "v"), (4, "iv"), (1, "i"),
 )  # fmt: skip
-_UNITS = (
-    "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen "
-    "eighteen nineteen"
-).split()
-_TENS = "twenty thirty forty fifty sixty seventy eighty ninety".split()
 _IRREGULAR = {
     "one": "first",
     "two": "second",
@@ -51,10 +48,10 @@ def _ordinal(count: int) -> str:
 
 
 def _cardinal_words(count: int) -> str:
-    if count < len(_UNITS):
-        return _UNITS[count]
+    if count < len(ONES):
+        return ONES[count]
     if count < 100:
-        return _TENS[count // 10 - 2] + (f"-{_UNITS[count % 10]}" if count % 10 else "")
+        return TENS[count // 10 - 2] + (f"-{ONES[count % 10]}" if count % 10 else "")
     size, name = (100, "hundred") if count < 1000 else (1000, "thousand")
     rest = f" {_cardinal_words(count % size)}" if count % size else ""
     return f"{_cardinal_words(count // size)} {name}{rest}"

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout.tables import stitch
+from agendaparse.layout.tables.stitch import stitch
 from agendaparse.models.section import SectionKind
 
 if TYPE_CHECKING:

@@ -1,6 +1,8 @@
 """Outlines from competing readings: proposing and scoring."""
 
-from agendaparse.extractors.common.outlines import describe_heading, propose_by_style, score_outline
+from agendaparse.extractors.common.outlines.candidates import describe_heading
+from agendaparse.extractors.common.outlines.proposals import propose_by_style
+from agendaparse.extractors.common.outlines.scoring import score_outline
 from tests.extractors.minutes.build import block
 
 TEXT = "The report was discussed at length and then agreed."

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.extractors.common.outlines import BlockStyle, HeadingCandidate
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import (
     end_of,
     find_series,
@@ -14,6 +14,7 @@ from agendaparse.extractors.common.outlines.series import (
     running_integers,
     with_gaps_filled,
 )
+from agendaparse.extractors.common.outlines.styles import BlockStyle
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 
 

@@ -86,25 +86,25 @@ def test_is_committee(text: str, want: bool) -> None:
 @pytest.mark.parametrize(
     ("text", "want"),
     [
-        ("(Public Pack)Agenda Document for Cabinet, 04/03/2025 10:00", ("Agenda Document", "Cabinet", "2025-03-04", "10:00", False, True)),
+        ("(Public Pack)Agenda Document for Cabinet, 04/03/2025 10:00", ("Agenda Document", "Cabinet", "2025-03-04", "10:00", False)),
         (
             "(Public Pack)Late Questions Agenda Supplement  for County Council, 20/02/2031 09:30",
-            ("Late Questions Agenda Supplement", "County Council", "2031-02-20", "09:30", True, True),
+            ("Late Questions Agenda Supplement", "County Council", "2031-02-20", "09:30", True),
         ),
-        ("Agenda Document for Parks & Leisure Advisory Committee, 09/12/2031 19:00", ("Agenda Document", "Parks & Leisure Advisory Committee", "2031-12-09", "19:00", False, None)),
-        ("(Public Pack)Minutes Document for Board for Children, Young People, 01/02/2024", ("Minutes Document", "Board for Children, Young People", "2024-02-01", None, False, True)),
-        ("(Exempt Pack)Agenda Document for Cabinet, 04/03/2025 10:00", ("Agenda Document", "Cabinet", "2025-03-04", "10:00", False, False)),
+        ("Agenda Document for Parks & Leisure Advisory Committee, 09/12/2031 19:00", ("Agenda Document", "Parks & Leisure Advisory Committee", "2031-12-09", "19:00", False)),
+        ("(Public Pack)Minutes Document for Board for Children, Young People, 01/02/2024", ("Minutes Document", "Board for Children, Young People", "2024-02-01", None, False)),
+        ("(Exempt Pack)Agenda Document for Cabinet, 04/03/2025 10:00", ("Agenda Document", "Cabinet", "2025-03-04", "10:00", False)),
         ("Agenda Template", None), ("Scanned document", None), ("", None), ("Agenda for Cabinet, 31/02/2025", None),
     ],
 )  # fmt: skip
-def test_pack_title(text: str, want: tuple[str, str, str, str | None, bool, bool | None] | None) -> None:
+def test_pack_title(text: str, want: tuple[str, str, str, str | None, bool] | None) -> None:
     found = parse_pack_title(text)
     if want is None:
         assert found is None
         return
     assert found is not None
     time = found.time.strftime("%H:%M") if found.time else None
-    assert (found.document, found.committee, found.date.isoformat(), time, found.supplement, found.public) == want
+    assert (found.document, found.committee, found.date.isoformat(), time, found.supplement) == want
 
 
 @given(

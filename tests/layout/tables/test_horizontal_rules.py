@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.layout.tables import find_ruled_tables
+from agendaparse.layout.tables.ruled import find_ruled_tables
 from tests.layout.tables.build import Canvas, texts_of
 
 XS = [60.0, 220.0, 320.0, 420.0]

@@ -3,7 +3,7 @@
 import pytest
 
 from agendaparse.document import Block, Cell, Spans, Table
-from agendaparse.layout.tables import stitch
+from agendaparse.layout.tables.stitch import stitch
 from tests.extractors.minutes.build import minutes_of
 
 

@@ -7,8 +7,8 @@ from itertools import pairwise
 import pytest
 
 from agendaparse.document import Box, Shape
-from agendaparse.layout.tables import GridCache, find_ruled_tables
-from agendaparse.layout.tables.grid import could_be_table
+from agendaparse.layout.tables.grid import GridCache, could_be_table
+from agendaparse.layout.tables.ruled import find_ruled_tables
 from tests.layout.tables.build import BOLD, ROWS, XS, YS, Canvas, texts_of
 
 

@@ -9,7 +9,7 @@ from agendaparse import UsageError
 from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.document.source import Document
 from agendaparse.layout import reread
-from agendaparse.layout.tables import find_ruled_tables
+from agendaparse.layout.tables.ruled import find_ruled_tables
 from tests.conftest import FIXTURES
 from tests.layout.tables.build import ROWS, Canvas, texts_of
 

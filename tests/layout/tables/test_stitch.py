@@ -9,8 +9,10 @@ import pytest
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.page_breaks import continues_paragraph
-from agendaparse.layout.tables import find_ruled_tables, join_cut_rows, stitch
+from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.layout.tables.header_rows import count_header_rows
+from agendaparse.layout.tables.ruled import find_ruled_tables
+from agendaparse.layout.tables.stitch import stitch
 from tests.layout.tables.build import BOLD, ROWS, XS, Canvas, texts_of
 
 HEADER = [["Ref", "Action", "Lead", "Status", "Comment"]]

@@ -6,7 +6,7 @@ from collections import defaultdict
 
 from agendaparse.document import Tag
 from agendaparse.extractors.common.printed_tables import read_printed
-from agendaparse.layout.tables import TaggedTables
+from agendaparse.layout.tables.tagged import TaggedTables
 from tests.layout.tables.build import BOLD, ROWS, XS, YS, Canvas, texts_of
 
 

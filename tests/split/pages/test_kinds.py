@@ -7,7 +7,7 @@ import pytest
 from agendaparse.grammar.meetings.paper_words import CUES, _phrases, cues_in, has_cue
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.split.pages.first_pages import is_appendix
-from agendaparse.split.pages.kinds import kind_of, likely_kinds
+from agendaparse.split.pages.kinds import kinds_of, likely_kinds
 from tests.extractors.front_sheets import paper_of
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, starts_paper, table
 
@@ -146,7 +146,7 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, starts_paper,
     ],
 )
 def test_kind(texts: tuple[str, ...], first: bool, title: str | None, kind: str) -> None:
-    assert kind_of([page(1, *texts)], first=first, title=title) == kind
+    assert kinds_of([page(1, *texts)], first=first, title=title)[0][0] == kind
 
 
 @pytest.mark.parametrize(

@@ -25,7 +25,7 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import fold, folded_words
-from agendaparse.grouping import group_by
+from agendaparse.grouping import group_by, group_pairs
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.text.passages import passages_of
@@ -132,11 +132,8 @@ def _nothing_decided(meetings: Sequence[_Meeting], archive: Archive) -> Iterator
 
 def _unlisted_members(council: Sequence[_Meeting], load: Callable[[str], AgendaPack]) -> Iterator[_Finding]:
     """The regular members whose surname is at the top of a set of minutes, and in none of its lists."""
-    members: dict[str, list[tuple[dt.date, str]]] = defaultdict(list)
-    for meeting in council:
-        for row in meeting.attendance:
-            if row["status"] in MEMBER_STATUSES and is_plausible_name(row["name"]):
-                members[surname_of(row["name"])].append((meeting.date, row["name"]))
+    entries = ((one.date, row["name"]) for one in council for row in one.attendance if row["status"] in MEMBER_STATUSES)
+    members = group_pairs((surname_of(name), (date, name)) for date, name in entries if is_plausible_name(name))
     for meeting in (one for one in council if one.row["attendance_read"]):
         listed = [name for row in meeting.attendance for name in (row["name"], row["substituting_for"]) if name]
         top, missed = _top_of(meeting, load), []

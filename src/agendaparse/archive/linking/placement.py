@@ -14,7 +14,7 @@ from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.linking.schedule import NotHeld, Schedule
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.grouping import group_by, group_pairs
+from agendaparse.grouping import group_by
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
 
@@ -129,8 +129,8 @@ class _Folder:
         return 2 * dates.count(meeting.date) + 1 >= len(dates) if meeting.date else True
 
     def _share_councils(self, is_single: bool) -> None:
-        meetings = ((file, _main_meeting(file)) for file in self._files if file.own_council)
-        by_date = group_pairs((named.date, (file, named)) for file, named in meetings if named.date)
+        meetings = ((file, named) for file in self._files if file.own_council and (named := _main_meeting(file)).date)
+        by_date = group_by(meetings, lambda pair: pair[1].date)
         of_folder = _stated_council(self._files) if is_single else None
         for file in self._files:
             if file.council is None:

@@ -6,7 +6,6 @@ the resolutions with a cue, so the view also works out which of its carried moti
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
@@ -39,20 +38,17 @@ DECISION_SOURCES: Final = {
 
 def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, PackFile]) -> pa.Table:
     """Build the view from the rows of `DECISION_SOURCES`, and the files that they were read from."""
-    by_minute: dict[str, tuple[list[Row], list[Row]]] = defaultdict(lambda: ([], []))
-    for side, table in enumerate(("resolutions", "motions")):
-        for row in rows[table]:
-            by_minute[row["minute"]][side].append(row)
+    resolutions, motions = grouped(rows["resolutions"], "minute"), grouped(rows["motions"], "minute")
     votes = {row["motion"]: row for row in rows["votes"]}
     # A pack that is exported without an archive has no version, so only its records show how recent it is.
     complete = {row["pack"] for row in rows["resolutions"] if row["basis"] in ("narrative", "motion")}
     complete |= {pack for pack, file in files.items() if file.has_all_decisions}
     decisions = []
-    for minute in (row for row in rows["minutes"] if row["id"] in by_minute):
+    for minute in (row for row in rows["minutes"] if row["id"] in resolutions or row["id"] in motions):
         file = files.get(minute["pack"], PackFile())
-        for resolution, motion in _decisions_of(
-            *by_minute[minute["id"]], has_links=file.has_vote_links, is_complete=minute["pack"] in complete
-        ):
+        own = resolutions[minute["id"]], motions[minute["id"]]
+        is_complete = minute["pack"] in complete
+        for resolution, motion in _decisions_of(*own, has_links=file.has_vote_links, is_complete=is_complete):
             row = _decision(resolution, motion)
             cited = {"file": file.name, "url": file.url, "pounds": sums_in(row["text"])}
             decisions.append(minute | votes.get(row["motion"], {}) | row | cited)

@@ -10,6 +10,7 @@ from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import is_listed_member
+from agendaparse.grouping import group_pairs
 from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
 
 MAX_BODY_WORDS = 14
@@ -73,10 +74,8 @@ def check_titles(items: Sequence[AgendaItem | MinuteItem]) -> Iterator[Diagnosti
 
 def _with_number_in_title(items: Sequence[AgendaItem | MinuteItem]) -> list[AgendaItem | MinuteItem]:
     """The largest group of items without a number whose titles start with numbers of one shape."""
-    by_shape: dict[str, list[AgendaItem | MinuteItem]] = {}
-    for item in items:
-        if item.number is None and (match := _STARTS_WITH_NUMBER.match(item.title or "")):
-            by_shape.setdefault(_DIGITS.sub("0", match["number"]), []).append(item)
+    matches = ((item, _STARTS_WITH_NUMBER.match(item.title or "")) for item in items if item.number is None)
+    by_shape = group_pairs((_DIGITS.sub("0", match["number"]), item) for item, match in matches if match)
     return max(by_shape.values(), key=len, default=[])
 
 

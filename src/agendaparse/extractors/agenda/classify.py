@@ -9,7 +9,7 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.agenda.entries import has_page_range, item_number
 from agendaparse.extractors.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
 from agendaparse.extractors.agenda.title_style import TitleStyle
-from agendaparse.extractors.common.outlines import HeadingCandidate
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
 from agendaparse.grammar.listed import is_unnumbered_example

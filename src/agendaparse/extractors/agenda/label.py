@@ -20,7 +20,7 @@ from agendaparse.extractors.agenda.numbers import label_unpunctuated_numbers, wi
 from agendaparse.extractors.agenda.profile import with_listed_headings
 from agendaparse.extractors.agenda.readings import choose_items
 from agendaparse.extractors.agenda.subitems import mark_sub_items
-from agendaparse.extractors.common.outlines import HeadingCandidate
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import missing_between
 from agendaparse.extractors.common.repair import regroup_listed_titles
 from agendaparse.grammar.meetings.agenda_words import (

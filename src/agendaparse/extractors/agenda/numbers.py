@@ -11,7 +11,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.agenda.columns import is_item_number
 from agendaparse.extractors.agenda.entries import has_page_range, in_place_of, is_attachment, numbered_entry
 from agendaparse.extractors.agenda.paragraphs import text_left
-from agendaparse.extractors.common.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate
+from agendaparse.extractors.common.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate
 from agendaparse.extractors.common.outlines.series import (
     MIN_PLAIN_NUMBERS,
     end_of,
@@ -21,6 +21,7 @@ from agendaparse.extractors.common.outlines.series import (
     running_integers,
     with_gaps_filled,
 )
+from agendaparse.extractors.common.outlines.styles import BlockStyle
 from agendaparse.extractors.common.repair import join_numbers
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date

@@ -17,15 +17,11 @@ from agendaparse.extractors.agenda.classify import EntryClassifier
 from agendaparse.extractors.agenda.entries import has_page_range
 from agendaparse.extractors.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.extractors.agenda.unnumbered import unnumbered_titles
-from agendaparse.extractors.common.outlines import (
-    HeadingCandidate,
-    Proposal,
-    describe_heading,
-    propose_by_style,
-    score_outline,
-)
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate, describe_heading
 from agendaparse.extractors.common.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
 from agendaparse.extractors.common.outlines.objections import MIN_PLAUSIBLE_SCORE, objection_to
+from agendaparse.extractors.common.outlines.proposals import Proposal, propose_by_style
+from agendaparse.extractors.common.outlines.scoring import score_outline
 from agendaparse.extractors.common.outlines.series import cover_numbers
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title

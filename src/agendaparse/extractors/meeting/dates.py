@@ -143,7 +143,7 @@ def find_meeting_dates(front: FrontMatter, properties: Mapping[str, str]) -> lis
     for mention in _weighted_dates(front, default_year=LEAP_YEAR):
         if mention.date.year_from != "default" or (found and mention.weight < OF_MEETING):
             continue
-        known = known or dates_in_paper(front, properties)
+        known = known or list(dates_in_paper(front, properties))
         date = with_likeliest_year(mention.date, known)
         if date is not None:
             return [replace(mention, date=date)]

@@ -13,12 +13,8 @@ from agendaparse.grammar.values import look_up, make_date, parse_int
 NEAR_DAYS = 100  # between a meeting and most dates in its papers: the meetings before and after, payments, events
 
 
-def dates_in_paper(front: FrontMatter, properties: Mapping[str, str]) -> list[dt.date]:
+def dates_in_paper(front: FrontMatter, properties: Mapping[str, str]) -> Iterator[dt.date]:
     """Every full date in the papers and in their headers and footers, and the date of the file."""
-    return list(_printed_and_file_dates(front, properties))
-
-
-def _printed_and_file_dates(front: FrontMatter, properties: Mapping[str, str]) -> Iterator[dt.date]:
     margins = (one.text for page in front.pages for one in page.furniture)
     for text in (*(block.text for block in front.texts), *margins, properties.get("Title", "")):
         yield from (found.date for found in find_dates(text))

@@ -26,7 +26,7 @@ from agendaparse.extractors.rag_tables.series import unfold_series, with_latest_
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
-from agendaparse.layout.tables import join_cut_rows
+from agendaparse.layout.tables.cut_rows import join_cut_rows
 
 _ANY_STATUS_HEADER = "On target?"  # under this header, "Yes" and "No" are statuses too
 _PER_PERIOD: tuple[ColumnRole | None, ...] = ("status", "target", "actual", "direction", None)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grouping import group_consecutive
 
 _TOKEN = regex.compile(
     r"""\m(?=[A-Z\d])(?<![/.£$-])(?:
@@ -110,9 +111,5 @@ def has_type_code(text: str) -> bool:
 
 def linked_references(text: str, references: list[ApplicationNumber]) -> list[ApplicationNumber]:
     """The first reference with those that directly follow it: "31/0412/FUL and 31/0413/LBC"."""
-    linked = references[:1]
-    for reference in references[1:]:
-        if not _LINK.fullmatch(text, linked[-1].end, reference.start):
-            break
-        linked.append(reference)
-    return linked
+    groups = group_consecutive(references, lambda linked, one: _LINK.fullmatch(text, linked[-1].end, one.start))
+    return groups[0] if groups else []

@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.text import contains_any
-from agendaparse.grammar.values import parse_int
+from agendaparse.grammar.values import ONES, TENS, parse_int
 
 Side = Literal["ayes", "noes", "abstentions"]
 
@@ -28,17 +28,12 @@ SIDES: dict[Side, str] = {
 }
 """The words for each side of a vote."""
 
-_ONES = [
-    "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
-    "thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen",
-]  # fmt: skip
-_TENS = ["twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety"]
 
 NUMBER_WORDS: dict[str, int] = {
-    **{word: value for value, word in enumerate(_ONES)},
+    **{word: value for value, word in enumerate(ONES)},
     **{
-        word + (f"-{_ONES[one]}" if one else ""): 10 * (ten + 2) + one
-        for ten, word in enumerate(_TENS)
+        word + (f"-{ONES[one]}" if one else ""): 10 * (ten + 2) + one
+        for ten, word in enumerate(TENS)
         for one in range(10)
     },
     "no": 0, "none": 0, "nil": 0, "nobody": 0, "no-one": 0, "neb": 0, "single": 1, "a": 1, "dim": 0,
@@ -51,8 +46,8 @@ NUMBER_WORDS: dict[str, int] = {
 _NUMBER_WORD = "|".join(
     [
         r"no[\s-]one",
-        rf"(?:{'|'.join(_TENS)})(?:[\s-](?:{'|'.join(_ONES[1:10])}))?",
-        *sorted((word for word in NUMBER_WORDS if "-" not in word and word not in _TENS), key=len, reverse=True),
+        rf"(?:{'|'.join(TENS)})(?:[\s-](?:{'|'.join(ONES[1:10])}))?",
+        *sorted((word for word in NUMBER_WORDS if "-" not in word and word not in TENS), key=len, reverse=True),
     ]
 )
 NUMBER: str = rf"(?:(?<![\d£$\#/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_WORD}))\b"

@@ -99,7 +99,7 @@ _HEAD_WORD = regex.compile(
 )
 _TITLE = regex.compile(
     r"""
-    \s* (?:\((?P<access>(?:public|private|exempt|confidential|restricted)[^)]*)\)\s*)?       # (Public Pack)
+    \s* (?:\((?:public|private|exempt|confidential|restricted)[^)]*\)\s*)?                   # (Public Pack)
     (?P<document> .{0,200}?                                                                 # Agenda Document
         (?:agenda|supplement|minutes|pack|reports?|addendum|decisions?|document|papers|notice)\b .{0,60}? )
     \s+(?:for|of)\s+ (?P<committee>.{2,160}?),                                              # for Cabinet,
@@ -166,7 +166,6 @@ class PackTitle:
         date: The date of the meeting.
         time: Its time, or None.
         supplement: Whether the document adds to an agenda already published.
-        public: Whether the pack is the public one; None where the title does not say.
         web_page: Whether the title is that of a saved meeting page.
     """
 
@@ -175,7 +174,6 @@ class PackTitle:
     date: datetime.date
     time: datetime.time | None
     supplement: bool
-    public: bool | None
     web_page: bool = False
 
 
@@ -188,14 +186,12 @@ def parse_pack_title(text: str) -> PackTitle | None:
     if date is None:
         return None
     document = " ".join(match["document"].split())
-    access = match["access"]
     return PackTitle(
         document=document,
         committee=" ".join(match["committee"].split()),
         date=date,
         time=parse_time(f"at {match['time']}") if match["time"] else None,
         supplement="supplement" in document.lower() or "addendum" in document.lower(),
-        public=access.lower().startswith("public") if access else None,
     )
 
 
@@ -206,7 +202,7 @@ def _page_title(text: str) -> PackTitle | None:
     if match is None or date is None:
         return None
     committee = " ".join(match["committee"].split())
-    return PackTitle(match["document"], committee, date, parse_time(match["when"]), False, None, web_page=True)
+    return PackTitle(match["document"], committee, date, parse_time(match["when"]), False, web_page=True)
 
 
 @lru_cache(maxsize=512)

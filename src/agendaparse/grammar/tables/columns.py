@@ -197,7 +197,7 @@ _UNIT = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
-_BRACKETS = regex.compile(r"\([^()]*\)")
+HEADER_BRACKETS = regex.compile(r"\([^()]*\)")
 _LETTERS = regex.compile(r"\p{L}+")
 _RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|traffic light)", regex.IGNORECASE)
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
@@ -217,7 +217,7 @@ _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) |
     mitigating mitigation mitigations net residual score""".split()
 )
 """Words that occur in headers, whatever the subject of the table."""
-_SPACES = regex.compile(r"[\s.:*?]+")
+HEADER_SPACES = regex.compile(r"[\s.:*?]+")
 
 
 @cached(maxsize=2048)
@@ -227,7 +227,7 @@ def column_role(header: str) -> ColumnRole | None:
     Args:
         header: The header's text, levels joined: "By When", "RAG rating Latest", "Quarter 2 1st July - 30th Sept".
     """
-    words = _SPACES.sub(" ", fold(header)).strip(" -–/|").replace("qtr", "quarter")
+    words = HEADER_SPACES.sub(" ", fold(header)).strip(" -–/|").replace("qtr", "quarter")
     if not words:
         return None
     if (added := ADDED_HEADERS.get(header.strip(" :.?"))) is not None:
@@ -236,7 +236,7 @@ def column_role(header: str) -> ColumnRole | None:
         return _SYNONYMS[words]
     if _RAG_ASIDE.search(words):
         return "status"
-    unbracketed = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|")
+    unbracketed = HEADER_SPACES.sub(" ", HEADER_BRACKETS.sub(" ", words)).strip(" -–/|")
     if unbracketed in _SYNONYMS:
         return _SYNONYMS[unbracketed]
     if is_only_period(unbracketed or words):
@@ -272,5 +272,5 @@ def names_unit(text: str) -> bool:
 
 def names_subject(header: str) -> bool:
     """Whether the header of the first column names what the table is about ("Public Health KPIs"), or only its kind."""
-    words = _LETTERS.findall(fold(_BRACKETS.sub(" ", header)))
+    words = _LETTERS.findall(fold(HEADER_BRACKETS.sub(" ", header)))
     return not _COMMON.issuperset(words) and not ADDED_HEADERS.is_added(header.strip(" :.?"))

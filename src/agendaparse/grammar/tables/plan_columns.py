@@ -9,7 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE
-from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.columns import HEADER_BRACKETS, HEADER_SPACES, column_role
 from agendaparse.grammar.tables.periods import quarter_of
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.vocabulary import cached
@@ -81,8 +81,6 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
 
 _KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns in _PATTERNS)
 _DECISION_TAKER_WORDS = ("decision", "by", "who", "gwneuthurwr", "body", "committee", "cabinet", "meeting")
-_SPACES = regex.compile(r"[\s.:*?]+")
-_BRACKETS = regex.compile(r"\([^()]*\)")
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _PLAN = r"""
@@ -160,10 +158,10 @@ def plan_role(header: str) -> PlanRole | None:
     """The role of a column or label of a register, or None."""
     if not header or len(header) > 90:
         return None
-    words = _SPACES.sub(" ", fold(header)).strip(" -–/|")
+    words = HEADER_SPACES.sub(" ", fold(header)).strip(" -–/|")
     if words.count(" / ") == 1:  # "Eitem / Item"
         return next(filter(None, map(plan_role, words.split(" / "))), None)
-    unbracketed = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
+    unbracketed = HEADER_SPACES.sub(" ", HEADER_BRACKETS.sub(" ", words)).strip(" -–/|") or words
     found = (
         next((role for role, one in _KEYWORDS if one.search(unbracketed)), None)
         if len(unbracketed.split()) <= 12
@@ -182,7 +180,7 @@ def is_administrative(labels: Iterable[str]) -> bool:
 
     "Background papers" alone does not count among headers, because forward plans have such a column too.
     """
-    heading, *headers = (_SPACES.sub(" ", fold(label)).strip() if len(label) <= 60 else "" for label in labels)
+    heading, *headers = (HEADER_SPACES.sub(" ", fold(label)).strip() if len(label) <= 60 else "" for label in labels)
     headers = [text for n, text in enumerate(headers) if n == 0 or not text.startswith(("background", "appendices"))]
     return any(_ADMINISTRATIVE.match(text) for text in (heading, *headers))
 

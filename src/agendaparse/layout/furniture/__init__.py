@@ -13,7 +13,7 @@ from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page
 from agendaparse.layout.furniture.strips import MarginStrip, SourceTraits, strips_of
 from agendaparse.layout.furniture.tabs import paper_heads, take_tabs
 from agendaparse.layout.furniture.watermarks import take_watermarks
-from agendaparse.layout.tables import GridCache
+from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.wording import Wording
 
 MAX_BLANK_NOTICE_RUNS = 12

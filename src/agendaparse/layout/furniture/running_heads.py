@@ -14,11 +14,12 @@ from agendaparse.document import Block, Box, Furniture, Page, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
+from agendaparse.grouping import group_pairs
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.furniture.title_blocks import has_title_block_at, is_title_block
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.tables import GridCache
+from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tolerances import (
     ALIGNED_PT,
     FOOTER_SHARE,
@@ -191,11 +192,8 @@ def _pages_with_repeats(copies: Sequence[MarginStrip], papers: Mapping[int, int]
 def _prose_by_page(strips: Sequence[MarginStrip]) -> dict[int, list[MarginStrip]]:
     """The long lines that occur only once, which show how far the text of a page extends."""
     counts = Counter(DIGITS.sub("#", strip.text) for strip in strips)
-    prose: dict[int, list[MarginStrip]] = defaultdict(list)
-    for strip in strips:
-        if strip.text.count(" ") >= MIN_PROSE_SPACES and counts[DIGITS.sub("#", strip.text)] == 1:
-            prose[strip.page].append(strip)
-    return prose
+    long = (strip for strip in strips if strip.text.count(" ") >= MIN_PROSE_SPACES)
+    return group_pairs((strip.page, strip) for strip in long if counts[DIGITS.sub("#", strip.text)] == 1)
 
 
 def _is_coincidence(copies: Sequence[MarginStrip], prose: Mapping[int, Sequence[MarginStrip]]) -> bool:

@@ -12,7 +12,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from agendaparse.document import Box, Run, Shape
-from agendaparse.grouping import group_consecutive
+from agendaparse.grouping import group_consecutive, group_pairs
 
 SNAP = 3.0  # lines this close look like one: a double border, or the sides of neighbouring fills
 MIN_LENGTH = 5.0
@@ -99,11 +99,7 @@ def _is_text_shading(shape: Shape, cell: Shape) -> bool:
 
 def _boxes_by_baseline(runs: Iterable[Run]) -> dict[int, list[Box]]:
     """The boxes of the horizontal runs, by their baseline in whole points."""
-    boxes: dict[int, list[Box]] = {}
-    for run in runs:
-        if run.rotation == 0:
-            boxes.setdefault(int(run.baseline), []).append(run.box)
-    return boxes
+    return group_pairs((int(run.baseline), run.box) for run in runs if run.rotation == 0)
 
 
 def _decorates(rule: Box, words: dict[int, list[Box]]) -> bool:

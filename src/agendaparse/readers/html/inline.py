@@ -10,7 +10,7 @@ from typing import Literal
 
 from agendaparse.document import Block, BlockKind, Style
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import in_capitals, join_lines, normalise
+from agendaparse.grammar.text import SUPERSCRIPT_DIGITS, in_capitals, join_lines, normalise
 from agendaparse.readers.html.styles import HtmlStyle
 
 POINTS_PER_PIXEL = 2 / 3
@@ -26,7 +26,6 @@ _SPACE_IN_ADDRESS = regex.compile(
     """,
     regex.VERBOSE,
 )
-_SUPERSCRIPT_DIGITS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")  # otherwise "38" with footnote 1 would read 381
 _ORDINAL_SUFFIX = regex.compile(r"\s*(?:st|nd|rd|th)\b\s*$", regex.IGNORECASE)
 
 
@@ -59,7 +58,7 @@ def cleaned(spans: Iterable[TextSpan]) -> list[TextSpan]:
         elif last is not None and _is_raised_ordinal(last) and text[:1].isalpha():
             text = f" {text}"
         elif span.style.raised and text.strip().isdecimal():
-            text = text.translate(_SUPERSCRIPT_DIGITS)
+            text = text.translate(SUPERSCRIPT_DIGITS)
         result.append(TextSpan(text, span.style, span.line_break))
     return result
 

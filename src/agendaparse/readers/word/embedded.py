@@ -8,13 +8,12 @@ from typing import TYPE_CHECKING
 from lxml import etree
 
 from agendaparse.document import Block, Item, Table
-from agendaparse.readers.word.markup import W
+from agendaparse.readers.word.markup import DRAWING, W
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
 DIAGRAM = "{http://schemas.openxmlformats.org/drawingml/2006/diagram}"
-_DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 
 
 def from_items(items: Iterable[Item]) -> Iterator[Element]:
@@ -27,7 +26,7 @@ def from_diagram(data: Element) -> Element:
     """Convert the data part of a SmartArt diagram to a text box with a paragraph for each shape."""
     box = etree.Element(f"{W}txbxContent")
     for shape in data.iter(f"{DIAGRAM}pt"):
-        lines = ("".join(line.itertext(f"{_DRAWING}t")) for line in shape.iter(f"{_DRAWING}p"))
+        lines = ("".join(line.itertext(f"{DRAWING}t")) for line in shape.iter(f"{DRAWING}p"))
         box.extend(paragraph(line) for line in lines if line.strip())
     return box
 

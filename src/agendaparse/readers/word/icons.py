@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Box
 from agendaparse.readers.icon_pixels import MAX_SOURCE_SIDE_PX, RENDERED_SIDE_PX, Outline, describe_icon
-from agendaparse.readers.word.markup import R, parse_number
+from agendaparse.readers.word.markup import DRAWING, R, parse_number
 from agendaparse.readers.word.styles import colour
 
 if TYPE_CHECKING:
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 MAX_ICON_SIZE = 60.0  # points; anything larger is an illustration
 _EMU_PER_POINT = 12700  # drawings are measured in English Metric Units
 _WP = "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}"
-_DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 _GENERATED_ALT_TEXT = re.compile(r"\W*Description automatically generated.*", re.DOTALL)
 _ARROW = re.compile(r"(up|down|left|right)Arrow")
 
@@ -47,15 +46,15 @@ def icon_of(drawing: Element, picture: Callable[[str | None], tuple[int | None, 
         if properties is None
         else _GENERATED_ALT_TEXT.sub("", properties.get("descr") or properties.get("title") or "").strip()
     )
-    if (blip := drawing.find(f".//{_DRAWING}blip")) is not None:
+    if (blip := drawing.find(f".//{DRAWING}blip")) is not None:
         main_colour, points = picture(blip.get(R + "embed"))
         is_turned = any(
-            one.get(name, "0") != "0" for one in drawing.iter(f"{_DRAWING}xfrm") for name in ("rot", "flipV")
+            one.get(name, "0") != "0" for one in drawing.iter(f"{DRAWING}xfrm") for name in ("rot", "flipV")
         )
         return Icon(width, height, main_colour, alt, () if is_turned else points)
-    shape = drawing.find(f".//{_DRAWING}prstGeom")
+    shape = drawing.find(f".//{DRAWING}prstGeom")
     outline = None if shape is None else shape.getparent()
-    fill = None if outline is None else outline.find(f"{_DRAWING}solidFill/{_DRAWING}srgbClr")
+    fill = None if outline is None else outline.find(f"{DRAWING}solidFill/{DRAWING}srgbClr")
     arrow = None if shape is None else _ARROW.fullmatch(shape.get("prst") or "")
     return Icon(
         width, height, None if fill is None else colour(fill.get("val")), alt or (arrow and f"{arrow[1]} arrow")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agendaparse.document import Style
 from agendaparse.readers.invisible import WHITE, is_black
-from agendaparse.readers.word.markup import W, attribute_of, child_value, is_on, parse_number, parse_twips
+from agendaparse.readers.word.markup import DRAWING, W, attribute_of, child_value, is_on, parse_number, parse_twips
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -18,7 +18,6 @@ MAX_DEPTH = 20  # the longest chain of styles based on each other
 _SWITCHES = {
     f"{W}{name}": name for name in ("b", "i", "caps", "strike", "dstrike", "vanish", "webHidden", "specVanish")
 }
-_DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 
 
 class RunFormat(NamedTuple):
@@ -231,7 +230,7 @@ def colour(text: str | None) -> int | None:
 
 def _theme_fonts(theme: Element | None) -> Iterator[tuple[str, str]]:
     for name, part in (("major", "majorFont"), ("minor", "minorFont")):
-        latin = None if theme is None else theme.find(f".//{_DRAWING}{part}/{_DRAWING}latin")
+        latin = None if theme is None else theme.find(f".//{DRAWING}{part}/{DRAWING}latin")
         face = None if latin is None else latin.get("typeface")
         if face:
             yield name, face

@@ -62,11 +62,6 @@ def weights() -> dict[str, dict[str, float]]:
     return model
 
 
-def kind_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> SectionKind:
-    """The likeliest kind of a run of pages."""
-    return kinds_of(pages, first=first, title=title)[0][0]
-
-
 def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
     """The likeliest kind of a run of pages with its probability, and the runner-up if it is close."""
     best = kinds_of(pages, first=first, title=title)[:2]
@@ -88,4 +83,4 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
 @cached_on_page
 def page_kind(page: PageLayout) -> SectionKind:
     """The likeliest kind of a paper that starts on a page inside a pack, judged by that page alone."""
-    return kind_of([page], first=False)
+    return kinds_of([page], first=False)[0][0]

@@ -11,7 +11,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.rows import filled_rows
 from agendaparse.extractors.applications.lines import schedule_columns
-from agendaparse.extractors.common.outlines import BlockStyle, style_of
+from agendaparse.extractors.common.outlines.styles import BlockStyle, style_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, step_between

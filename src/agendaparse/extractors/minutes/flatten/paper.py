@@ -10,7 +10,7 @@ from agendaparse.document import Block, Cell, Item, RoleName, Table
 from agendaparse.document.position import HANGING
 from agendaparse.document.rows import entry_beside, visual_rows
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.common.outlines import BlockStyle, body_style
+from agendaparse.extractors.common.outlines.styles import BlockStyle, body_style
 from agendaparse.extractors.common.repair import (
     join_wrapped_numbers,
     join_wrapped_titles,

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block
-from agendaparse.extractors.common.outlines import describe_heading
+from agendaparse.extractors.common.outlines.candidates import describe_heading
 from agendaparse.extractors.common.outlines.series import cover_numbers
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item, labels_decision

@@ -9,9 +9,9 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.extractors.common.outlines import HeadingCandidate, continuity, describe_heading
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate, describe_heading
 from agendaparse.extractors.common.outlines.listed import IGNORED, set_heading_number
-from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, SMALL_GAP
+from agendaparse.extractors.common.outlines.series import NEXT_NUMBER, SMALL_GAP, continuity
 from agendaparse.extractors.minutes.headings.business import Business
 from agendaparse.extractors.minutes.headings.features import (
     LIKELY,

@@ -18,9 +18,11 @@ from operator import itemgetter
 from statistics import median
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.common.outlines import EDGE_TOLERANCE, BlockStyle, HeadingCandidate, body_style, find_series
+from agendaparse.extractors.common.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate
 from agendaparse.extractors.common.outlines.listed import set_heading_number
 from agendaparse.extractors.common.outlines.proposals import starts_in_lower_case
+from agendaparse.extractors.common.outlines.series import find_series
+from agendaparse.extractors.common.outlines.styles import BlockStyle, body_style
 from agendaparse.extractors.minutes.block_roles import starts_attendance
 from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.extractors.minutes.headings.business import Business, names_movers, starts_wording

@@ -11,13 +11,16 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block, RoleName
-from agendaparse.extractors.common.outlines import BlockStyle, HeadingCandidate, continuity, find_series, style_of
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import (
     MIN_PLAIN_NUMBERS,
     RunningSeries,
+    continuity,
+    find_series,
     ranges_in_series,
     running_series,
 )
+from agendaparse.extractors.common.outlines.styles import BlockStyle, style_of
 from agendaparse.extractors.minutes.blocks import unlabel_title
 from agendaparse.extractors.minutes.headings.business import is_outcome, names_movers, serial_numbers
 from agendaparse.extractors.minutes.headings.subheadings import states_decision

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import count, takewhile
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.extractors.common.outlines import HeadingCandidate, describe_heading
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate, describe_heading
 from agendaparse.extractors.common.outlines.examples import propose_by_example
 from agendaparse.extractors.common.outlines.listed import IGNORED, mark_listed_headings
 from agendaparse.extractors.minutes.block_roles import starts_attendance

@@ -6,7 +6,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.extractors.reports.structure import DataTable
-from agendaparse.layout.tables import join_cut_rows
+from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.models.table import Table
 
 
