@@ -405,3 +405,20 @@ def test_the_wait_for_loading_ends_for_all_requests(monkeypatch):
                 model(Request("k", "Hi"))
             assert len(server.seen) == requests
         assert model.status().endswith("to load m")
+
+
+@pytest.mark.parametrize("finish", ["", "ended"])
+@pytest.mark.parametrize("before", ["", "<think>Start with { or {}</think>", 'The 6" pipe: '])
+def test_a_reply_without_a_finish_reason_is_complete_when_its_json_is(before, finish):
+    answer = r'{"a": "} \" {{", "b": [{}]}'
+    assert not any(Reply(before + answer + after, finish=finish).is_interrupted for after in ("", "\nThat is all."))
+    assert all(Reply(before + answer[:end], finish=finish).is_interrupted for end in range(1, len(answer)))
+    assert Reply(f"<think>{answer}", finish=finish).is_interrupted
+
+
+@pytest.mark.parametrize("kind", [b"ping", b"error"])
+def test_an_event_with_a_message_may_only_report_progress(ask, kind):
+    events = b'data: {"type": "%s", "message": "busy"}\n\n' % kind
+    events += rb'data: {"choices": [{"delta": {"content": "{\"kind\": \"minutes\"}"}}]}'
+    with chat_server(lambda body: (200, {"Content-Type": "text/event-stream"}, events)) as server:
+        assert ("model-failed" in codes(ask(server))) == (kind == b"error")

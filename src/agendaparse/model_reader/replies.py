@@ -22,6 +22,7 @@ Cause = Literal["key", "model", "credit", "filter", "quota", "size", "rate", "lo
 
 _ENDED = "ended"  # the finish of a reply whose server marks its end, but gives no reason
 _PIECE = regex.compile(r"\p{L}+|\p{N}+|[^\s\p{L}\p{N}]+")
+_JSON_STRING = regex.compile(r'"(?:[^"\\]++|\\.)*+"?', regex.DOTALL)  # perhaps cut off
 _FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
 _KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
 _MODEL = regex.compile(
@@ -74,10 +75,10 @@ class Reply:
     @property
     def is_interrupted(self) -> bool:
         """Whether the server stopped halfway. Some never give a finish reason, so then the JSON has to show it."""
-        is_open = self.text.count("{") > self.text.count("}")
-        if self.finish:
-            return self.finish == _ENDED and is_open
-        return is_open or not self.text.rstrip("` \r\n").endswith("}")
+        before, brace, rest = self.text.rpartition("</think>")[2].partition("{")
+        syntax = brace + _JSON_STRING.sub("", rest).rstrip("` \r\n")  # a whole sentence may follow the JSON
+        is_open = "<think>" in before or syntax.count("{") > syntax.count("}")
+        return self.finish == _ENDED and is_open if self.finish else (is_open or not syntax.endswith(("}", ".", "!")))
 
     def missed_part_of(self, prompt: str) -> bool:
         """Whether the server cut the request to fit its context, as Ollama does without saying so.
@@ -179,7 +180,8 @@ def _read_part(body: Any, headers: Mapping[str, str], *, is_event: bool) -> Repl
         if isinstance(body, str) and body.lstrip()[:1] in ("", "{"):  # JSON that stops halfway
             return INTERRUPTED
         first = body[0] if isinstance(body, list) else body
-        if first.get("error") or ("choices" not in first and isinstance(first.get("message"), str)):
+        may_be_error = not is_event or "code" in first or "error" in first.values()  # other events report progress
+        if first.get("error") or (may_be_error and "choices" not in first and isinstance(first.get("message"), str)):
             return Failure.of(200, body, headers)
         choice = {} if is_event and not body.get("choices") else body["choices"][0]  # the usage comes without one
         usage = body.get("usage") or {}
