@@ -86,7 +86,7 @@ PRINTED = "HW11AB S106 30/0412/FUL E1.12 Phase1 resolves government Thornmere £
 @pytest.mark.parametrize("hidden", [True, False])
 @pytest.mark.parametrize("word", MISREAD + PRINTED)
 def test_a_copiers_misreading_needs_ocr_or_a_warning(word, hidden):
-    scan, is_misread = page(f"{GOOD} {word}", hidden=hidden), word in MISREAD
+    scan, is_misread = page(f"{GOOD} {word} {'' if hidden else 'rneeting'}", hidden=hidden), word in MISREAD
     assert needs_ocr(scan) is is_misread
     assert ["--ocr" in one.message for one in copier_notices([scan])] == [True] * is_misread
 
@@ -118,3 +118,8 @@ def test_a_column_of_colours_is_known_by_its_header(second, is_table):
     scan.runs = [replace(scan.runs[0], box=Box(50, 100, 90, 112))]
     scan.runs.append(replace(scan.runs[0], text=second, box=Box(250, 100, 290, 112)))
     assert needs_ocr(scan) is is_table
+
+
+@pytest.mark.parametrize("word", ["E1.10", "rnib.org.uk"])
+def test_one_odd_word_on_a_background_picture_is_as_printed(word):
+    assert not needs_ocr(page(f"{GOOD} {word} and {word}", hidden=False))

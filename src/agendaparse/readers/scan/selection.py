@@ -78,8 +78,8 @@ def copier_fault(page: Page) -> str | None:
         return None
     hidden = [run for run in page.runs if run.hidden]
     is_layer = hidden and all(run.hidden for run in runs_without_stamps(page))
-    # Some copiers put ordinary text under the picture, so only its misreadings show where it is from.
-    if _MISREAD.search(_text(page.runs)) or (is_layer and _is_poor(_text(hidden))):
+    # Some copiers put ordinary text under the picture, but one odd word in such text may be as printed.
+    if len(set(_MISREAD.findall(_text(page.runs)))) >= (1 if hidden else 2) or (is_layer and _is_poor(_text(hidden))):
         return "has misread words"
     return "lacks the rules and colours of its table" if is_layer and _has_table(hidden) else None
 
