@@ -15,6 +15,7 @@ from tests.extractors.short_papers import minutes, parse, report, sheet
 def test_only_some_posts_are_to_a_body():
     assert parse_author_line("the Executive Director to Cabinet")[:2] == ("Executive Director", "Cabinet")
     assert parse_author_line("the Solicitor to the Council")[:2] == ("Solicitor to the Council", None)
+    assert parse_author_line("the Borough Solicitor to Council")[:2] == ("Borough Solicitor", "Council")
 
 
 @pytest.mark.parametrize("rest", ["Parking Enforcement", "Grounds Maintenance", "Shire Hall"])
@@ -24,7 +25,7 @@ def test_a_service_or_address_is_not_part_of_a_name(rest):
     assert "field-missing" in [one.code for one in pack.diagnostics]
 
 
-@pytest.mark.parametrize("name", ["Mary Anne Louise Hall", "Ama Serwaa Constance Clement"])
+@pytest.mark.parametrize("name", ["Mary Anne Louise Hall", "Ama Serwaa Constance Clement", "Ann Marie Van Blankenship"])
 def test_a_long_name_may_end_like_a_service_or_address(name):
     assert parse(report(f"Contact officer: {name}")).reports[0].contact_officers[0].name == name
 
@@ -107,3 +108,37 @@ def test_an_indent_in_plain_text_is_not_a_column_of_voters(sides):
 def test_a_heading_with_a_short_answer_ends_the_contents():
     (found,) = parse(report("## Contents\nThe Pier\nCosts\n## Legal Implications\nNone")).reports
     assert [one.text for one in found.implications] == ["None"]
+
+
+def test_a_heading_ends_a_list_of_plain_contents():
+    paper = report("## Contents\nThe Pier\nCosts\n## Wards affected\nQuay")
+    (found,) = parse(paper.replace("That the plan be approved.", "Approve")).reports
+    assert (found.wards, [one.text for one in found.recommendations]) == ("Quay", ["Approve"])
+
+
+@pytest.mark.parametrize("rest", ["and all", "where all", "All", "and the press and public"])
+def test_a_venue_before_an_invitation_may_contain_and(rest):
+    assert parse(sheet(f"Venue: Sports and Social Club {rest} are welcome")).meeting.venue == "Sports and Social Club"
+
+
+@pytest.mark.parametrize(
+    ("later", "hour"),
+    [("The Trustees meeting closed", 19), ("The public session closed", 19), ("The Council rose", 21)],
+)
+def test_only_the_same_meeting_ends_after_an_adjournment(later, hour):
+    assert parse(minutes(f"The Council adjourned at 7.15pm.\n{later} at 9pm.")).minutes[0].concluded.hour == hour
+
+
+def test_a_panel_may_be_for_a_post():
+    name = "Appointment Panel for Chief Executive"
+    assert parse(minutes().replace("Cabinet", f"meeting of the {name}")).minutes[0].committee == name
+
+
+def test_a_footnote_mark_is_not_part_of_a_verb():
+    text = "It was agreed² to buy a bench."
+    assert [one.text for one in parse(minutes(text)).minutes[0].items[0].resolutions] == [text]
+
+
+def test_a_carried_motion_decides_an_application_without_a_reference():
+    item = parse(minutes("The motion to grant planning permission was carried.")).minutes[0].items[0]
+    assert [one.outcome for one in item.applications] == ["granted"]

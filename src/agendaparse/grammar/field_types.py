@@ -19,6 +19,7 @@ from agendaparse.grammar.meetings.venues import PLACE_WORDS, is_place
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import HONORIFIC, has_name_words
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import folded_words
@@ -118,7 +119,7 @@ def is_plausible_name(name: str, *, is_labelled: bool = False) -> bool:
     """`has_name_words` for a name that has been read. A long one may be two people, unless it has its own label."""
     name = _HONORIFICS.sub("", name)
     words = name.split()
-    is_long = sum(len(word.replace(".", "")) > 2 and not word.islower() for word in words) > USUAL_NAME_WORDS
+    is_long = sum(len(word.replace(".", "")) > 2 and word.lower() not in PARTICLES for word in words) > USUAL_NAME_WORDS
     if is_long and (_SERVICE.search(rest := " ".join(words[2:])) or rest.lower() in PLACE_WORDS):
         return False  # it runs on into a service or an address: "Ann Ash Shire Hall"
     return has_name_words(words, is_expected=True) and not _STRAY_WORD.search(name) and (is_labelled or not is_long)

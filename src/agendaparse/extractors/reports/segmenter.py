@@ -186,10 +186,13 @@ class _Segmenter(LabelReader):
         """Keep a line in the list of contents until the body starts: at a field, a listed heading or one with text."""
         if (self.section is None or self.section.kind != "contents") and self._starts_contents(index, block):
             self.open_section(ReportSection("contents"))
-        if self.section is None or self.section.kind != "contents" or _is_prose(block):
+        if self.section is None or self.section.kind != "contents" or id(block.value_of) in self.entries:
             return False
-        is_listed = block.text and _contents_entry(block) in map(_contents_entry, self.section.blocks[:_LOOKAHEAD])
-        return not (is_listed or _has_content(block, self._next_item(index))) and self.add_to_section(block)
+        entries, below = self.section.blocks[:_LOOKAHEAD], self._next_item(index)
+        is_listed = block.text and _contents_entry(block) in map(_contents_entry, entries)
+        are_plain = entries and isinstance(below, Block) and all(one.kind != "heading" for one in (*entries, below))
+        stands_out = are_plain and block.kind == "heading" and block.text[-1:] not in "0123456789"  # no page number
+        return not (is_listed or stands_out or _has_content(block, below)) and self.add_to_section(block)
 
     def _starts_contents(self, index: int, block: Block) -> bool:
         """Whether a usual heading and the lines after it all come again later, with text between them."""
@@ -399,11 +402,11 @@ def _contents_entry(block: Block) -> str:
 
 def _has_content(block: Block, below: Block | Table | None) -> bool:
     """Whether a line has a value or text of its own, unlike an entry of a list of contents."""
-    label, heading = block.field_label or read_label(block.text), known_heading(block)
-    if heading is not None and isinstance(below, Block) and below.text:
+    label, is_text = block.field_label or read_label(block.text), _is_prose(block) or _is_prose(below)
+    if (heading := known_heading(block)) is not None and isinstance(below, Block) and below.text:
         is_proposal = heading.kind == "recommendations" and reads_as_recommendation(below.text) and below.word_count > 2
-        return is_proposal or _is_prose(below) or fold(below.text) in EMPTY_VALUES
-    return _is_prose(below) or bool(label and label.marked and label.value and label.field not in (*_LISTS, "other"))
+        return is_proposal or is_text or fold(below.text) in EMPTY_VALUES
+    return is_text or bool(label and label.marked and label.value and label.field not in (*_LISTS, "other"))
 
 
 def _is_prose(item: Block | Table | None) -> bool:

@@ -132,7 +132,7 @@ _THIS_APPLICATION = regex.compile(  # as the subject of a narrative
 _HISTORY = regex.compile(
     r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", _FLAGS
 )
-_MOVED = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
+MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
 _VOTE_RESULT = regex.compile(r"\b(?:(?P<lost>lost|fell|defeated|failed|not carried)|carried)\b", regex.IGNORECASE)
 _ABOUT_APPLICATION = regex.compile(r"\b(?:applications?|permission|consent|licen[cs]e|notices?|variation)\b", regex.I)
 
@@ -258,7 +258,7 @@ def read_narrative(text: str) -> StatedOutcome | None:
     found: StatedOutcome | None = None
     moved: StatedOutcome | None = None
     for sentence in decision_sentences(text):
-        if (cue := _MOVED.search(sentence)) is not None:
+        if (cue := MOVED.search(sentence)) is not None:
             proposed = read_decision(sentence[cue.end() :]) or read_decision(sentence)
             moved = proposed._replace(raw=sentence) if proposed else moved
         if (result := _VOTE_RESULT.search(sentence)) is not None and moved is not None:

@@ -14,7 +14,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.text import lower_case_words
 
 WINDOW_CHARS = 300  # read on each side of a verb, so that time is linear in a text without full stops
 
@@ -227,7 +226,7 @@ def find_predicates(sentence: str, *, past_only: bool = False) -> tuple[Predicat
 @lru_cache(maxsize=2048)
 def has_past_form(text: str) -> bool:
     """Return whether a text has the past tense or participle of a verb of deciding."""
-    return not _PAST_FORMS.keys().isdisjoint(lower_case_words(text)) or "co-opted" in text.lower()
+    return not _PAST_FORMS.keys().isdisjoint(_WORD.findall(text.lower()))
 
 
 def starts_with_past_form(text: str) -> bool:

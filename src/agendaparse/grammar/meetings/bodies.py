@@ -148,7 +148,8 @@ _AUTHORITY = regex.compile(
 )
 OFFICER: regex.Pattern[str] = regex.compile(  # "Clerk to the Council", but not "Young Inspectors of Ambry Panel"
     rf"""(?ix) \b (?:{STAFF_POST}|head|leader|mayor) (?! (?<=\s\w+) s\sof\s (?!the\b) .*\s{COMMITTEE_OR_CABINET}$ )
-    s? \s+ (?:to|of|for) \b | \b (?:chief|deputy|assistant) \s+ executive (?: $ | s?\s+(?:to|of|for)\b )"""
+    s? \s+ (?:to|of|for) \b | \b (?:chief|deputy|assistant) \s+ executive
+    (?: $ (?<! {COMMITTEE_OR_CABINET} \sfor\s .{{1,60}} ) | s?\s+(?:to|of|for)\b )"""
 )
 _NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(
     """full shadow arts british privy national schools school pension pack summons supplementary health clinical

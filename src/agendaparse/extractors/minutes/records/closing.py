@@ -25,6 +25,7 @@ MAX_CLOSING_CHARS = 300  # of a block that gives the end time
 BLOCKS_WITH_DATE = 3  # from the label "Date of next meeting", which may hold the date
 
 _CLOSING_TITLE = regex.compile(r"clos|duration", regex.IGNORECASE)
+_THIS_MEETING = regex.compile(r"(?:^\W?|\bthe\s)meeting\b(?!\sof\b)|^the\s\w+\srose\b", regex.IGNORECASE)
 
 
 @dataclass(slots=True)
@@ -71,7 +72,8 @@ def _times(blocks: Sequence[Block]) -> Closing:
     for text, below in zip_longest(texts, texts[1:], fillvalue=""):
         found.commenced = found.commenced or start_time(text)
         is_label = CONCLUDED.fullmatch(text) is not None  # "Meeting closed" above "21:15hrs"
-        if not is_over and (ended := end_time(f"{text}: {below}" if is_label else text)) is not None:
+        may_end = found.concluded is None or (not is_over and _THIS_MEETING.search(text))
+        if may_end and (ended := end_time(f"{text}: {below}" if is_label else text)) is not None:
             found.concluded = max(ended.until or ended.time, found.concluded or dt.time.min)
             is_over = " rose " not in text and " adjourned " not in text
             if ended.until is not None:  # "Duration of meeting: 6.30 pm to 7.45 pm"
