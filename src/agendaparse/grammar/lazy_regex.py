@@ -36,10 +36,13 @@ from regex import (
 from agendaparse.grammar.precompiled import PatternKey, compile_pattern
 
 __all__ = [
-    "DOTALL", "IGNORECASE", "MULTILINE", "VERBOSE", "VERSION0", "I", "Match", "Pattern", "S",
+    "DOTALL", "IGNORECASE", "IX", "MULTILINE", "VERBOSE", "VERSION0", "I", "Match", "Pattern", "S",
     "any_of", "any_title_case", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search",
     "split", "sub",
 ]  # fmt: skip
+
+IX = IGNORECASE | VERBOSE
+"""The usual flags of a long pattern, the same as `(?ix)`."""
 
 
 def _delegate(name: str) -> cached_property[Any]:

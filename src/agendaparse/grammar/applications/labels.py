@@ -11,7 +11,6 @@ from agendaparse.grammar.text import contains_any
 Field = Literal["reference", "site", "proposal", "recommendation", "decision", "other"]
 """What a label introduces; "other" is a known detail that the model has no field for, such as the applicant."""
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _LABELS: dict[Field, str] = {
     "site": r"""(?:(?:application|development)\ )?(?:site(?:\ (?:address|location))?|location|address)
                 (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
@@ -27,16 +26,16 @@ _LABELS: dict[Field, str] = {
                 | application\ type | (?:date\ (?:valid|received)|(?:valid|expiry|target)\ date)""",
 }
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
-_LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", _FLAGS)
+_LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", regex.IX)
 _INLINE_LABEL = regex.compile(
-    rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", _FLAGS
+    rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", regex.IX
 )
 MAX_LABEL_CHARS = 45  # characters
 
 REGULATORY_BODY = regex.compile(
     r"""\b(?: planning | plans | licensing | regulatory | development\ (?:control|management|committee)
             | public\ protection | review\ body | applications | cynllunio | trwyddedu )\b""",
-    _FLAGS,
+    regex.IX,
 )
 """In the name of a committee that decides applications."""
 CONSULTEE = regex.compile(r"\b(?:(?:parish|town|community) council|parish meeting|cyngor (?:cymuned|tref))\b", regex.I)
@@ -45,7 +44,7 @@ _SUBJECT_MATTER = regex.compile(
     r"""\b(?: planning\ (?:permission|app|consent) | (?:listed\ building|advertisement)\ consent | reserved\ matters
             | (?:premises|personal|drivers?['’]?s?|vehicle|operator['’]?s?)\ licen[cs]e | licensing\ act
             | temporary\ event\ notice | street\ trading\ (?:consent|licen[cs]e) | ceisiadau\ cynllunio )""",
-    _FLAGS,
+    regex.IX,
 )
 _SUBJECT_STEMS = ("permission", "planning app", "consent", "reserved", "licen", "event notice", "ceisiadau")
 OTHER_BUSINESS = regex.compile(
@@ -55,7 +54,7 @@ OTHER_BUSINESS = regex.compile(
         | (?:planning\ |summary\ of\ )?(?:appeals?|enforcement)\b | exclusion | late\ information
         | .*\b(?:delegated\ (?:powers|decisions|authority)|performance|policy|procedures?|fees|accounts|payments)\b\W*$
     )""",
-    _FLAGS,
+    regex.IX,
 )
 """The title of an item that mentions applications without deciding them."""
 

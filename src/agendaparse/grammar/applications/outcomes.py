@@ -20,7 +20,6 @@ from agendaparse.grammar.text import contains_any
 
 ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _CLAUSE_BREAK = regex.compile(  # "...; 2. That", "... granted. (b) That", "RESOLVED: a) That"
     r"(?<!\d)[.;]\s+(?=\(|\p{Ll}\))|(?<!\d);\s+(?=[\p{Lu}\d])|:-?\s+(?=\(?\w{1,3}[.)] )"
 )
@@ -53,7 +52,7 @@ _IDIOMS = regex.compile(  # outcomes without a verb of deciding
             | (?P<noun>(?:undertake|hold|carry\ out|for)\ (?:an?|the)\ (?:[\w-]+\ )?site\ (?:visit|inspection))
             | site\ (?:visit|inspection)\ be\ (?:held|undertaken|arranged) )
     )\b""",
-    _FLAGS,
+    regex.IX,
 )
 
 # The words around a verb which show that it is not the outcome. `(?r)` matches backwards from the verb.
@@ -67,7 +66,7 @@ _DESCRIBES_NOUN = regex.compile(
       | (?:an?|the)\ application\ to
       | (?:application|request)(?:\ (?!be\b)\S{1,30}){0,12}\ for(?:\ (?!be\b)\S{1,30}){1,8}\ to\ be
     )\ """,
-    _FLAGS,
+    regex.IX,
 )
 _OTHER_THING = r"""
     (?: authority | powers? | delegation | dispensation | recommendations? | minutes | report | objections?
@@ -75,33 +74,35 @@ _OTHER_THING = r"""
 _OTHER_SUBJECT = regex.compile(
     rf"(?:^|\b(?:that|and)\ |,\ )(?:(?!(?:to|in|with|as|of|on|for|under|\w+ing)\ )[\w'’]+\ ){{0,3}}{_OTHER_THING}"
     r"(?:\ (?:to|of|for|from|by|in)\b(?:(?!\ and\ |\ be\ )[^,]){0,80})?$",
-    _FLAGS,
+    regex.IX,
 )
 _OTHER_OBJECT = regex.compile(
     rf"""\ (?:(?:the|their|its|his|her|all|delegated|planning|officer[s'’]*)\ ){{0,3}}{_OTHER_THING}
        | \ (?:collection|stor|bins?\b)""",
-    _FLAGS,
+    regex.IX,
 )
-_DELEGATED = regex.compile(r"\ (?:and\ (?:be\ )?)?delegat | \ (?:to\ [^.;]{0,60}\ )?for\ approval", _FLAGS)
-_AUXILIARY_BEFORE = regex.compile(r"(?r)\b(?:be|been|has|is|are|was|were|to|and)\ (?:(?:not|hereby|\w+ly)\ )?", _FLAGS)
+_DELEGATED = regex.compile(r"\ (?:and\ (?:be\ )?)?delegat | \ (?:to\ [^.;]{0,60}\ )?for\ approval", regex.IX)
+_AUXILIARY_BEFORE = regex.compile(
+    r"(?r)\b(?:be|been|has|is|are|was|were|to|and)\ (?:(?:not|hereby|\w+ly)\ )?", regex.IX
+)
 _MAIN_VERB_NEXT = regex.compile(  # "the licence granted| to Mr Roe be suspended"
-    r"\ (?:to|in|on|at|by|under|for)(?:\ (?!(?:to|and|that|subject|with)\b)\S+){1,10}\ be\ ", _FLAGS
+    r"\ (?:to|in|on|at|by|under|for)(?:\ (?!(?:to|and|that|subject|with)\b)\S+){1,10}\ be\ ", regex.IX
 )
-_OPEN_CHOICE = regex.compile(r"\b(?:grant|approve)\w*,?\ (?:\w+,?\ ){0,8}or\ (?:to\ )?(?:refuse|reject)\w*", _FLAGS)
+_OPEN_CHOICE = regex.compile(r"\b(?:grant|approve)\w*,?\ (?:\w+,?\ ){0,8}or\ (?:to\ )?(?:refuse|reject)\w*", regex.IX)
 _OFFERS_OPTIONS = regex.compile(
-    r"\b(?: options | (?:following|such)\ (?:of\ the\ )?steps | (?:either|may|can)(?=\W*$|:) )\b", _FLAGS
+    r"\b(?: options | (?:following|such)\ (?:of\ the\ )?steps | (?:either|may|can)(?=\W*$|:) )\b", regex.IX
 )
 _ASKS_TO_CONSIDER = regex.compile(  # with the application as it is described, up to any advice
     r"""\b(?:consider|determine)s?\ (?:an?|the|this)\s
     (?: (?!\b(?:and|then)\ (?:to\ )?(?:grant|approve|refuse|reject|resolve|defer)) . )*""",
-    _FLAGS,
+    regex.IX,
 )
 _FALLBACK = regex.compile(
-    r"\b(?:if|unless|whether|in\ the\ event|should\ (?:the|an?)|failing(?!\ to)|otherwise)\b", _FLAGS
+    r"\b(?:if|unless|whether|in\ the\ event|should\ (?:the|an?)|failing(?!\ to)|otherwise)\b", regex.IX
 )
-_DECLINED_BEFORE = regex.compile(r"(?r)\b(?:no|not\ (?:to\ )?\w+\ an?)\ ", _FLAGS)  # "not to serve a| counter notice"
-_REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", _FLAGS)
-_TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", _FLAGS)
+_DECLINED_BEFORE = regex.compile(r"(?r)\b(?:no|not\ (?:to\ )?\w+\ an?)\ ", regex.IX)  # "not to serve a| counter notice"
+_REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", regex.IX)
+_TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", regex.IX)
 _ADVISORY = regex.compile(
     r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected
             | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
@@ -110,13 +111,13 @@ _ADVISORY = regex.compile(
             | (?:no|without)\ (?:adverse\ )?(?:comments?|observations?) | support(?:s|ed)?\b | neutral\b
             | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w* | would\ have\ (?:been\ )?\w+ed\b
             | dim\ gwrthwynebiad )""",
-    _FLAGS,
+    regex.IX,
 )
 _FOLLOWS_OFFICERS = regex.compile(
     rf"""\b(?:accept|agree|approv|adopt|endors)\w*\ (?:with\ )?{_RECOMMENDATION}
        | \brecommendations?\b.{{0,60}}\b(?:accepted|agreed|approved|adopted|carried)\b
        | \b(?:as\ per|in\ accordance\ with)\ {_RECOMMENDATION} | \bas\ recommended\b""",
-    _FLAGS,
+    regex.IX,
 )
 _OVERTURNED = regex.compile(r"(?m)^.*\b(?:not|contrary|against|overturn\w*)\b.*", regex.IGNORECASE)
 _RECOMMENDED = regex.compile(
@@ -127,10 +128,10 @@ _THIS_APPLICATION = regex.compile(  # as the subject of a narrative
     r"""(?:^|,\ |\b(?:that|vote)\ )
     (?:(?:the|this|above|planning|full|outline|temporary|premises|listed|building)\ ){0,4}
     (?:application|item|permission|consent|licen[cs]e|consideration)\b""",
-    _FLAGS,
+    regex.IX,
 )
 _HISTORY = regex.compile(
-    r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", _FLAGS
+    r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", regex.IX
 )
 MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
 _VOTE_RESULT = regex.compile(r"\b(?:(?P<lost>lost|fell|defeated|failed|not carried)|carried)\b", regex.IGNORECASE)

@@ -8,7 +8,6 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b|\b(?:[NS][EW]?|[EW]C?)\d{1,2}$")
 _PLACE_WORD = regex.compile(
     r"""\b(?=\p{Lu})(?i:
@@ -24,10 +23,10 @@ _LOCATION = r"""(?:
           |rear|r/o|behind|near|known|lying|formerly|approx\w*|north|south|east|west|[NSEW]{1,2}\b|\d)
     | (?:former|rear\ of|r/o|unit|flat\ \w{1,2}\b|site\ \d)\b
 )"""
-_STARTS_LOCATION = regex.compile(_LOCATION, _FLAGS)
+_STARTS_LOCATION = regex.compile(_LOCATION, regex.IX)
 _STARTS_SITE = regex.compile(
     rf"""{_LOCATION} | \d{{1,4}}[a-z]?(?:\ ?(?:[-–/,&]|to|and)\ ?\d{{1,4}}[a-z]?)*,?\ (?!no\b|x\b)(?-i:\p{{Lu}})""",
-    _FLAGS,
+    regex.IX,
 )
 _PROPOSAL_WORD = r"""(?:
       (?:re-?)?(?:erect|construct|develop(?:ment\ (?:of|for|to))|build\b(?=\ an?\b)|instat)\w* | redevelop\w*
@@ -42,20 +41,20 @@ _PROPOSAL_WORD = r"""(?:
     | (?:determination\ of\ an?\ )?applications?\ (?:for|to) | (?:review|grant|transfer)\ of
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
-_STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_PROPOSAL_WORD}", _FLAGS)
+_STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_PROPOSAL_WORD}", regex.IX)
 _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
     r"|dormers?|parking|turbines?|conservatory|porch|bungalows?)\b",
     regex.IGNORECASE,
 )
-_PROPOSAL_AFTER_SITE = regex.compile(rf"(?:,\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", _FLAGS)
+_PROPOSAL_AFTER_SITE = regex.compile(rf"(?:,\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX)
 _SENTENCE_AFTER_SITE = regex.compile(
     r"(?<=\b(?:Road|Street|Lane|Close|Avenue|Farm|\d[A-Z]{2})),? (?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
 )
 _SITE_AFTER_PROPOSAL = regex.compile(
     rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of
        | ,?\ (?:at|for\ premises\ known\ as|in\ respect\ of)\ (?=(?-i:[\p{{Lu}}\d]))        # a porch at 4 Mill Lane""",
-    _FLAGS,
+    regex.IX,
 )
 _AFTER_LICENCE = regex.compile(r"(?<=\b(?:licen[cs]e|consent|certificate|notice))(?:,| for) (?=[\p{L}\d])", regex.I)
 _SEPARATOR = regex.compile(
@@ -67,7 +66,7 @@ _SEPARATOR = regex.compile(
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ for\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
-    _FLAGS,
+    regex.IX,
 )
 _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b",

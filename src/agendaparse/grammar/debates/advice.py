@@ -7,14 +7,13 @@ from agendaparse.grammar.text import folded_words
 
 MIN_REPEATED_SHARE = 0.9  # of the words of a recommendation that a decision must have to repeat it
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _THE_ADVICE = r"the\s+(?:above\s+|officers?['’]?s?\s+)?recommendations?"
 _ADOPTS = regex.compile(
     rf"""
       that\s+{_THE_ADVICE},?\s+(?:as\s+[^,.;]{{3,40}}?,?\s+)?be\s+(?:adopted|approved|agreed|accepted)\W*$
     | to\s+(?:adopt|approve|agree|accept)\s+{_THE_ADVICE}\W*$
     """,
-    _FLAGS,
+    regex.IX,
 )
 _ADVICE_CUE = regex.compile(
     r"""
@@ -23,9 +22,9 @@ _ADVICE_CUE = regex.compile(
     )\W*""",
     regex.VERBOSE,
 )
-_ONLY_OUTCOME = regex.compile(r"(?:for\s+)?(?:approv(?:e|al)|refus(?:e|al)|grant|permit)\W*", _FLAGS)
-_PLAIN_RECOMMENDED = regex.compile(r"recommended\W*", _FLAGS)
-_DECIDES_TO_RECOMMEND = regex.compile(r"\b(?:agreed|resolved)\s+to\s+recommend\b", _FLAGS)
+_ONLY_OUTCOME = regex.compile(r"(?:for\s+)?(?:approv(?:e|al)|refus(?:e|al)|grant|permit)\W*", regex.IX)
+_PLAIN_RECOMMENDED = regex.compile(r"recommended\W*", regex.IX)
+_DECIDES_TO_RECOMMEND = regex.compile(r"\b(?:agreed|resolved)\s+to\s+recommend\b", regex.IX)
 
 
 def adopts_advice(decision: str) -> bool:

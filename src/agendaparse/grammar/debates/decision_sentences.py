@@ -32,7 +32,6 @@ _ACT = frozenset("adopt authorise authorize delegate grant refuse reject award p
 _APPOINT = frozenset("elect appoint co-opt confirm".split())
 _COMMENT = frozenset("object support recommend".split())
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _PAPER = r"""
     (?: reports? | minutes | item | updates? | presentation | papers? | briefing | work\ ?(?:plan|programme)
       | (?:forward|action)\ (?:plan|list|log) | tracker | accounts | reconciliations? | recommendations? | dates
@@ -44,16 +43,16 @@ _BUSINESS = rf"""
 _HEAD = (
     r"\W*+(?:(?!(?:that|in|of|to|from|with|on|about|for|by)\b)[\w'’/&.-]++\ ){0,7}?"  # the words before the main noun
 )
-_IS_PAPER = regex.compile(rf"{_HEAD}{_PAPER}\b(?!['’])", _FLAGS)
-_IS_BUSINESS = regex.compile(rf"{_HEAD}{_BUSINESS}\b(?!['’])", _FLAGS)
+_IS_PAPER = regex.compile(rf"{_HEAD}{_PAPER}\b(?!['’])", regex.IX)
+_IS_BUSINESS = regex.compile(rf"{_HEAD}{_BUSINESS}\b(?!['’])", regex.IX)
 _PHRASE_END = regex.compile(r"[,;:(.]|\b(?:that|in|of|to|from|with|on|for|by|as|which|subject|ha[ds]|was|were)\b")
-_NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?|declarations?|interests?)\b", _FLAGS)
-_MINUTES = regex.compile(rf"{_HEAD}minutes\b", _FLAGS)
+_NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?|declarations?|interests?)\b", regex.IX)
+_MINUTES = regex.compile(rf"{_HEAD}minutes\b", regex.IX)
 _TRUE_RECORD = regex.compile(
     r"\b(?:true|correct|accurate)\ (?:record|copy|account|reflection)|\bas\ (?:being\ )?(?:correct|accurate|read)\b",
-    _FLAGS,
+    regex.IX,
 )
-_OFFICE = regex.compile(rf"\b(?:chair\w+|{PRESIDER}|{HONORARY}|representatives?|auditor|unopposed)\b", _FLAGS)
+_OFFICE = regex.compile(rf"\b(?:chair\w+|{PRESIDER}|{HONORARY}|representatives?|auditor|unopposed)\b", regex.IX)
 _MANNER = r"""
     (?: [\s,]* (?: \w+ly | in\ principle | nem\.?\ con\.? | \([^()]{0,90}\) | without\ \w+
                  | by\ (?:(?!to\ \D|that\b)[\w'’]+\ ?){1,7}(?<!\ ) ) (?!\w) ){0,3} [\s,]*"""
@@ -67,7 +66,7 @@ _COMPLEMENT = regex.compile(
           | (?=(?:(?!(?:to|and|which|who|as|subject|with)\b)[\w'’]+\ ){{1,12}}
                (?:{_STATE}|[cw]ould|should|will)\b) )
     )?""",
-    _FLAGS,
+    regex.IX,
 )
 _PARTICIPLE = r"(?:\w+ly\ )?(?:\w+(?:ed|en|wn|ght)|made|sent|set|sold|paid|held|kept|put|done|left|cut|let)\b"
 _FORECAST = r"""  # after "would", it says what is likely, and not what anyone is to do
@@ -83,7 +82,7 @@ _CLAUSE_VERB = regex.compile(
       | {_STATE} | did | does | would | will | could | can | may | might | needs?
       | (?<!\b(?:the|an?)\ )(?-i:\p{{Ll}}{{3,}}ed)(?<!eed)
     )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _NOT_A_FRAGMENT = regex.compile(  # a noun phrase, or a progress report
     r" (?:decisions?|authority$|and (?:ordered|paid|sent|completed))\b", regex.IGNORECASE
@@ -96,7 +95,7 @@ _REMARK = regex.compile(
     rf"""\b(?<!\b(?:be|been|was|were|the|as)\ )
     (?: {SPEECH_VERB} | suggested | expressed | raised | questioned | spoke | thanked
       | asked\ (?:about|how|wh\w+) )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _UNPARSED_LABEL = regex.compile(
     r"(?:[\d. ]{0,30}\(?(?:[a-z]\d?|[ivx]{1,5}|\d)\)|·\d+|\d{1,3}/\d\d(?:\.\d\d?)?) (?=\p{Lu})"
@@ -106,7 +105,8 @@ _PRAISE = regex.compile(
 )
 _WORDED_MOTION = regex.compile(r"(?:A|The) (?:motion|proposal) (?:to|that) (?!amend|.*\b(?:lost|amendment)\b)")
 _OTHER_MEETING = regex.compile(
-    r"\b(?:report|minutes)\ o[fn]\ .{0,80}\bcommittee\ (?:meeting\ )?held\b | \breports?\ from\ outside\ bodies", _FLAGS
+    r"\b(?:report|minutes)\ o[fn]\ .{0,80}\bcommittee\ (?:meeting\ )?held\b | \breports?\ from\ outside\ bodies",
+    regex.IX,
 )
 _COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
 _FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
@@ -124,7 +124,7 @@ _PRONOUN = regex.compile(
     r"""(?:.*\s)? (?: this | these | they | which | all | motion
                     | th(?:is|e|ese)\ (?:\w+\ )?(?:recommendations?|proposals?|suggestion|resolution) )
       | \W*""",
-    _FLAGS,
+    regex.IX,
 )
 _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of another meeting
     r"""\b(?: (?:attended|had|held|been|at|on)\ (?:an?|its|their|that|the\ (?:last|previous|recent))
@@ -132,7 +132,7 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
             | attended\ the\ (?:[\w'’]+\ ){1,5}meeting
             | met\ (?:with|on) | had\ met | at\ the\ workshop | reported\ back
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _NEXT_POINT = regex.compile(
     r"\s*[•∑]\s*|(?<=[\p{Ll}\d]\.)(?=(?:It|The) )|"

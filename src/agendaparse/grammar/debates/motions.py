@@ -34,7 +34,6 @@ MotionKind = Literal["original", "amendment", "substantive", "procedural"]
 MAX_ANNOUNCEMENT_CHARS = 220  # characters between the movers and the "as follows:" that announces the wording
 OBJECT_WINDOW = 90  # characters after the movers in which the minutes say what kind of question is moved
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _QUOTES = "“”\"'‘’"
 _CLOSURE = regex.compile(
     r"""
@@ -42,7 +41,7 @@ _CLOSURE = regex.compile(
     | \b(?:move|moving|proceed|go)\s+(?:straight\s+|directly\s+)?to\s+(?:the|a)\s+vote | \bvote\s+be\s+now\s+taken
     | \bclosure\s+motion | ^(?:the\s+)?closure\W*$
     """,
-    _FLAGS,
+    regex.IX,
 )
 _DEFERRAL = regex.compile(
     r"\b(?:matter|item|debate|consideration|question)\s+(?:\w+\s+){0,4}?be\s+(?:now\s+)?(?:deferred|adjourned)",
@@ -59,7 +58,7 @@ _CONDUCT = regex.compile(
     | (?:meeting|session)\s+(?:be\s+)?(?:extended|continue) | extend\s+the\s+(?:meeting|time)
     | (?:vary|change)\s+the\s+order | order\s+of\s+(?:the\s+)?(?:agenda|business)\s+be
     """,
-    _FLAGS,
+    regex.IX,
 )
 _VERB_CONTEXT = regex.compile(  # what a finite verb, or the label of a mover, comes after
     r"""(?r)
@@ -73,25 +72,25 @@ _QUESTION = r"""
           | officers?['’]?s? | her | his | their | its )\s+ ){0,4}
     (?: amendment | motion | recommendations? | proposal | proposition | resolution | closure | adoption
       | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+(?:and|to\s(?:the|a)\svote)\b|$) )\b"""
-_QUESTION_NEXT = regex.compile(rf",?\s+(?:as\s+)?{_QUESTION}", _FLAGS)
+_QUESTION_NEXT = regex.compile(rf",?\s+(?:as\s+)?{_QUESTION}", regex.IX)
 _ACT_NEXT = regex.compile(  # says what is moved, unlike "adoption of the report": "approval of the accounts"
-    rf"\s(?:the\s)?(?:approval|adoption|acceptance|refusal|deferral|nomination)\sof\s(?!{_QUESTION})", _FLAGS
+    rf"\s(?:the\s)?(?:approval|adoption|acceptance|refusal|deferral|nomination)\sof\s(?!{_QUESTION})", regex.IX
 )
 _QUESTION_BEFORE = regex.compile(  # "A motion to let the hall was", "The amendment was"
     rf"""(?P<question>\b{_QUESTION}|\b(?:report|item)\b)
     (?: \s(?P<wording>(?:to|that)\s.{{3,400}}?) | (?!,\s(?:the|it)\s)[^.]{{0,60}}? )
     (?P<verb>,?\s(?:was|were|had\sbeen)) \s(?:\w+\s){{0,2}}$""",
-    _FLAGS,
+    regex.IX,
 )
 _NO_SUBJECT_BEFORE = regex.compile(  # "It was moved by", "Amendment: moved by"
-    r"(?:^\W*(?:(?:\w+\s)?amendment\W*|motion\W*)?|\b(?:it|this)\s(?:was|is)\s(?:\w+\s){0,2})$", _FLAGS
+    r"(?:^\W*(?:(?:\w+\s)?amendment\W*|motion\W*)?|\b(?:it|this)\s(?:was|is)\s(?:\w+\s){0,2})$", regex.IX
 )
-_THAT_OR_COLON = regex.compile(r"(?:,?\s(?:that\b|[“\"])|(?:\sthe\sfollowing)?\s?:)", _FLAGS)
+_THAT_OR_COLON = regex.compile(r"(?:,?\s(?:that\b|[“\"])|(?:\sthe\sfollowing)?\s?:)", regex.IX)
 _OBJECT_NEXT = regex.compile(  # of "proposed" as a verb: "to sell", "selling", "a sale", "Cllr Ash"
     r",?\s(?:\p{Ll}+ing\b|(?:to|an?|the|they|it|we|this|these)\s|\p{Lu})"
 )
 _APPROVING = ("approved", "accepted", "adopted")
-_DECIDED = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|{NO_SECONDER_NEARBY}", _FLAGS)
+_DECIDED = regex.compile(rf",[^.]{{0,30}}\b(?:resolved|agreed)\b|{NO_SECONDER_NEARBY}", regex.IX)
 _ANNOUNCES = regex.compile(
     r"(?r)(?:\b(?:as\s+follows?|following|that|to|namely)\s*[:;–-]*|:\s*[-–—]*)\s*$", regex.IGNORECASE
 )
@@ -105,14 +104,14 @@ _WORDING = regex.compile(
     (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|[“"]|\b[fb]od\b|\by\s+dyl)
       | (?=\bto\s)(?<!\b(?:put|referred|votes?,?|by\s\w+)\s) )          # not "put to the vote", "by 4 to 2"
     (?P<wording>.+)""",
-    _FLAGS | regex.DOTALL,
+    regex.IX | regex.DOTALL,
 )
 _LINK_TO_SECONDER = regex.compile(  # "that the fee be £5|, and this was| seconded by"
     r"""(?r) (?: [\s,.;:&/(–—-] | \b(?:and|ac|it|this|which|who|was|were|being|duly|formally|then|with\sa)\b
               | \b(?:the|this)\s(?:motion|amendment|proposal|proposition|nomination)(?=\swas\b) )* $""",
-    _FLAGS,
+    regex.IX,
 )
-_NO_WORDING = regex.compile(r"\W*(?:(?:it|this|them|that|these|as\s\w+|at\s.{0,30}|the\sfollowing|\(.*)\W*)?", _FLAGS)
+_NO_WORDING = regex.compile(r"\W*(?:(?:it|this|them|that|these|as\s\w+|at\s.{0,30}|the\sfollowing|\(.*)\W*)?", regex.IX)
 _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that the fee be £5"
     rf"""
     \)?\s*(?:[,;]\s*)?
@@ -142,7 +141,7 @@ _CHANGES_WORDING = regex.compile(
       \b(?:added|deleted|inserted|substituted|replaced|removed|amended)\b   # that the words "by June" be added
     | ^\W*(?:to\s+amend\s+the\s+motion|that\s+the\s+motion\s+be\s+amended)
     """,
-    _FLAGS,
+    regex.IX,
 )
 _CALLED_AMENDMENT = regex.compile(
     r"(?:^\W*|\bas\s+|\bway\s+of\s+)(?:an|the\s+following|a\s+\w+)\s+(?:\w+\s+)?amendment\b"

@@ -24,7 +24,6 @@ NO_SECONDER: str = r"""
 NO_SECONDER_NEARBY: str = rf"(?: (?=[^.;]{{0,160}}?{NO_SECONDER}) | (?<={NO_SECONDER}[^.;]{{0,80}}) )"
 """A lookaround for those words in the same clause, before or after the position."""
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _SECONDER_STEMS = ("second", "2nd", "p:", "eili", "eily")  # "p:" because "S:" only counts after it
 _STEMS = (*_SECONDER_STEMS, "mov", "prop", "pro-p", "nominat", "motion", "amendment", "cynig")
 _NOUN = r"(?:motion|amendment|proposal|proposition|nomination)"
@@ -54,23 +53,23 @@ _CUE = regex.compile(
                       | {_NOUN}(?<=['’]s?\s{_NOUN}){NO_SECONDER_NEARBY} )
       | (?P<mover_pair> ^(?:motion|(?:\w{{1,12}}\s)?amendment)(?:\s\w)?(?=\s?\() )
     )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _STAND_IN = regex.compile(
     rf"""\b(?: (?P<mover_noun>{_NOUN}) | (?P<mover_participle>proposing|moving)
              | (?P<mover_synonym>approved|accepted(?!\s\w+\s(?:nomination|position|post)\b)|adopted|recommended
                                |suggested|put|requested(?=\san\samendment)) )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _ADVERBS = r"(?:(?:\w{2,20}ly|then|also|further|therefore|thereafter|thereupon|first)\s){0,2}"
-_PASSIVE = regex.compile(rf"(?r)\b(?:was|were|is|are|been|being),?\s{_ADVERBS}(?:nominated\sand\s)?$", _FLAGS)
+_PASSIVE = regex.compile(rf"(?r)\b(?:was|were|is|are|been|being),?\s{_ADVERBS}(?:nominated\sand\s)?$", regex.IX)
 _TO_COME = regex.compile(  # "to be moved by" is the notice of a motion, but "BE" may be initials
-    rf"(?r)\b(?:(?-i:be)|(?:to|will|shall)\sbe)\s{_ADVERBS}$", _FLAGS
+    rf"(?r)\b(?:(?-i:be)|(?:to|will|shall)\sbe)\s{_ADVERBS}$", regex.IX
 )
 _ARTICLE = regex.compile(  # makes an adjective of the verb: "the proposed decision"
     r"(?r)(?:\b(?:[Tt]he|[Aa]n?|[Aa]ny|[Nn]o|its|their|[Tt]hese|those|of|for|to|on|in|with|new|newly)|\w['’]s)\s$"
 )
-_AGENT_NEXT = regex.compile(r"\s?:|\sby\b", _FLAGS)
+_AGENT_NEXT = regex.compile(r"\s?:|\sby\b", regex.IX)
 _OTHER_SENSE = regex.compile(
     r"""
       moved \s (?: on | onto | into | away | out | forward | back | up | down | off | closer | house | here | there
@@ -81,7 +80,7 @@ _OTHER_SENSE = regex.compile(
     | moved \s a\spoint\sof\sorder
     | seconded \s (?:to\s(?:(?:the|an?)\b|(?-i:\p{Lu}\p{Ll}))|from\s(?!the\schair))
     """,
-    _FLAGS,
+    regex.IX,
 )
 
 

@@ -28,7 +28,6 @@ OFFICE_WINDOW = 120  # characters before a name in which its office is looked fo
 NAME_WINDOW = 80  # characters before a cue in which a name without a title is looked for
 MAX_CHARS_FROM_SUBJECT = 240  # to its cue: "Cllr Ash introduced the report and moved"
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NO_NAMES = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
 _PRONOUNS = ("He ", "She ")
 _KEYWORDS = """Seconded Seconder Second Sec Proposed Proposer Prop Moved Mover Vote Voting Voted For Against Not Carried
@@ -62,28 +61,28 @@ _BY = regex.compile(
     rf"""[\s:,]*+ (?:{_ADVERB}\s|(?:was\s)?made\s|standing\s|for\s(?:adoption|approval)\s)?
     (?:by|from|gan|(?<=(?:motion|amendment|proposal|proposition|nomination)\s)of|in\sthe\snames?\sof)
     (?:\b|(?=(?-i:\p{{Lu}}))) [\s:,.–(-]*+ (?:y\s)?""",
-    _FLAGS,
+    regex.IX,
 )
-_LATER_BY = regex.compile(r"(?<!\b(?:be|been|being)\s\w{2,20})\sby\s", _FLAGS)
-_AFTER_LABEL = regex.compile(r"[\s:.–—(-]*+(?:(?:was|y)\s)?", _FLAGS)
+_LATER_BY = regex.compile(r"(?<!\b(?:be|been|being)\s\w{2,20})\sby\s", regex.IX)
+_AFTER_LABEL = regex.compile(r"[\s:.–—(-]*+(?:(?:was|y)\s)?", regex.IX)
 _ENDS_ENTRY = regex.compile(
-    r"\s?(?:$|[^\p{L}\s'’]|(?-i:\p{Lu})|(?:and|ac|that|with|all|sec\w*|carried|agreed)\b)", _FLAGS
+    r"\s?(?:$|[^\p{L}\s'’]|(?-i:\p{Lu})|(?:and|ac|that|with|all|sec\w*|carried|agreed)\b)", regex.IX
 )
-_BEFORE_CUE = regex.compile(rf"(?r)(?:\s(?:{_ADVERB}|in|was\sthe|as))*\s?$", _FLAGS)
-_LINK_TO_SUBJECT = regex.compile(r"(?r)(?:[,)&]|\b(?:and|but|s?he|who|was))$", _FLAGS)
+_BEFORE_CUE = regex.compile(rf"(?r)(?:\s(?:{_ADVERB}|in|was\sthe|as))*\s?$", regex.IX)
+_LINK_TO_SUBJECT = regex.compile(r"(?r)(?:[,)&]|\b(?:and|but|s?he|who|was))$", regex.IX)
 _OTHER_SUBJECT = regex.compile(  # "... and the Clerk replied and"
     r"(?:;|\b(?:and|but))\s(?:the\s\p{Lu}\w{1,20}|it|they|[Mm]embers)\s(?:\w{2,20}ed|was|were|had|said)\b"
 )
 _APPOSITION = regex.compile(r"\)|\s?\([^()]{2,80}\),?|,[^,.;]{2,90}(?:,|\swho)|,(?:\swho)?")
 _BEFORE_OBJECT = regex.compile(r"(?r)\b(?:by|of|to|from|with|for|as|\p{Ll}{2,20}ed)\s$")
 _POSSESSIVE = regex.compile(r"(?r)['’]s?\s(?:\w{1,12}\s)?$")
-_AFTER_QUESTION = regex.compile(r"(?:(?:\s[\w'’]{1,20}){1,4},?|,)\s(?=(?-i:\p{Lu})|the\s(?-i:\p{Lu}))", _FLAGS)
+_AFTER_QUESTION = regex.compile(r"(?:(?:\s[\w'’]{1,20}){1,4},?|,)\s(?=(?-i:\p{Lu})|the\s(?-i:\p{Lu}))", regex.IX)
 _AND = regex.compile(r"\s?[,&/]\s?(?:and\s)?|\sand\s")
 _AND_AT_END = regex.compile(r"(?r)(?:\s?[&/]\s?|\sand\s)$")
-_AND_NEXT = regex.compile(rf"(?:,?\sand|\s?[,&/])\s?(?:{_ADVERB}\s)?", _FLAGS)
-_BOTH_BEFORE = regex.compile(rf"(?r)(?:\s(?:was|were|{_ADVERB}))*\s$", _FLAGS)
+_AND_NEXT = regex.compile(rf"(?:,?\sand|\s?[,&/])\s?(?:{_ADVERB}\s)?", regex.IX)
+_BOTH_BEFORE = regex.compile(rf"(?r)(?:\s(?:was|were|{_ADVERB}))*\s$", regex.IX)
 _NO_WORDS = regex.compile(
-    rf"(?:[\W\d]|\b(?:and|ac|it|this|which|who|was|were|with|an?|{_ADVERB})\b|\([^()]{{0,80}}\))*+", _FLAGS
+    rf"(?:[\W\d]|\b(?:and|ac|it|this|which|who|was|were|with|an?|{_ADVERB})\b|\([^()]{{0,80}}\))*+", regex.IX
 )
 _ONLY_MEMBERS = regex.compile(r"motioned|moved\sthat\b|made\s(?:a|the)\smotion\b")  # do these, so any name is one's
 _INSIDE_WORDING = regex.compile(r"(?r)\b(?!and\b|then\b|but\b)\p{Ll}{2,30},?\s$")  # "that the plan proposed by"

@@ -52,7 +52,6 @@ _IDIOMS = ("agreement", "favour")  # "were in agreement" is read as "agreed"
 _WORD = re.compile(r"(?:[Cc][Oo]-)?[A-Za-z]{4,}")
 _WORD_OR_PHRASAL_VERB = re.compile(r"set up\b|call(?:s|ed)? on\b|(?:[Cc][Oo]-)?[A-Za-z]{3,}")
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _ADVERB = r"""
     (?: (?!july|assembly|family|supply|reply)(?-i:\p{Ll}{2,14}ly) | unanimously | duly | then | also | therefore
       | further | now | thereafter | thereupon | hereby | thus | again | already | yet | however | otherwise )"""
@@ -63,13 +62,13 @@ _VERB_GROUP = regex.compile(  # "had not been formally"; `(?r)` matches backward
     (?: \b(?: {_AUXILIARY} | be | been | being | having | to | not | never | {_ADVERB}
             | (?<=\b(?:was|were|have|had|members|councillors|cllrs)\ )(?:all|both|declared) )
         ,?\s{{1,99}} ){{0,6}} (?:re-)?""",
-    _FLAGS,
+    regex.IX,
 )
 _PAST_VERB = r"""
     (?<!\b(?:the|an?|as|of|be|been|being|having|for|with|to|and)\ )
     (?-i: \p{Ll}{2,}ed(?<!speed|need|shed|hundred) | [A-Z]{3,}ED | said | felt | heard | took | gave | thought | spoke
         | met | told | read | undertook | made | went | saw )"""
-_FINITE_VERB = regex.compile(rf"\b(?:{_AUXILIARY}|{_PAST_VERB}(?!\ (?:by|on|in|at)\b))\b", _FLAGS)
+_FINITE_VERB = regex.compile(rf"\b(?:{_AUXILIARY}|{_PAST_VERB}(?!\ (?:by|on|in|at)\b))\b", regex.IX)
 _MEMBERS = rf"""
     (?: (?:(?:a|the)\ majority\ of\ )?(?:all\ (?:of\ )?)?(?:the\ )?
         (?:(?:parish|town|community|{COMMITTEE})\ )? (?:members|council+ors|cllrs\.?|trustees)
@@ -85,28 +84,28 @@ _BODY = rf"""
     )"""
 _COLLECTIVE = rf"\b(?:{_MEMBERS}|{_BODY})\b"
 _COLLECTIVE_SUBJECT = regex.compile(
-    rf"(?r){_COLLECTIVE}\.?(?:,\ (?:having|after|on|by|in|with|following)\ [^,;]{{3,120}})?[,:\s]*", _FLAGS
+    rf"(?r){_COLLECTIVE}\.?(?:,\ (?:having|after|on|by|in|with|following)\ [^,;]{{3,120}})?[,:\s]*", regex.IX
 )
 _NOT_BEFORE_SUBJECT = regex.compile(  # "the Chair of | the Committee", "some | Members"
     r"(?r)\b(?:of|for|to|by|with|from|at|on|some|several|many|other|two|three|both|ward|local|district|county)\s+",
-    _FLAGS,
+    regex.IX,
 )
 _BY_AGENT = regex.compile(
     rf"""\s*(?:(?:{_ADVERB}|to|for\ \w+|or(?:\ not)?\ \w+)\ )*by\s+
     (?: (?P<collective>{_COLLECTIVE})
       | (?P<manner> [(\d] | (?:[\w'’]+\ ){{0,3}}(?:votes?|majority|show|assent|affirmation|acclamation|consensus)\b )
     )?""",
-    _FLAGS,
+    regex.IX,
 )
 _CONJUNCTION = regex.compile(
-    r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with|by)\ (?:\w+,?\ ){1,3})?", _FLAGS
+    r"(?r)(?:,?\s(?:and|but|&)|,)\s+(?:(?:after|following|with|by)\ (?:\w+,?\ ){1,3})?", regex.IX
 )
-_CLAUSE_BREAK = regex.compile(r"[;:•]|\s[-–—]|(?P<weak>,?\s(?:and|but|so|whereupon)\b|,)", _FLAGS)
+_CLAUSE_BREAK = regex.compile(r"[;:•]|\s[-–—]|(?P<weak>,?\s(?:and|but|so|whereupon)\b|,)", regex.IX)
 _FRAGMENT_START = regex.compile(r"(?r)(?:^\W*|[;:•.)–—-]\s*)")
 _NOUN_PHRASE_START = regex.compile(
-    r"(?r)\b(?:the|an?|as|of|for|with|by|on|in|its|their|any|no|if|once|when|unless|until)\s+", _FLAGS
+    r"(?r)\b(?:the|an?|as|of|for|with|by|on|in|its|their|any|no|if|once|when|unless|until)\s+", regex.IX
 )
-_OBJECT_START = regex.compile(r"\s*(?:that|to|the|an?|this|it|with|he|she|they|his|her|there)\b", _FLAGS)
+_OBJECT_START = regex.compile(r"\s*(?:that|to|the|an?|this|it|with|he|she|they|his|her|there)\b", regex.IX)
 _NOUN_START = regex.compile(  # "new co-opted | members"
     r"\s(?!(?:for|as|and|at|by|in|on|but|subject|until|pending|without|nem|prop\w*|\w+ly)\b)\p{Ll}"
 )
@@ -119,13 +118,13 @@ _APPOSITION = regex.compile(r"(?r)(?i:chair\w*|clerk|councillor|officer), [^,]{3
 _IMPERSONAL_SUBJECT = regex.compile(r"\s*it\s+")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 
-_CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", _FLAGS)
+_CONDITION = regex.compile(r"\b(?:if|unless|whether|once|until|provided\ that|in\ the\ event)\b|^\W*should\b", regex.IX)
 _SUBORDINATOR = regex.compile(
     r"""\b(?: (?<!\b(?:after|following)\ )which | who | whom | where | when | why | how | what | because | although
             | whilst | (?<!\ba\ )while | whereby | since(?=\ (?:it|the\ council|they)\b)
             | (?<!\b(?:to|of|on|with|at|in|following|after)\ )that(?=\s)
             | as(?=\s+(?:it\s+|this\s+|they\s+)?$) )\b | ^\W*as\b(?=\ (?:the|it|this)\b[^,]*$)""",
-    _FLAGS,
+    regex.IX,
 )
 SPEECH_VERB: str = r"""
     (?: said | stated | explained | (?<!\bas\ )advised | informed | reported | reminded | replied | responded
@@ -136,12 +135,12 @@ SPEECH_VERB: str = r"""
 _REPORTING = regex.compile(
     rf"""\b(?: {SPEECH_VERB} | (?:\w{{2,20}}(?:ed|ing)|heard|notes?)(?=,?\ that\b|:)
              | (?:noted|confirmed|added)(?=\ (?:the|it|this|s?he)\b) )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _REPORTED_CONCESSION = regex.compile(  # the main clause is still to come: "said that although he was keen, it"
     rf"""\b{SPEECH_VERB}(?:\ that)?,?\ (?:(?:al|even\ )?though|whil(?:e|st)|when|despite)\b
     [^,;]*+ (?:,(?:\ \w+){{1,3}}\ )? (?<!\b(?:and|so)\ (?:the\ )?\w+\ )$""",
-    _FLAGS,
+    regex.IX,
 )
 _MONTH = r"(?:January|February|March|April|May|June|July|August|September|October|November|December)"
 _OTHER_TIME = rf"""
@@ -157,14 +156,14 @@ _OTHER_TIME = rf"""
 _TIME_FIRST = regex.compile(  # without the phrases that may mean this meeting
     rf"""\W*(?! initially | originally | earlier | already | under
           | (?:at|during)\ (?!its|their|(?:\w+\ ){{1,6}}(?:last|previous|(?-i:{_MONTH}))\b) ) {_OTHER_TIME}""",
-    _FLAGS,
+    regex.IX,
 )
-_TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ |[:–—-]\ (?=at\ )){_OTHER_TIME}", _FLAGS)
+_TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ |[:–—-]\ (?=at\ )){_OTHER_TIME}", regex.IX)
 _TIME_AFTER = regex.compile(  # not in the object: "agreed to meet in May", "approved the minutes of last month"
     rf"""(?:[\s,]+(?!(?:to|that|for|until|should|is|as|and|subject|held|of|with|from|minutes|will|would|be)\b)
         (?:votes\ to\ )?[\w'’/-]+){{0,7}}?
     [\s,]+{_OTHER_TIME}""",
-    _FLAGS,
+    regex.IX,
 )
 _BRACKETS = regex.compile(r"\([^()]{4,200}\)")
 _PAST_ADVERBS = frozenset("had previously originally recently already initially".split())

@@ -42,7 +42,6 @@ from agendaparse.grammar.text import contains_any
 
 MAX_SHORT_OUTCOME_WORDS = 4  # of a clause that states an outcome of something else: "Accounts were carried."
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
@@ -63,7 +62,7 @@ _NOT_ASSERTED = regex.compile(
     | \bas\s+(?:previously\s+)?(?:agreed|approved)\b
     | \b{SPEECH_VERB}\s+(?:\w+\s+){{0,2}}?(?:that|whether|if|why)\b[^;]*
     """,
-    _FLAGS,
+    regex.IX,
 )
 _ANNOUNCING_VERBS = ("declared", "announced", "confirmed", "advised", "informed")
 _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
@@ -74,7 +73,7 @@ _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
         (?:\s+by\s+{NUMBER}\s+votes\s+to\s+{NUMBER})? \W*$
       | {NUMBER}\s+(?:members|councillors)\s+had\s+voted                # advised that 5 Members had voted for
     )""",
-    _FLAGS,
+    regex.IX,
 )
 _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but not "Two Members voted against it"
     rf"""
@@ -88,9 +87,9 @@ _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but no
       | (?: (?:was|were|voted)\s+ (?: (?P<lost>against|not\s+in\s+favou?r) | in\s+(?:full\s+)?(?:favou?r|agreement) )
           | (?:unanimously\s+)?agreed )
         (?:\s+(?:(?:of|with|to)\s+)?this(?:\s+\w+)?)? \W*$ )""",
-    _FLAGS,
+    regex.IX,
 )
-_NO_SECONDER = regex.compile(NO_SECONDER, _FLAGS)
+_NO_SECONDER = regex.compile(NO_SECONDER, regex.IX)
 _CLAUSE_BREAK = regex.compile(
     rf"""
       (?:[,;]|\b(?:and|but|whereupon|so))\s+(?:(?:then|so|therefore|accordingly),?\s+)?
@@ -98,7 +97,7 @@ _CLAUSE_BREAK = regex.compile(
         | (?:\w+\s+){{0,3}}voted\s+on\s+the\s)
     | (?<=substantive\smotion),?\s+(?:which|and)\s+(?=(?:this\s+|it\s+)?was\s)
     """,
-    _FLAGS,
+    regex.IX,
 )
 _BACKGROUND = regex.compile(  # "Following debate on the amendment, ..."
     r"(?:following|after)\s+(?![^,]*\bvote\b)[^,]{3,90},\s*|as\s+[^,]*\bhad\b[^,]*,\s*", regex.IGNORECASE
@@ -111,7 +110,7 @@ _PUT = regex.compile(
     | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{{0,600}}?\bto\s+(?:the\s+|a\s+)?vote
     | \bon\s+being\s+put\b | \bon\s+a\s+(?:further|second|subsequent)\s+vote\b
     """,
-    _FLAGS,
+    regex.IX,
 )
 _VOTE_TAKEN = regex.compile(
     rf"""
@@ -120,7 +119,7 @@ _VOTE_TAKEN = regex.compile(
     | \b(?:on|following|after|by)\s+an?\s+(?:\w+\s+)?(?:vote|division|show\s+of\s+hands)\b(?!\s+of\s+thanks)
     | \bthere\s+voted\b | \bvoted\s+as\s+follows | \bcasting\s+vote
     """,
-    _FLAGS,
+    regex.IX,
 )
 _TERM_OF_VOTING = regex.compile(
     rf"""
@@ -134,13 +133,13 @@ _TERM_OF_VOTING = regex.compile(
               (?:won|(?:un)?successful) )
         | ^agreed\.?$ | (?:derbyniwyd|gwrthodwyd)\s+y\b )
     """,
-    _FLAGS,
+    regex.IX,
 )
-_QUESTION_AS_SUBJECT = regex.compile(rf"(?r)\b{_QUESTION}\b[^.]{{0,60}}\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}", _FLAGS)
-_QUESTION_AS_OBJECT = regex.compile(r"\s+the\s+(?:\w+\s+)?(?:motion|amendment)", _FLAGS)
-_PRONOUN_AS_SUBJECT = regex.compile(r"(?r)\b(?:it|this)\s+was\s+(?:unanimously\s+)?", _FLAGS)
+_QUESTION_AS_SUBJECT = regex.compile(rf"(?r)\b{_QUESTION}\b[^.]{{0,60}}\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}", regex.IX)
+_QUESTION_AS_OBJECT = regex.compile(r"\s+the\s+(?:\w+\s+)?(?:motion|amendment)", regex.IX)
+_PRONOUN_AS_SUBJECT = regex.compile(r"(?r)\b(?:it|this)\s+was\s+(?:unanimously\s+)?", regex.IX)
 _HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d)|might|if|will)\b", regex.IGNORECASE)
-_RECALLS = regex.compile(rf"\b{SPEECH_VERB}\sthe\s(?!vot|result)[\w\s]*$", _FLAGS)  # "Cllr Ash said the plan| was"
+_RECALLS = regex.compile(rf"\b{SPEECH_VERB}\sthe\s(?!vot|result)[\w\s]*$", regex.IX)  # "Cllr Ash said the plan| was"
 _CONDITIONAL = regex.compile(r"\b(?:if|unless|would|should)\b", regex.IGNORECASE)
 _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
     r"""
@@ -150,7 +149,7 @@ _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm 
       (?:\w+ly\s+|by\s(?:a\s)?majority\s(?:\w+\s)?)?
       (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
     """,
-    _FLAGS,
+    regex.IX,
 )
 _ACCEPTED = regex.compile(
     rf"""
@@ -160,7 +159,7 @@ _ACCEPTED = regex.compile(
       (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|{ANY_CLLR}|leader)|as\s+(?:an?\s+)?(?:friendly|addendum))\b
     | \bamendment\b[^;]{{0,60}}?\bwas\s+(?:accepted\s+and\s+)?incorporated\b
     """,
-    _FLAGS,
+    regex.IX,
 )
 _DECLINED = regex.compile(rf"\bnot\s+accepted\s+(?:by\s+(?!(?:the\s+)?{OWN_BODY}\b)|as\b)", regex.IGNORECASE)
 _BECAME_SUBSTANTIVE = regex.compile(r"\b(?:became|becomes)\s+(?:part\s+of\s+)?the\s+substantive", regex.IGNORECASE)
@@ -176,17 +175,17 @@ _SAID_OF_SOMETHING_ELSE = regex.compile(  # "The tree fell", "Lost property"; bu
       (?!.*\b(?:this|it|that|both|votes?|voting|decision|result|item|matter|application|nomination|change|request)\b)
       (?: (?:(?:was|were|and|but|so|then|therefore|declared|\w+ly)\s)*+ [\w\s'’]*\w\s (?-i:{_EVERYDAY_VERB})\b
         | {_EVERYDAY_VERB}\s (?!(?:by|on|at|to|as|for|with|due|until|pending|after|\w+ly)\b)\p{{L}} )""",
-    _FLAGS,
+    regex.IX,
 )
 _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the business continued"
     rf"""(?:this|it|the\s+(?:vote|change|request)) \s+was\s+ (?:\w+\s+){{0,4}}?
     (?: carried | lost | defeated | not\s+agreed
       | (?:agreed|supported)\s+by\s+(?:the\s+|a\s+)?(?:{OWN_BODY}|members|majority) )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _VIEW_OF_OTHERS = regex.compile(  # who have no vote: "The neighbours were all in favour"
     r"(?:(?:the|all|local)\s){0,2}(?:residents|neighbours|respondents|consultees|objectors|responses?)\s(?:w|ha)",
-    _FLAGS,
+    regex.IX,
 )
 _NO = r"""(?<!\b(?:no|none|not|nobody|nil|0|one|without|any)\s(?:\w+\s)?)
     (?: (?P<side> against(?:\swas)? | opposed | opposition | (?<=voted\s)no )
@@ -197,7 +196,7 @@ _UNANIMOUS_NO = regex.compile(
     \b(?: (?<= \bunanimous(?:ly)? \W{{1,3}} (?:\w+\s){{0,3}} ) {_NO}
         | {_NO} (?= (?:\s\w+){{0,3}} \W{{1,3}} unanimous ) )
     (?P<on_question> \W* (?:unanimous\w*\W*)? $ | \s(?:to\s)? (?: it | (?:the|this)\s(?:\w+\s)?{_QUESTION} )\b )?""",
-    _FLAGS,
+    regex.IX,
 )
 _PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
@@ -207,7 +206,7 @@ _OUTCOME_NEXT = regex.compile(
     (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
     (?P<outcome>(?:not\s+)?\w++)
     (?!\s+(?:that|to|by)\b)""",
-    _FLAGS,
+    regex.IX,
 )
 _ELECTED = regex.compile(  # "Cllr Ash was duly elected", "... and thus appointed"
     r"""(?: \b(?P<surname>\p{Lu}[\p{L}'’-]{1,30}+)\swas | (?<!\bbe\s\w+\s)\band(?:\swas)? )
@@ -222,7 +221,7 @@ _DECIDES_QUESTION = regex.compile(
       (?: (?P<lost> (?:be|is|was)\s+not | not\s+be )\b                  # that the motion be not carried
         | (?:be|is|was)\s+(?P<verb>\w+) )                               # that the motion be withdrawn
     """,
-    _FLAGS,
+    regex.IX,
 )
 
 

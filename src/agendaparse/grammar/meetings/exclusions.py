@@ -19,7 +19,6 @@ from agendaparse.grammar.values import look_up, parse_int
 
 MAX_COVERED = 100  # entries under one heading or exclusion; the limit keeps the time linear
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
 _CUES = ("exclu", "withdraw", "to leave", "private", "session", "gwahardd")
 
@@ -33,22 +32,22 @@ _EXCLUSION = regex.compile(
     | \b (?:items?|business)\b [^.;]{0,40} \b be \s (?:taken|considered) \s in \s private\b
     | \b gwahardd\b .{0,40} \b cyhoedd\b
     """,
-    _FLAGS,
+    regex.IX,
 )
-_LOOSE_EXCLUSION = regex.compile(r"\bexclu.{0,45}\b(?:press|public)\b|\b(?:press|public)\b.{0,60}\bexclu", _FLAGS)
+_LOOSE_EXCLUSION = regex.compile(r"\bexclu.{0,45}\b(?:press|public)\b|\b(?:press|public)\b.{0,60}\bexclu", regex.IX)
 _QUESTION = regex.compile(
     r"""
       \b (?:whether|identify|any\s(?:\w+\s)?items?)\b [^.]{0,120} \b (?:exempt|confidential|in\sprivate)\b
     | ^ (?:(?:disclosure|determination|consideration)\sof\s)? exempt\sinformation \W* $
     """,
-    _FLAGS,
+    regex.IX,
 )
 _IF_ANY = r"\b(?:if\s(?:any|required|necessary)|any\s(?:exempt|confidential))\b"
-_CONDITIONAL = regex.compile(_IF_ANY, _FLAGS)
+_CONDITIONAL = regex.compile(_IF_ANY, regex.IX)
 _NO_CERTAIN_ITEM = regex.compile(
     rf"""{_IF_ANY} | \b(?: any\s(?:agenda\s)?items? | identify | (?:which|no)\s(?:\w+\s)?items | marked | designated
                          | if\sneeded | excluded\sif | end\sof\sthe\smeeting )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _NOT_PASSED = regex.compile(
     r"""
@@ -56,11 +55,11 @@ _NOT_PASSED = regex.compile(
     | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:lost|defeated|withdrawn|not\s(?:carried|seconded))\b
     | \b excluded \s if\b | \b not \s (?:required|necessary|needed) \W* $
     """,
-    _FLAGS,
+    regex.IX,
 )
-_PASSED = regex.compile(r"\b(?:resolved|agreed|were|went|moved)\b|^\W*that\b|\bbe\sexcluded", _FLAGS)
+_PASSED = regex.compile(r"\b(?:resolved|agreed|were|went|moved)\b|^\W*that\b|\bbe\sexcluded", regex.IX)
 _OF_MEETING = regex.compile(
-    r"\b(?:press|meeting|session|items?|business|act|exempt|confidential)\b|(?:excluded|public)\W*$", _FLAGS
+    r"\b(?:press|meeting|session|items?|business|act|exempt|confidential)\b|(?:excluded|public)\W*$", regex.IX
 )
 _NAMED_ITEMS = regex.compile(  # "items 7, 9a and 11 to 13"
     r"""
@@ -68,19 +67,19 @@ _NAMED_ITEMS = regex.compile(  # "items 7, 9a and 11 to 13"
     (?: (?:[\s,:&]|and){1,5} (?P<span> [a-z]?\d{1,3}(?:[a-z]|\.\d\d?)? (?:\s?(?:[-–]|to)\s?\d{1,3})? ) \b
         (?:\s\([^()]{1,80}\))? ){1,20}
     """,
-    _FLAGS,
+    regex.IX,
 )
 _RANGE = regex.compile(r"(\d+)\D+(?<!\.)(\d+)")
-_THIS_ITEM = regex.compile(r"\bthis\s(?:agenda\s)?(?:item|matter|report)\b", _FLAGS)
-_NEXT_ITEMS = regex.compile(rf"\b(?:following|next)\s(?:agenda\s)?({'|'.join(_COUNTS)})\b(?!\s?[(/]s)", _FLAGS)
-_REMAINING = regex.compile(r"\b(?:following|remaining|remainder|rest\sof|below)\b", _FLAGS)
+_THIS_ITEM = regex.compile(r"\bthis\s(?:agenda\s)?(?:item|matter|report)\b", regex.IX)
+_NEXT_ITEMS = regex.compile(rf"\b(?:following|next)\s(?:agenda\s)?({'|'.join(_COUNTS)})\b(?!\s?[(/]s)", regex.IX)
+_REMAINING = regex.compile(r"\b(?:following|remaining|remainder|rest\sof|below)\b", regex.IX)
 _READMITTED = regex.compile(
     r"""
       (?:public|press)\b .{0,30} \b(?:re-?admitted|return(?:ed)?|re-?joined)      # The public were readmitted
     | re-?(?:open|admi)\w* \s (?:(?:to|of|the)\s){0,2} (?:press|public)           # The meeting reopened to the public
     | re(?:turn|sum|conven)\w* \s (?:to|in) \s (?:open|public)\b                  # It resumed in open session
     """,
-    _FLAGS,
+    regex.IX,
 )
 _CLOSED_TITLE = regex.compile(
     r"""
@@ -91,9 +90,9 @@ _CLOSED_TITLE = regex.compile(
     | ^\W* (?: in\s?camera | (?:closed|private|confidential|exempt)\s(?:meeting|session) )\b
     | ^part\s(?:2|ii|two)\sminutes\b | \(closed\)$
     """,
-    _FLAGS,
+    regex.IX,
 )
-_STARTS_PART = regex.compile(r"\b(?:part|open|public|unrestricted|non.exempt|agored|cyhoeddus)\b", _FLAGS)
+_STARTS_PART = regex.compile(r"\b(?:part|open|public|unrestricted|non.exempt|agored|cyhoeddus)\b", regex.IX)
 _NEXT_MEETING = regex.compile(
     r"""
     (?:(?:to\s+)?(?:note|confirm|agree|set)\s+)? (?:the\s+)?                                # To note the

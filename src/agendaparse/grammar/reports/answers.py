@@ -6,7 +6,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field
 from agendaparse.grammar.text import fold
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _MAX_TYPE_WORDS = 3  # "For Key Decision"
 _BOXES = str.maketrans(  # those from U+F000 are Wingdings characters
     dict.fromkeys("☑✓✔√✗✘⊠\uf078\uf0fb\uf0fc\uf0fd\uf0fe", "☒") | dict.fromkeys("□▢◻\uf06f\uf071\uf0a8", "☐")
@@ -22,7 +21,7 @@ _BOTH_OPTIONS = regex.compile(
       y(?:es)? \s*(?:/|\ or\ |\ )\s* no? (?!\ ?[\w-])       # Yes / No
     | key (?:\ decision)? \s*(?:/|\ or\ )\s* non\b        # Key or Non-Key
     """,
-    _FLAGS,
+    regex.IX,
 )
 _NO = regex.compile(
     r"""
@@ -30,15 +29,15 @@ _NO = regex.compile(
     | non\b | not\s+(?!app|known|yet)                     # Non-key, Not a key decision
     | (?:this|the)\s+(?:\w+\s+){0,4}(?:not?|never)\b      # This is not one
     """,
-    _FLAGS,
+    regex.IX,
 )
-_YES = regex.compile(r"yes\b | y$ | ydy\b | oes\b | key\b | (?:this|the)\s+(?:\w+\s+){0,4}a\s+key\b", _FLAGS)
+_YES = regex.compile(r"yes\b | y$ | ydy\b | oes\b | key\b | (?:this|the)\s+(?:\w+\s+){0,4}a\s+key\b", regex.IX)
 _KEY_LINE = regex.compile(
     r"""
       (?P<label>key\ decision)\s+(?P<value>no|yes|y|n)                        # Key Decision No
     | (?P<label>key(?:\ decision)?)\s+(?P<value>(?:non[-\s]?)?key)            # Key Non-key
     """,
-    _FLAGS,
+    regex.IX,
 )
 _KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
     r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
@@ -61,7 +60,7 @@ _KEY_SENTENCE = regex.compile(
     )
     a\s+(?P<not>non[-\s])?key\s+decision\b
     """,
-    _FLAGS,
+    regex.IX,
 )
 
 

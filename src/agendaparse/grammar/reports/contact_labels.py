@@ -37,15 +37,14 @@ KINDS: dict[str, str] = {
 
 _ANY = "|".join(KINDS.values())
 _PATTERN_OF_KIND = {kind: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for kind, pattern in KINDS.items()}
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _SUFFIX = r"(?:\s+(?:no|number|address|is|on))?"
 _LABEL = rf"(?:please\s+)?(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?){_SUFFIX}"
 LABEL = regex.compile(
-    rf"(?<![\p{{L}}\-@.]){_LABEL}(?:\s+details)?\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*", _FLAGS
+    rf"(?<![\p{{L}}\-@.]){_LABEL}(?:\s+details)?\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*", regex.IX
 )
-LABEL_ALONE = regex.compile(rf"{_LABEL}\s*\.?\s*(?:[:;][-–—]*)?", _FLAGS)
+LABEL_ALONE = regex.compile(rf"{_LABEL}\s*\.?\s*(?:[:;][-–—]*)?", regex.IX)
 TRAILING_LABEL = regex.compile(
-    rf"\b(?:please\s+)?(?:{KINDS['telephone']}|{KINDS['email']}){_SUFFIX}[\s.:]*(?=;|$)", _FLAGS
+    rf"\b(?:please\s+)?(?:{KINDS['telephone']}|{KINDS['email']}){_SUFFIX}[\s.:]*(?=;|$)", regex.IX
 )
 JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Designation|Title) ?: ?")
 BEFORE_NAME = regex.compile(
@@ -58,7 +57,7 @@ BEFORE_NAME = regex.compile(
         | (?:enquir\p{L}+|quer\p{L}+|questions?|requests?)\b[^.:]{0,60}?\bto  # Enquiries about it to
     )\s*:?(?:\s+|$)(?:the\s+)?(?=(?-i:\p{Lu})|$)
     """,
-    _FLAGS,
+    regex.IX,
 )
 CONTACTS_LABEL = regex.compile(
     rf"""(?ix)
@@ -94,7 +93,7 @@ _OTHER_PEOPLE = regex.compile(
 )
 _LABEL_WORD = regex.compile(
     rf"\b(?:{KINDS['telephone']}|{KINDS['email']}|please|call|switchboard|helpline|text|minicom|p\.?o\.?\sbox)\b",
-    _FLAGS,
+    regex.IX,
 )
 _SLASH = regex.compile(r"\s*/\s*")
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _MAX_HEADING_CHARS = 120
 _RECORD = regex.compile(
     r"""
@@ -12,7 +11,7 @@ _RECORD = regex.compile(
     | \bdecision\s+(?:record|notice|sheet|statement)\b                              # Cabinet Member Decision Notice
     | ^decision\s+details$ | ^decision\s+(?:taken|made)\s+by\b
     """,
-    _FLAGS,
+    regex.IX,
 )
 _NOT_YET_TAKEN = regex.compile(r"\b(?:proposed|draft|intention|forthcoming|key\s+decisions|pending)\b", regex.I)
 _DECISION_LABEL = regex.compile(
@@ -23,7 +22,7 @@ _DECISION_LABEL = regex.compile(
       | resolved | penderfyniad
     ) \s* (?: [:?][-–—]?\s* | $ )
     """,
-    _FLAGS,
+    regex.IX,
 )
 _AFTER_DECISION = regex.compile(
     r"""
@@ -33,7 +32,7 @@ _AFTER_DECISION = regex.compile(
         | conflicts?\s+of\s+interest | (?:declarations?\s+of\s+)?interests?\s+declared )
     | (?:publication\s+date|date\s+of\s+\w+|effective\s+from|decided\s+at\s+meeting|signed|signature)\s*:
     """,
-    _FLAGS,
+    regex.IX,
 )
 
 

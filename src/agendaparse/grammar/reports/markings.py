@@ -15,7 +15,6 @@ from agendaparse.grammar.reports.nil_values import is_nil_value
 TITLE_BLOCKS = 25  # at the start of a paper, any of which may be its marking
 MAX_MARK_CHARS = 400  # a marking may give its ground
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _MARK = r"""
     (?: (?:strictly|highly|commercial(?:ly)?\ in|private\ (?:and|&)|official[\s:–-]+) \s* )?
     (?: confidential | confidence | exempt | restricted | sensitive | private | in[\ -]camera
@@ -36,17 +35,17 @@ _MARKING = regex.compile(
           | \ (?:by\ virtue|under|minutes\ of|from\ publication|(?<=report\ )(?:to|of)) \b .* )  # Exempt under ...
     )
     """,
-    _FLAGS,
+    regex.IX,
 )
-_MENTION = regex.compile(rf"(?<!non[\ -]|not\ )\b(?:{_NOT_FOR_PUBLICATION}|confidential|exempt)\b", _FLAGS)
-_AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:confidential|exempt|{_NOT_FOR_PUBLICATION}) \)?$", _FLAGS)
+_MENTION = regex.compile(rf"(?<!non[\ -]|not\ )\b(?:{_NOT_FOR_PUBLICATION}|confidential|exempt)\b", regex.IX)
+_AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:confidential|exempt|{_NOT_FOR_PUBLICATION}) \)?$", regex.IX)
 _APPENDIX = rf"(?:the\ )?(?:{APPENDIX}|{APPENDICES})\b[^.]{{0,20}}"
 _IS_EXEMPT = r"""\ (?:is|are|contains?)\ (?:\w+ly\ )?
     (?:confidential|exempt(?!\ from\ (?!publi|disclos))|not\ for\ publication)\b"""
-_EXEMPT_APPENDIX = regex.compile(_APPENDIX + _IS_EXEMPT, _FLAGS)
+_EXEMPT_APPENDIX = regex.compile(_APPENDIX + _IS_EXEMPT, regex.IX)
 _STATEMENT = regex.compile(  # "This report is exempt", "Appendix 2 to this report is confidential"
     rf"(?:(?:parts?|{_APPENDIX})\ (?:to|of)\ )?(?:this|these)\ (?:report|paper|document|minutes|appendix){_IS_EXEMPT}",
-    _FLAGS,
+    regex.IX,
 )
 _CLOSED = rf"""{_NOT_FOR_PUBLICATION} | exempt(?:ion)?(?!\ from\ call) | confidential(?:ity)? | restricted | private
     | closed | sensitive | cyfrinachol | eithriedig | part\ (?:2|ii|two)(?=\W*$|\ ?/)"""
@@ -59,12 +58,12 @@ _ACCESS = regex.compile(
           (?:\ or\ (?:{_CLOSED}))?                                                      # ... or confidential
         | {_OPEN} )\b
     """,
-    _FLAGS,
+    regex.IX,
 )
-_UNANSWERED = regex.compile(rf"(?:yes|{_OPEN}) \ ?(?:/|or|\ )\ ? (?:no|{_CLOSED}) \W*", _FLAGS)
+_UNANSWERED = regex.compile(rf"(?:yes|{_OPEN}) \ ?(?:/|or|\ )\ ? (?:no|{_CLOSED}) \W*", regex.IX)
 _PART = regex.compile(r"part \w+\W*", regex.IGNORECASE)  # outside a title block, it heads a part of the paper
 _YES_OR_NO = regex.compile(r"yes\b|no\s?[,.;:(–—-](?!\s?\d)", regex.IGNORECASE)
-_DENIAL = regex.compile(rf"\bno[nt]?\b.{{0,20}}(?:{_CLOSED})", _FLAGS)
+_DENIAL = regex.compile(rf"\bno[nt]?\b.{{0,20}}(?:{_CLOSED})", regex.IX)
 _GROUND = regex.compile(r"\bpara(?:graph)?s?\b|\bschedule\b|^(?:in )?part(?:ly|ial(?:ly)?)?$", regex.IGNORECASE)
 _EXCEPTION = regex.compile(r"\b(?:except|apart from|other than|save for)\b", regex.IGNORECASE)
 _ADVICE = regex.compile(r"[\[(](?:do not|if|please|delete)\b[^\])]{0,200}", regex.IGNORECASE)

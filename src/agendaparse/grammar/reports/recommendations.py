@@ -6,7 +6,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _MAX_LEAD_IN_CHARS = 400
 
 _NOT_A_BODY = frozenset(
@@ -30,7 +29,7 @@ _LEAD_INS = (
            (?=\s*(?:that|to|{_FOLLOWING}|:){_END}\s*$))?
         (?:\s*(?:that|to|{_FOLLOWING}))?{_END}            # ... that:
         """,
-        _FLAGS,
+        regex.IX,
     ),
     regex.compile(
         rf"""
@@ -38,21 +37,21 @@ _LEAD_INS = (
         {_BODY}(?:\s+(?:should\s+)?{_DECIDE}s?)?          # It is recommended that the Committee resolve
         (?:\s+(?:to|that|{_FOLLOWING}))?\s*[:\-–—]+       # ... to:
         """,
-        _FLAGS,
+        regex.IX,
     ),
     regex.compile(
         rf"""
         (?:that\s+)?{_BODY}\s+(?:to\s+)?{_DECIDE}s?       # The Executive resolves, Cabinet to agree
         (?:\s+(?:that|to|{_FOLLOWING}))?\s*:[\s\-–]*
         """,
-        _FLAGS,
+        regex.IX,
     ),
     regex.compile(
         rf"""
         \p{{Lu}}[^:;.]{{3,120}}?\s+(?:recommends|asks|requests)\s+(?:that\s+)?  # The Leader recommends that
         {_BODY}(?:\s+(?:to|{_DECIDE}s?))?\s*:[\-–]?                           # ... Cabinet:
         """,
-        _FLAGS,
+        regex.IX,
     ),
     regex.compile(
         rf"""
@@ -71,7 +70,7 @@ _LEAD_INS = (
           | resolved(?:\s+that)?
         ){_END}
         """,
-        _FLAGS,
+        regex.IX,
     ),
 )
 _WITH_INSERTION = regex.compile(
@@ -83,7 +82,7 @@ _WITH_INSERTION = regex.compile(
       | ,\s+(?:having|taking|after|subject\s+to|in\s+accordance)\b[^:]*    # That Cabinet, having read Appendix 2:
     ):[\-–]?
     """,
-    _FLAGS,
+    regex.IX,
 )
 _PREAMBLE = regex.compile(
     r"""
@@ -91,14 +90,14 @@ _PREAMBLE = regex.compile(
     [^:]{5,200}?,?\s+(?=it\s+is\s+recommended|(?<=,\s)(?:the\s+)?(?-i:\p{Lu})[^,:]{2,80}\s(?:is|are)\s)
     | (?<=^that),?\s+(?:having|after|taking)\b[^:]{5,300},(?=\s[^,:]{3,80}:)      # That, having read it, Cabinet:
     """,
-    _FLAGS,
+    regex.IX,
 )
 _RUN_IN_LEADS = (
-    regex.compile(rf"{_BODY}\s+{_IS_ASKED}{_TO}\s*[:\-–]?\s+(?=\S)", _FLAGS),  # Cabinet is asked to note ...
+    regex.compile(rf"{_BODY}\s+{_IS_ASKED}{_TO}\s*[:\-–]?\s+(?=\S)", regex.IX),  # Cabinet is asked to note ...
     regex.compile(
-        rf"(?!that\b){_BODY}\s+{_IS_ASKED}\s+that\s*[:\-–]?\s+(?=\S)", _FLAGS
+        rf"(?!that\b){_BODY}\s+{_IS_ASKED}\s+that\s*[:\-–]?\s+(?=\S)", regex.IX
     ),  # Council is recommended that ...
-    regex.compile(r"it\s+is\s+(?:therefore\s+)?recommended\s*(?:that\s*:|:)\s*(?=\S)", _FLAGS),
+    regex.compile(r"it\s+is\s+(?:therefore\s+)?recommended\s*(?:that\s*:|:)\s*(?=\S)", regex.IX),
     regex.compile(
         rf"""
         [Ii]t\s+is\s+(?:therefore\s+)?recommended\s+that\s+(?:the\s+)?       # It is recommended that Cabinet notes ...
@@ -116,7 +115,7 @@ _RECOMMENDING = regex.compile(
     | (?:approval|refusal|minded\s+to|conditional)\b.{{0,30}}(?:subject\s+to|conditions?|permission|approve|grant|$)
     | [^.:]{{0,120}}\b{_IS_ASKED}\b
     """,
-    _FLAGS,
+    regex.IX,
 )
 _ACTION = regex.compile(
     r"""
@@ -124,18 +123,19 @@ _ACTION = regex.compile(
     | \s(?-i:approve|note|agree|authorise|delegate|endorse|adopt|consider)s?\s+(?!and\b)\S     # delegates authority
     | \s(?-i:\p{Ll}{3,}+)(?<!\b(?:and|for|with|from|under|that)|ing)\s+(?:the|an?|its)\s        # extends the lease
     """,
-    _FLAGS,
+    regex.IX,
 )
 _POST = regex.compile(r"(?:(?:\p{Lu}\p{Ll}[\p{L}’',-]*+|for|of|the|and|&)\s?)++")  # "Cabinet Member for Roads"
-_CLOSING_VERB = regex.compile(rf"\b(?P<verb>{_DECIDE})s?(?:\s(?:that|to|{_FOLLOWING}))?\s?:\W{{0,2}}$", _FLAGS)
+_CLOSING_VERB = regex.compile(rf"\b(?P<verb>{_DECIDE})s?(?:\s(?:that|to|{_FOLLOWING}))?\s?:\W{{0,2}}$", regex.IX)
 _PREPOSITION = regex.compile(r"^(?:for|to)\s+", regex.IGNORECASE)
 _ARTICLE = regex.compile(r"^(?:that\s+)?(?:the\s+)?", regex.IGNORECASE)
 _QUALIFIER = regex.compile(r",\s+(?:having|taking|subject|in\s+accordance)\b.*", regex.IGNORECASE | regex.DOTALL)
 _AROUND_NAME = regex.compile(  # "In view of this, Cabinet", "to Council that", "Cabinet to note"
-    rf"^(?:in|for|having|after|(?:subject|further|pursuant)\sto)\s[^,]*,\s | ^to\s | \s(?:that|to\s{_DECIDE})$", _FLAGS
+    rf"^(?:in|for|having|after|(?:subject|further|pursuant)\sto)\s[^,]*,\s | ^to\s | \s(?:that|to\s{_DECIDE})$",
+    regex.IX,
 )
 _BODY_WORDS = regex.compile(  # or a person who takes decisions
-    rf"\b(?:{ANY_BODY_NOUN}|governors|governing\s+body|leader|mayor|portfolio\s+holder|director|officer)s?\b", _FLAGS
+    rf"\b(?:{ANY_BODY_NOUN}|governors|governing\s+body|leader|mayor|portfolio\s+holder|director|officer)s?\b", regex.IX
 )
 
 

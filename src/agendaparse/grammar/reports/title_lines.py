@@ -38,7 +38,6 @@ LineKind = Literal[
 post; "person" only has the shape of a name. "subject" is anything else.
 """
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NAMELESS_BODIES = (*COMMITTEE_NOUNS, "committees", "authority", "pwyllgor")
 _MAX_LINE_CHARS = 300
 _MAX_BODY_WORDS = 10
@@ -51,7 +50,7 @@ _COUNCIL_STYLE = regex.compile(
     | .{3,40}\scouncil\W+cyngor(?:\s+\p{L}+){1,5}                # Ambry Council / Cyngor Ambri
     | cyngor\s.{3,40}\scouncil                                  # Cyngor Ambri / Ambry Council
     """,
-    _FLAGS,
+    regex.IX,
 )
 _STATUS = regex.compile(
     r"""
@@ -61,7 +60,7 @@ _STATUS = regex.compile(
     | (?:non[-\s]*)?(?:key|executive|urgent|ordinary)\s+decision    # Non-Key Decision
     | matters?\s+for\s+(?:recommendation\s+to|decision\s+by|information\s+[-–]).{3,80}   # ... to Cabinet - Key Decision
     """,
-    _FLAGS,
+    regex.IX,
 )
 _PAPER_NUMBER = regex.compile(
     r"""
@@ -72,14 +71,14 @@ _PAPER_NUMBER = regex.compile(
        (?P<ref>[\w/.\-]*\d[\w/.\-]*)                                      # Paper No. 31-142
     )\)?
     """,
-    _FLAGS,
+    regex.IX,
 )
 _YEAR = regex.compile(
     r"""
     (?:municipal|civic|council)\s+year\s+\d{4}\s*[-–/]\s*\d{2,4}(?:\s+report\s+no\b.{0,10})?   # Municipal Year 2031/32
     | (?:(?:jan|febr)uary|march|april|may|june|july|august|(?:septem|octo|novem|decem)ber),?\s+\d{4}
     """,
-    _FLAGS,
+    regex.IX,
 )
 _ADDRESS = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s+\d[A-Z]{2}$|^(?i:(?:town|county|city)\s+hall|civic\s+centre),")
 _DEPARTMENT = regex.compile(
@@ -87,7 +86,7 @@ _DEPARTMENT = regex.compile(
     (?:[\p{L}’',&]+\s+){1,6}(?:directorate|department|division|services)     # Roads and Infrastructure Services
     | (?:directorate|department|office)\s+(?:of|for)\s.{3,60}               # Department of Place
     """,
-    _FLAGS,
+    regex.IX,
 )
 _SERVICE_WORDS = frozenset(words_of(" ".join((*SERVICE_WORDS, "& , s"))))
 _SALUTATION = regex.compile(  # "To: Chair, Ladies and Gentlemen", "To: All Members"
@@ -101,7 +100,7 @@ _POST = regex.compile(
       | chief\s+executive | monitoring\s+officer | (?:town|parish)\s+clerk
     )
     """,
-    _FLAGS,
+    regex.IX,
 )
 _PORTFOLIO_HOLDER = regex.compile(
     rf"""
@@ -110,7 +109,7 @@ _PORTFOLIO_HOLDER = regex.compile(
     {CABINET_MEMBER}\b                                                  # Cllr Ash, Cabinet Member for ...
     | \({CLLR}\b[^()]{{3,40}}\)$                                        # Transport (Councillor Ash)
     """,
-    _FLAGS,
+    regex.IX,
 )
 _PANEL_LETTER = regex.compile(r"(?<=\)) [A-H1-9]$")  # "Planning Committee (Major Applications) A"
 _BESIDE_DATE = regex.compile(r"\b(?:agenda\s+)?item\b.{0,10}$", regex.IGNORECASE)
@@ -120,7 +119,7 @@ _ABOUT_A_BODY = regex.compile(  # "Review of the Pension Board", but not "Policy
        |establishment|membership|effectiveness|future|role|presentation|nominations?|changes|introduction)
     \s+(?:of|to|with|from|on|for|by)\s
     """,
-    _FLAGS,
+    regex.IX,
 )
 _DECIDES = regex.compile(
     rf"""(?ix) \b(?: {ANY_BODY_NOUN}|\w+committee|party|body|meeting|scrutiny|planning|trust\w*
@@ -133,13 +132,13 @@ _DECIDING_MEMBER = regex.compile(
     (?:\s+(?:for|of)\s[^:]{{3,80}}|\s+(?:signing|decisions?|delegated\s+decisions?).{{0,40}})?  # Lead Member for Roads
     | (?:\p{{L}}+\s+){{1,4}}executive\s+members?                                         # Environment Executive Members
     """,
-    _FLAGS,
+    regex.IX,
 )
 _WARD_MEMBERS = regex.compile(
     rf"""(?<=[^;]\s) (?<!^(?:ward|local|county)\s) (?:(?:ward|local|county)\s)?
         (?:{CLLRS}|{CLLR})\b [^;()–]{{0,200}}+ (?=;|$)    # Quay Councillor Ash
        | \s\((?:{CLLRS}|{CLLR})\b[^()]*+\)                                     # Quay (Cllr Ash)""",
-    _FLAGS,
+    regex.IX,
 )
 _ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?:(?i:page)\W*\d*)?(?P<release>.*)")
 _ITEM_PREFIX = regex.compile(

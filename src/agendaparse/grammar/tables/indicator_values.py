@@ -6,14 +6,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, read_status
 from agendaparse.grammar.values import parse_float
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]{0,16}\d)?(?:\s?%|[kmb]n?\b)?"
 _UNIT = r"(?:\ (?:working\ )?(?:days?|weeks?|hours?|min(?:ute)?s?|sec(?:ond)?s?|kg|tonnes))?"
 _VALUE_THEN_STATUS = regex.compile(
-    rf"(?P<value>{_NUMBER}{_UNIT})[\s,(–-]{{0,4}}(?P<status>\p{{L}}[^\d]{{0,40}}?)\)?", _FLAGS
+    rf"(?P<value>{_NUMBER}{_UNIT})[\s,(–-]{{0,4}}(?P<status>\p{{L}}[^\d]{{0,40}}?)\)?", regex.IX
 )
 _STATUS_THEN_VALUE = regex.compile(
-    rf"(?P<status>\p{{L}}[^\d]{{0,40}}?)[\s,:(]{{1,4}}(?P<value>{_NUMBER}{_UNIT})\)?", _FLAGS
+    rf"(?P<status>\p{{L}}[^\d]{{0,40}}?)[\s,:(]{{1,4}}(?P<value>{_NUMBER}{_UNIT})\)?", regex.IX
 )
 _TOLERANCE = regex.compile(
     r"""(?P<target>\D{0,20}\d.{0,30}?)[\s,;/(]{0,4}
@@ -23,9 +22,9 @@ _TOLERANCE = regex.compile(
         | (?P<tolerance>(?:±|\+\s?/\s?[-–−])\s?\d[^()]{0,20}?)(?:\ tolerance)?               # 95% (±2%)
         | \((?P<tolerance>\d[^()]{0,20}?)\ (?:floor|tolerance)                               # 95% (2% tolerance)
     )\)?""",
-    _FLAGS,
+    regex.IX,
 )
-_TWO_NUMBERS = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", _FLAGS)
+_TWO_NUMBERS = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", regex.IX)
 _QUANTITY = regex.compile(r"(?P<money>£?)(?P<number>\d[\d,]{0,16}(?:\.\d{1,6})?) ?(?P<share>%?)")
 _SYMBOLS = "".join({*ARROWS, *STATUS_SYMBOLS, *"●⬤■★◆"} - {"="})
 MAX_UNMARKED_RATIO = 1.3  # between a percentage and one that is printed without its sign

@@ -41,12 +41,11 @@ _PART_OF_YEAR = r"""(?:
 )"""
 # Every match of it has one of these, and `re` scans for them much faster.
 _PART_OF_YEAR_CUE = re.compile(r"q(?:uarter|tr|\s*\d)|chwarter|[fd][ -]?year|year[ -]end|h[12]|month ?\d|period ?\d")
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _ONLY_PERIOD = regex.compile(
     rf"""(?:end\ of\ |as\ at\ |at\ |to\ |for\ )*
     (?:{_PART_OF_YEAR}|{_DAY}\.?|fy|ytd|year|annual|{_YEAR})
     (?:[\s,/()'–-]|to|and|of|{_MONTH}|q[1-4]|quarter|qtr|{_YEAR}|\d{{1,2}}(?:st|nd|rd|th)?)*+""",
-    _FLAGS,
+    regex.IX,
 )
 _NAMED_PERIOD = regex.compile(
     rf"""\m(?P<name>
@@ -54,7 +53,7 @@ _NAMED_PERIOD = regex.compile(
         {_PART_OF_YEAR}
         (?:[\s,:(–-]*(?:of\ |for\ )?{_TWO_YEARS}\)?)?           # Quarter 2 (2031/32)
     )(?:\s*[,:(–-]*\s*(?P<days>{_DAY}.{{0,12}}?\s*(?:-|–|to)\s*{_DAY}\s*(?:{_ONE_OR_TWO_YEARS})?))?  # July to Sept""",
-    _FLAGS,
+    regex.IX,
 )
 _DATED_PERIOD = regex.compile(
     rf"""\b(?:
@@ -62,7 +61,7 @@ _DATED_PERIOD = regex.compile(
           \ {_DAY},?\ {_ONE_OR_TWO_YEARS}                       # as at 30 June 2031
         | {_DAY}(?:\ \d{{4}})?\s*(?:-|–|to)\s*{_DAY}\ {_ONE_OR_TWO_YEARS}  # April to June 2031
     )""",
-    _FLAGS,
+    regex.IX,
 )
 _WHOLE_YEAR = regex.compile(r"\b(?:annual|outturn|year[ -]end|end[ -]of[ -]year)\b", regex.IGNORECASE)
 _TOKEN = regex.compile(
@@ -76,7 +75,7 @@ _TOKEN = regex.compile(
           (?:[\ '’-]+(?P<year>(?:19|20)\d\d|\d\d)\b(?![/%]|[–-](?:20)?\d\d\b(?!\ {_MONTH})))?
         | (?P<year>(?:19|20)\d\d)\b                                                     # 2031
     )""",
-    _FLAGS,
+    regex.IX,
 )
 _QUARTER = regex.compile(r"\b(?:q|quarter|qtr|chwarter)\s*([1-4])\b|\b([1-4])(?:st|nd|rd|th)?\s*(?:q\b|quarter|qtr)")
 _CALENDAR = regex.compile(rf"\b{_MONTH}|\b(?:19|20)\d\d\b|\b\d\d/\d\d\b")

@@ -82,14 +82,13 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
 _KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns in _PATTERNS)
 _DECISION_TAKER_WORDS = ("decision", "by", "who", "gwneuthurwr", "body", "committee", "cabinet", "meeting")
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _PLAN = r"""
       work(?:ing)?[\ -]?(?:plan|programme|program) | blaenraglen | rhaglen\ waith       # Work Programme
     | forward\ (?:work\ )?(?:plan|programme) | (?:business|work)\ planner               # Forward Plan
     | plan\ of\ key\ decisions
     | ^(?:forthcoming|schedule\ of|notice\ of)\ .{0,40}\bkey\ decisions                 # Notice of Key Decisions
 """
-_PLAN_NAMED = regex.compile(rf"\b(?:{_PLAN})\b", _FLAGS)
+_PLAN_NAMED = regex.compile(rf"\b(?:{_PLAN})\b", regex.IX)
 _PLAN_TITLE = regex.compile(  # these may also head a minute or a part of a report
     rf"""\b(?: {_PLAN}
         | forward\ (?:agenda|look) | agenda\ plan(?:ner)? | meeting\ planner | cynllun\ gwaith      # Forward Look
@@ -99,7 +98,7 @@ _PLAN_TITLE = regex.compile(  # these may also head a minute or a part of a repo
         | programme\ of\ (?:work|business|meetings\ and\ business)                                  # Programme of Work
         | future\ (?:agenda\ items|meetings\ and\ items|work\ programme|business|items)             # Future Business
     )\b""",
-    _FLAGS,
+    regex.IX,
 )
 _ADMINISTRATIVE = regex.compile(
     r"""^(?: audit\ trail | (?:document|version)\ (?:control|history) | version(?:\ (?:no|number))?
@@ -114,7 +113,7 @@ _ADMINISTRATIVE = regex.compile(
 _ARRANGEMENT = regex.compile(
     r"""  \b(?:deadlines?|publi(?:sh|cation)\w*|d[ei]spatch\w*|pre-?\ ?meet\w*|reports?\ due)\b    # Report deadline
         | ^(?:venue|location|(?:start\ )?time)\b                                            # Venue""",
-    _FLAGS,
+    regex.IX,
 )
 _MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
 _DATE = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
@@ -126,7 +125,7 @@ _AS_AT = regex.compile(
         | (?:update\ published|published\ date|date\ published|publication\ date|date\ of\ publication)(?:\ on)?
         | cyhoeddwyd
     )\s*:?\s*[-–]?\s*(?:\p{{L}}+day,?\s+)?(?P<date>{_DATE})(?P<end>\s*[\])]?\s*\.?$)?""",
-    _FLAGS,
+    regex.IX,
 )
 _UNCERTAIN = regex.compile(
     r"\b(?:not before|no earlier|between|from|week (?:commencing|beginning)|w/c|provisional|tb[cda]"
@@ -149,7 +148,7 @@ _ACCESS_FLAG = regex.compile(
         | (?:open\ ?[/,]\ ?)?part(?:ly|ially)?[\ -](?:exempt|private|confidential)\b.{0,30}  # Part exempt
         | open\ with\ (?:an\ )?exempt\b.{0,30} | parts?\ [i1a]\ (?:and|&)\ (?:part\ )?(?:ii|2|b)  # Parts 1 and 2
         | (?P<open>open|public|non[\ -]?exempt|not\ exempt|unrestricted|part\ (?:i|1|a))\b.{0,12}   # Open""",
-    _FLAGS,
+    regex.IX,
 )
 
 

@@ -15,25 +15,24 @@ from agendaparse.grammar.meetings.nouns import COMMITTEE, OWN_BODY
 from agendaparse.grammar.names.known import find_same
 from agendaparse.grammar.names.parse import PersonText
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _ELECTION_TITLE = regex.compile(  # of this meeting's own chair, not that of another body
     rf"""\b(?:elect|appoint)\w*\s(?:of\s)?(?:an?\s|the\s)?(?:new\s)?(?:town\s|council\s)?(?i:{OFFICE})
     (?:\s(?:of|for|to)\s(?:th(?:e|is)\s)?(?:(?:parish|town|community)\s)?{OWN_BODY}\b
       | (?!\s(?:of|to)\b|.*\b(?:{COMMITTEE}|group)) )""",
-    _FLAGS,
+    regex.IX,
 )
 _ELECTED = regex.compile(r"\b(?:be|was|is)\s(?:\w{2,20}ly\s|hereby\s|declared\s){0,2}(?:re-?)?(?:elect|appoint)ed\b")
-_DECIDED = regex.compile(r"\b(?:resolved|agreed|(?<!not\s)carried|unanimous\w*|all\sin\sfavour)\b", _FLAGS)
-_AGAIN = regex.compile(r"\bre-?(?:elect|appoint)", _FLAGS)
+_DECIDED = regex.compile(r"\b(?:resolved|agreed|(?<!not\s)carried|unanimous\w*|all\sin\sfavour)\b", regex.IX)
+_AGAIN = regex.compile(r"\bre-?(?:elect|appoint)", regex.IX)
 _CHANGE_OF_CHAIR = regex.compile(
     r"""\b(?: (?:took(?:\sover)?|assumed|resumed|returned\sto|(?<=\s)in(?=\sthe\schair\W*$))\sthe\schair\b
             | took\sover\sas\schair | chaired\s(?:this|the\s(?:rest|remainder))\b
             | (?P<before_name> chair\swas\staken\sby\s | handed\s(?:over\s|back\s)?the\schair\s(?:over\s|back\s)?to\s )
             | (?P<vacated> vacated\sthe\schair\b ) )""",
-    _FLAGS,
+    regex.IX,
 )
 _FOR_ONE_ITEM = regex.compile(
-    r"\b(?:for|during|chaired)\s(?:this|the\s(?:duration|consideration))\b(?!\smeeting)", _FLAGS
+    r"\b(?:for|during|chaired)\s(?:this|the\s(?:duration|consideration))\b(?!\smeeting)", regex.IX
 )
 
 

@@ -18,21 +18,20 @@ from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.sentences import is_finished, last_sentence
 
 _APPROVING = frozenset("accept adopt agree appoint approve confirm co-opt decide elect ratify resolve".split())
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
 _LINK_TO_MOVERS = regex.compile(  # "The fee was approved|, and this was| proposed by"
     r"""(?r) (?: [\s,;:(\[–—-]
               | \b(?:and|this|which|was|were|duly|as|being|having\sbeen|(?:up)?on(?:\s(?:a|the))?)\b ){0,20}""",
-    _FLAGS,
+    regex.IX,
 )
 _ONLY_OUTCOME = regex.compile(  # says nothing of what was moved: "This was agreed", "All approved"
     r"(?:(?:it|this|they|all|the|motion|members|council|committee|was|were|in|favour|\w{2,12}(?:ed|ly))\b\W*){1,6}",
-    _FLAGS,
+    regex.IX,
 )
 _INSTRUCTION = regex.compile(r"(?:(?:The )?Clerk|\p{Lu}{2,3}) to \p{Ll}")  # "Clerk to write to the bank"
 _PROPOSED = regex.compile(  # "It was proposed| that ...", "Motion| to ..."
     r"(?:\b(?:proposed|suggested|recommended)|^(?:an?\s)?(?:motion|proposal)"
     r"|^the\s(?:motion|proposal|(?P<decided>resolution|decision))\swas:?)\s(?=(?:that|(?:not\s)?to)\s)",
-    _FLAGS,
+    regex.IX,
 )
 
 
