@@ -158,6 +158,8 @@ def with_item(title, text):
         ("Cllrs Elm and Fir declared personal interests in items 3 and 4 respectively.", ["personal"] * 2, "3 4"),
         ("Cllrs Elm and Fir declared personal and pecuniary interests respectively in item 3.", [None] * 2, "3 3"),
         ("Cllrs Elm and Fir declared interests in items 3 and 4 as chair and coach respectively.", [None] * 2, "34 34"),
+        ("Cllrs Elm and Fir (Chair and Coach respectively) declared interests in items 3 and 4.", [None] * 2, "34 34"),
+        ("Cllr Elm declared an interest in item 3a and Cllr Fir item 4b.", [None] * 2, "3a 4b"),
         ("Cllr Elm item 3 personal Cllr Fir item 4 pecuniary", ["personal", "pecuniary"], "3 4"),
     ],
 )
@@ -183,6 +185,7 @@ def test_a_voter_below_the_table_of_votes_is_reported(row, reasons):
         ("Cabinet", "Cllr Ash (Chair), Cllr Elm (Chair - first item)", ["Ash", "Elm"], 2),
         ("Cabinet", "Cllr Ash (Chair), Cllr Elm\nIn attendance: An Objector", ["Ash"], 2),
         ("Housing Panel", "Cllr Ash (Chair - Housing), Cllr Elm", ["Ash"], 2),
+        ("Full Council, in Committee Room 1,", "Cllr Ash (Mayor), Cllr Elm", ["Ash"], 2),
         ("above Committee", "Cllr Ash (Mayor), Cllr Elm", [], 2),
     ],
 )
@@ -192,7 +195,12 @@ def test_the_people_and_the_chair_of_an_irregular_list(body, present, chairs, co
 
 
 @pytest.mark.parametrize(
-    "subject", ["the motion of Cllr Oak and Cllr Fir relating to tolls", "his wife, Cllr Fir item 3"]
+    "subject",
+    [
+        "the motion of Cllr Oak and Cllr Fir relating to tolls",
+        "his wife, Cllr Fir item 3",
+        "item 3 Cllr Fir (expenses)",
+    ],
 )
 def test_a_member_who_is_only_mentioned_declares_nothing(subject):
     pack = with_item("Declarations of Interest", f"Cllr Elm declared an interest in {subject}.")
@@ -207,3 +215,15 @@ def test_too_many_voters_on_one_side_are_reported():
 def test_a_time_that_the_chair_reports_is_not_the_close():
     pack = parse(minutes() + "\nThe Convener advised that the consultation ends at 5pm on Friday.")
     assert pack.minutes[0].concluded is None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The Chair noted that there was nothing further and closed at 9pm.",
+        "The meeting adjourned at 8pm.\nThere being no further business, meeting closed at 9pm.",
+        "The meeting adjourned at 8pm.\nCouncil rose at 9pm.",
+    ],
+)
+def test_the_last_close_is_the_end_of_the_meeting(text):
+    assert parse(f"{minutes()}\n{text}").minutes[0].concluded.hour == 21

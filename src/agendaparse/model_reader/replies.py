@@ -77,8 +77,8 @@ class Reply:
         """Whether the server stopped halfway. Some never give a finish reason, so then the JSON has to show it."""
         before, brace, rest = self.text.rpartition("</think>")[2].partition("{")
         syntax = brace + _JSON_STRING.sub("", rest).rstrip("` \r\n")  # a whole sentence may follow the JSON
-        is_open = "<think>" in before or syntax.count("{") > syntax.count("}")
-        return self.finish == _ENDED and is_open if self.finish else (is_open or not syntax.endswith(("}", ".", "!")))
+        is_open = not self.text or "<think>" in before or syntax.count("{") > syntax.count("}")
+        return self.finish == _ENDED and is_open if self.finish else (is_open or not syntax.endswith(tuple("}.!?")))
 
     def missed_part_of(self, prompt: str) -> bool:
         """Whether the server cut the request to fit its context, as Ollama does without saying so.

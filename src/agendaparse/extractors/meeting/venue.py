@@ -83,7 +83,7 @@ _CONNECTORS = regex.compile(
 )
 _DANGLING = regex.compile(r"(?:,?\s(?:an?|(?i:the|and|or|of|for|to|with|by|at|on|in))){1,3}$")
 _INVITATION = regex.compile(  # after the place: "... and all are welcome"
-    r"(?i)[ ,.;–-]{1,3}(?:(?:where|and(?=\s(?:all|\w+one|you|the|members|press|public|residents|parishioners)\b))"
+    r"(?i)[ ,.;–-]{1,3}(?:(?:where|and(?=\s(?:all|\w+one|you|the|members|press|public|local|residents|parishioners)\b))"
     r"\s(?:\w+\s){1,4}|(?:all|everyone)\s)(?:is|are)\s(?:\w+\s)?(?:welcome|invited).*"
 )
 _MINUTES = regex.compile(r"\b(?:minutes?|notes|agenda|cofnodion|held)\b", regex.IGNORECASE)

@@ -44,8 +44,8 @@ _CAPITALISED_NEXT = regex.compile(rf"(?<!\.) (?!{ANY_TITLE}\b)\p{{Lu}}\p{{Ll}}")
 _PLURAL_TITLE = regex.compile(f"{CLLRS}|Messrs|Mesdames")
 _SEPARATOR = regex.compile(rf"{_AND}(?:by\s)?")
 _OWN_BUSINESS = regex.compile(r"\d|(?i:interest|personal|prejudicial|pecuniary|financial)")
-_ENTRY_END = regex.compile(rf"(?r)(?:{_OWN_BUSINESS.pattern})[,;]?\s(?:and\s)?")
-_OWN_ITEM = regex.compile(r"(?i)\s(?:agenda\s)?items?\s\d")
+_ENTRY_END = regex.compile(rf"(?r)(?:{_OWN_BUSINESS.pattern}|\d[a-z]|\))[,;]?\s(?:and\s)?")
+_OWN_ITEM = regex.compile(r"(?i)[\s:–-]{1,3}(?:(?:agenda\s)?items?\s\d|an?\s(?:[\w-]+\s){0,4}interest)")
 _NOTE_AT_END = regex.compile(rf"{_BRACKETS.pattern}\.?$")
 _APPOSITION = r"(?:\s?\([^()]{1,120}\)|,[^,]{1,120},?)?"
 _DECLARES = regex.compile(rf"\s?{ADVERBS}(?:ha[ds]\s)?{ADVERBS}(?i:declare[ds]|disclose[ds]|ddatgan)\b")
@@ -191,9 +191,8 @@ def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
         return True
     if previous.kind == "holder" and one.kind == "member" and before.endswith(" that "):  # the clerk speaks for them
         return _HAD_INTEREST.match(sentence, one.end) is not None
-    starts_entry = _OWN_ENTRY.match(sentence, one.end) or _OWN_ITEM.match(sentence, one.end)
-    if one.kind == "member" and starts_entry and _ENTRY_END.match(before):  # "... item 3 Cllr Elm item 4"
-        return True
+    if one.kind == "member" and _OWN_ITEM.match(sentence, one.end) and _ENTRY_END.match(before):
+        return True  # "... item 3 Cllr Elm item 4"
     joined = _CONJUNCTION.match(before)
     if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
         return False

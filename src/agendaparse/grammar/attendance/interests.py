@@ -14,9 +14,8 @@ if TYPE_CHECKING:
 
 MAX_CLAUSE_CHARS = 160  # searched before a word for a denial or a condition
 
-_RESPECTIVELY = regex.compile(  # of the interests, unlike "as chair and treasurer respectively"
-    r"(?:(?!\b(?:as|because|being|virtue|who|due)\b).)*\brespectively\b"
-)
+_RESPECTIVELY = regex.compile(r"(?:\d[a-z]?|interests?),?\srespectively")  # not "as chair and treasurer respectively"
+_TWO_CLASSES = regex.compile(r"(?i)(?:al|ary|able|interest)\sand\s(?!prejudicial)")  # "a personal and a pecuniary"
 _CLASS = regex.compile(
     r"""(?ix) \m (?:
       (?P<non_pecuniary> non\W{0,3} (?:disclos\w+\s)? (?:pecuniary|financial) | (?-i:NPIs?) )
@@ -110,9 +109,9 @@ class InterestDetails(NamedTuple):
 
     def divided(self, text: str, count: int) -> list[InterestDetails]:
         """Return the details for each of several declarers: "in items 3 and 4 respectively" gives them one each."""
-        if count == 1 or not _RESPECTIVELY.match(text):
+        if count == 1 or not _RESPECTIVELY.search(text):
             return [self] * count
-        kind = self.kind if len(find_classes(text)) < 2 or "personal and prejudicial" in text.lower() else None
+        kind = None if len(find_classes(text)) > 1 and _TWO_CLASSES.search(text) else self.kind
         if len(self.items) == count:
             return [InterestDetails(kind, (item,), self.withdrew) for item in self.items]
         return [InterestDetails(kind, self.items if len(self.items) == 1 else (), self.withdrew)] * count

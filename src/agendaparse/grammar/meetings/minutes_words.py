@@ -10,8 +10,6 @@ from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEE
 from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.text import contains_any
 
-_FLAGS = regex.IGNORECASE | regex.VERBOSE
-
 NAME_ENDING = rf"(?:{ANY_BODY_NOUN}|Court|Cabinet\sMember)"
 """A pattern for the end of the name of whoever holds a meeting."""
 
@@ -59,14 +57,14 @@ GROUP_HEADING: regex.Pattern[str] = regex.compile(
     | (?:resolved|recommended)\s+items | recommendations\s+to\s+.*          # Recommendations to Council
     | (?:restricted|exempt)\s+minutes?.*                                    # Exempt Minutes
     """,
-    _FLAGS,
+    regex.IX,
 )
 """A heading over several items."""
 
 CONCLUDED: regex.Pattern[str] = regex.compile(
     rf"""
       ^(?:the\s+)?{MEETING_NOUN}\s+(?=rose\b|adjourned\b)                               # The Committee rose
-    | (?:meeting|session|proceedings|business|{CHAIR}(?!\s\w+\sthat\s(?!.*\bmeeting)))\b.{{0,80}}?
+    | (?:meeting|session|proceedings|business|{CHAIR}(?!\s\w+\sthat\s(?!.{{0,80}}(?:meeting|and\sclosed))))\b.{{0,80}}?
       \b(?: clos(?:ed?|ing) | conclud(?:ed?|ing) | end(?:ed|ing|s)? | finish(?:ed|ing)? | terminat(?:ed?|ing) | rose
           | adjourned | declared\s+closed )\b                                           # The meeting ended
     | ^\s*(?:time\s+)?(?:closed|ended|concluded|finished|finish|end)(?:\s+at)?\b        # Closed at
@@ -78,7 +76,7 @@ CONCLUDED: regex.Pattern[str] = regex.compile(
     | (?:duration|time)\s+of\s+(?:the\s+)?meeting\s*(?::|$)                             # Duration of meeting:
     | (?:close|end)\s+of\s+meeting                                                      # Close of meeting
     """,
-    _FLAGS,
+    regex.IX,
 )
 """Words that introduce the time at which a meeting ended."""
 
@@ -91,7 +89,7 @@ NEXT_MEETING: regex.Pattern[str] = regex.compile(
     | \bdate\s+of\s+(?:the\s+)?next\b                                                       # Date of next Cabinet
     | ^(?:dates?\s+(?:of|for)\s+)?(?:future|forthcoming)\s+meeting(?:s|\s+dates?)\b         # Future meetings
     """,
-    _FLAGS,
+    regex.IX,
 )
 """Words that introduce the date of the next meeting."""
 
@@ -111,7 +109,7 @@ SIGNATURE: regex.Pattern[str] = regex.compile(
       | {CHAIR}\s*:.{{0,50}} | date\s*:.{{0,40}}                        # Chair: A. Ash
       | \(?(?:duration|minutes\s+signed|signature)\b.*                  # (Duration 2 hours)
     )""",
-    _FLAGS,
+    regex.IX,
 )
 """A line to sign or date on."""
 
@@ -121,7 +119,7 @@ DRAFT: regex.Pattern[str] = regex.compile(
     | \bdraft\s+minutes\b | \bdrafft\b | \bunconfirmed\b | \bun-?approved\s+minutes
     | subject\s+to\s+(?:approval|confirmation)\s+at\s+the\s+next
     """,
-    _FLAGS,
+    regex.IX,
 )
 """Words that mark minutes as not yet confirmed. "Draft budget" does not match."""
 
@@ -131,7 +129,7 @@ ITEM_REFERENCE: regex.Pattern[str] = regex.compile(
       (?P<number>\d+(?:\.\d+)?\s?[a-z]?)\s*(?:on\s+the\s+agenda)?\s*[)\]]                   # (Agenda Item No 1)
     | ^(?:agenda\s+item|item)\s*(?:no\.?\s*|number\s*)?(?P<number>\d+(?:\.\d+)?[a-z]?)\.?$  # Item 3, on its own line
     """,
-    _FLAGS,
+    regex.IX,
 )
 """A minute's reference to its agenda item."""
 
@@ -151,7 +149,7 @@ DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
     | members['’]?\s+interests | disclosable\s+pecuniary | conflicts?\s+of\s+interest | ^transparency\s+statements?$
     | datg(?:an|el)\w*\s+(?:o\s+)?(?:[bf]uddian|d?diddordeb|[cg]ysylltiad)  # Datgan buddiant
     """,
-    _FLAGS,
+    regex.IX,
 )
 """The title of an item in which interests are declared."""
 

@@ -39,7 +39,7 @@ _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
 _AFTER_NAMES = regex.compile(  # "... and one vacancy", "... Quorum: 3"
     r"(?i)(?:,|\s(?:and|&|plus|\+))\s(?:\w{1,5}\s)?vacanc(?:y|ies)\.?$|\squorum\s?[:=–-].{1,30}$"
 )
-_COMMITTEE = regex.compile(rf"(?i)\b(?:{COMMITTEE_OR_EXECUTIVE}|working|pwyllgor)s?\b")
+_COMMITTEE = regex.compile(rf"(?i)\b(?:{COMMITTEE_OR_EXECUTIVE}|working|pwyllgor)s?\b(?!\s(?:room|chamber|suite))")
 _JOINT = regex.compile(rf"(?:Co|Joint)[ -]{CHAIR}")
 _NOT_DISTINCTIVE = frozenset("and annual committee extraordinary full meeting special the".split())  # in a body's name
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"

@@ -25,7 +25,7 @@ MAX_CLOSING_CHARS = 300  # of a block that gives the end time
 BLOCKS_WITH_DATE = 3  # from the label "Date of next meeting", which may hold the date
 
 _CLOSING_TITLE = regex.compile(r"clos|duration", regex.IGNORECASE)
-_THIS_MEETING = regex.compile(r"(?:^\W?|\bthe\s)meeting\b(?!\sof\b)|^the\s\w+\srose\b", regex.IGNORECASE)
+_THIS_MEETING = regex.compile(r"(?i)(?:^\W?|, |\bthe (?:council )?)meeting\b(?! of\b)|^closed|^(?:the )?\w+ rose\b")
 
 
 @dataclass(slots=True)
