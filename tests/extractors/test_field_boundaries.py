@@ -58,6 +58,7 @@ def test_an_invitation_is_not_part_of_the_venue(line):
     "line",
     [
         "Venue: Full Council Meeting",
+        "Venue: Council",
         "Venue: Finance Working Group",
         "Venue: The hall is closed",
         "Meeting held on 4 June 2030 at Ambry Forum",
