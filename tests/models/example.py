@@ -172,6 +172,7 @@ def report() -> m.Report:
         recommendations=(
             m.Recommendation(
                 to="Cabinet",
+                lead_in="Cabinet is asked to agree:",
                 text="(a) that the grants be paid; and (b) that the sum be recorded.",
                 clauses=clauses(),
                 where=HERE,

@@ -75,7 +75,7 @@ RECOMMENDATION_OUTCOMES: Final = define_record_table(
         ("recommendation", TEXT, "The text, verbatim."),
         *_OUTCOME,
     ],
-    added=_SOURCE,
+    added=[*_SOURCE, ("lead_in", TEXT, "The words that introduce the recommendation.")],
 )
 
 PLAN_OUTCOMES: Final = define_record_table(

@@ -61,6 +61,7 @@ REPORT_TABLES: Final = (
             ITEM_ID,
         ],
         label="text",
+        added=[("lead_in", TEXT, "The words that introduce it, such as `Cabinet is asked to note:`.")],
     ),
     define_record_table(
         "rag_rows",
