@@ -269,7 +269,7 @@ def pack() -> m.AgendaPack:
             notices=("In the event of fire leave by the nearest door.",),
             where=HERE,
         ),
-        membership=(m.Member(person=person("Hale"), role="chair", party="Independent", where=HERE),),
+        membership=(m.Member(person=person("Hale"), role="chair", party="Independent", ward="Mill", where=HERE),),
         agenda=(
             m.AgendaItem(title="Apologies for Absence", where=HERE),
             m.AgendaItem(

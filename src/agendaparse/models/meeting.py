@@ -52,4 +52,7 @@ class Member(Record):
     person: Person = Field(description="The person.")
     role: MemberRole = Field(default="member", description="Role on the committee.")
     party: str | None = Field(default=None, description="Party or group as printed, or null.")
+    ward: str | None = Field(
+        default=None, description="Ward or division as printed, if a heading or the word itself shows that it is one."
+    )
     where: Evidence = ()

@@ -67,6 +67,7 @@ MEETING_TABLES: Final = (
             PERSON_ID,
         ],
         label="name",
+        added=[("ward", TEXT, "Ward or division as printed.")],
     ),
     define_record_table(
         "agenda_items",

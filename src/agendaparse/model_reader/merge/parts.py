@@ -141,7 +141,7 @@ class _Merge:
 
     def front_sheet(self) -> None:
         self._offer("agenda", completed_agenda, with_omitted_agenda)
-        members = partial(completed, key=lambda one: name_key(one.person), fields=["party"])
+        members = partial(completed, key=lambda one: name_key(one.person), fields=["party", "ward"])
         self._offer("membership", members, with_omitted_people)
         self._heading("meeting", main="agenda")
 
