@@ -25,6 +25,13 @@ ENTRIES = (
         "Check whether it is a council paper. Its text is in `sections`.",
     ),
     CatalogueEntry(
+        "part-unclaimed",
+        "warning",
+        "Text looks like a membership list, an agenda, minutes, a report or a RAG table, but gave no such record. "
+        "`part` says which.",
+        "Find the quoted line in `Section.blocks`, and parse that part alone.",
+    ),
+    CatalogueEntry(
         "field-missing",
         "warning",
         "A record lacks a field that appears to be printed, or one without which it is of little use: a meeting's date "

@@ -98,8 +98,11 @@ class Model(BaseModel):
         """Unpickle the model. Fields that were added after it was pickled get their defaults."""
         stored, fields = state["__dict__"], type(self).model_fields
         if not stored.keys() >= fields.keys():
-            defaults = {name: field.get_default(call_default_factory=True) for name, field in fields.items()}
-            state = state | {"__dict__": defaults | stored}
+            values = {
+                name: stored[name] if name in stored else field.get_default(call_default_factory=True)
+                for name, field in fields.items()
+            }
+            state = state | {"__dict__": values | stored}
         super().__setstate__(state)
 
     def __repr__(self) -> str:

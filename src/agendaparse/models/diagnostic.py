@@ -7,6 +7,7 @@ from typing import Annotated, Any
 from pydantic import Field, model_validator
 
 from agendaparse.diagnostics import CATALOGUE, Severity, explain
+from agendaparse.diagnostics.parts import DEFAULT_PARTS, DiagnosticPart
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record
 
 
@@ -30,6 +31,10 @@ class Diagnostic(Record):
     counts: CountMap = Field(
         default_factory=FrozenMap, description="The numbers that the message mentions, by name; may be empty."
     )
+    part: DiagnosticPart | None = Field(
+        default=None,
+        description="The field of the pack that it is about, such as 'reports'; null if it is not tied to one.",
+    )
     where: Evidence = ()
 
     @model_validator(mode="before")
@@ -39,6 +44,12 @@ class Diagnostic(Record):
         if isinstance(data, dict) and "severity" not in data and data.get("code", "") not in CATALOGUE:
             raise ValueError(f"{data.get('code')!r} is not in the catalogue of diagnostics (agendaparse.diagnostics)")
         return data
+
+    @model_validator(mode="before")
+    @classmethod
+    def _with_default_part(cls, data: Any) -> Any:
+        """Give it the part that its code implies, unless it has its own."""
+        return {"part": DEFAULT_PARTS.get(str(data.get("code"))), **data} if isinstance(data, dict) else data
 
     def explain(self) -> str:
         """Explain what the code means and what to do.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.checks.completeness import check_completeness
+from agendaparse.checks.completeness.findings import about
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.checks.coverage import check_coverage
 from agendaparse.checks.minutes import check_minutes
@@ -39,11 +40,11 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
 def check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:
     """Report the decisions of labelling that were close. Unlike the other checks, this is about the rules alone."""
     front = next((paper for paper in labelled.papers if paper.kind in ("front_sheet", "supplement_letter")), None)
-    found = (
-        check_outline(labelled.agenda.choice, front, ctx) if front and "agenda" in (pack.parts or ("agenda",)) else []
-    )
+    found: list[Diagnostic] = []
+    if front and "agenda" in (pack.parts or ("agenda",)):
+        found += about("agenda", check_outline(labelled.agenda.choice, front, ctx))
     for paper, outline in labelled.minutes:
-        found += [*check_minute_headings(outline, paper, ctx), *check_attendance(outline, paper, ctx)]
+        found += about("minutes", check_minute_headings(outline, paper, ctx), check_attendance(outline, paper, ctx))
     for report in labelled.reports if pack.reports else ():
         found += check_title_block(report.structure.title_choice, report.part, ctx)
     return found

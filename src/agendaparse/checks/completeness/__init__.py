@@ -8,10 +8,12 @@ from __future__ import annotations
 
 from agendaparse.checks.completeness.attendance import check_attendees
 from agendaparse.checks.completeness.decisions import check_decisions
+from agendaparse.checks.completeness.findings import about
 from agendaparse.checks.completeness.front_sheet import check_front_sheet
 from agendaparse.checks.completeness.minutes import check_minutes_outline
 from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.papers import check_papers
+from agendaparse.checks.completeness.parts import check_parts
 from agendaparse.checks.completeness.payments import check_payment_tables, check_payments
 from agendaparse.checks.completeness.printed import with_blocks
 from agendaparse.checks.completeness.reports import check_report
@@ -23,10 +25,19 @@ def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
     """Report text that should have given a record, records that lack a field, and implausible values."""
     found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
     for minutes, blocks in with_blocks(pack.minutes, pack.sections, "minutes"):
-        found += [*check_minutes_outline(minutes, blocks), *check_attendees(minutes, blocks)]
-        found += [*check_decisions(minutes, blocks), *check_motions(minutes, blocks)]
-        found += check_payments(minutes, blocks)
+        found += about(
+            "minutes",
+            check_minutes_outline(minutes, blocks),
+            check_attendees(minutes, blocks),
+            check_decisions(minutes, blocks),
+            check_motions(minutes, blocks),
+            check_payments(minutes, blocks),
+        )
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
-        found += check_report(report, blocks)
+        found += about("reports", check_report(report, blocks))
     found += [one for paper in pack.sections if paper.kind != "minutes" for one in check_payment_tables(paper)]
-    return [*found, *check_tables(pack)]
+    found += check_tables(pack)
+    if pack.parts is None:
+        reported = {(table.part, table.where[:1]) for table in found if table.code == "table-unclaimed"}
+        found += [lost for lost in check_parts(pack) if (lost.part, lost.where) not in reported]
+    return found

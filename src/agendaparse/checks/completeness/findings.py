@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from agendaparse.diagnostics import Severity
+from agendaparse.diagnostics.parts import DiagnosticPart
 from agendaparse.models import Diagnostic, Evidence, MinuteItem
 
 QUOTED_CHARS = 60
@@ -14,6 +15,11 @@ def quoted(text: str) -> str:
     """The start of a text in quotation marks."""
     line = " ".join(text[: 2 * QUOTED_CHARS].split())
     return f"“{line}”" if len(line) <= QUOTED_CHARS else f"“{line[:QUOTED_CHARS]}…”"
+
+
+def about(part: DiagnosticPart, *results: Iterable[Diagnostic]) -> list[Diagnostic]:
+    """The results of some checks of a part, with that `part` where they name none."""
+    return [found.model_copy(update={"part": found.part or part}) for result in results for found in result]
 
 
 def missing_fields(

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
+from agendaparse.checks.completeness.findings import about, implausible, missing_fields, quoted
 from agendaparse.checks.completeness.values import MIN_ODD_TITLES
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.status import read_status
-from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, Table, WorkPlan
+from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, SectionBlock, Table, WorkPlan
 
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
 MIN_STATUS_CELLS = 3
@@ -41,9 +41,9 @@ _MEETING_HEADER = regex.compile(r"\b(?:meeting|date)\b", regex.IGNORECASE)
 def check_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report incomplete RAG tables and work plans, and printed tables that should have given one."""
     for table in pack.rag_tables:
-        yield from _check_rag_table(table)
+        yield from about("rag_tables", _check_rag_table(table))
     for plan in pack.work_plans:
-        yield from _check_plan(plan)
+        yield from about("work_plans", _check_plan(plan))
     if pack.parts is None:
         yield from _check_unclaimed_tables(pack)
 
@@ -108,43 +108,46 @@ def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
     for section in pack.sections:
         tables = [block.table for block in section.blocks if block.table is not None]
         yield from _check_status_tables(tables, claimed_pages)
-        loose = 0 if pack.rag_tables else _count_loose_statuses(section)
-        labelled = _count_labelled_statuses(section, claimed_pages)
-        if loose >= MIN_LOOSE_STATUSES or labelled >= MIN_STATUS_CELLS:
-            count = max(loose, labelled)
-            message = f"The text has {count} RAG statuses that are in no RAG table."
+        loose = [] if pack.rag_tables else _loose_statuses(section)
+        labelled = _labelled_statuses(section, claimed_pages)
+        if len(loose) >= MIN_LOOSE_STATUSES or len(labelled) >= MIN_STATUS_CELLS:
+            blocks = max(loose, labelled, key=len)
+            count = len(blocks)
+            message = f"The text has {count} RAG statuses that are in no RAG table, from {quoted(blocks[0].full_text)}."
             yield Diagnostic(
-                code="table-unclaimed", message=message, where=section.where[:1], counts={"statuses": count}
+                code="table-unclaimed", message=message, where=blocks[0].where[:1], counts={"statuses": count}
             )
         if not pack.work_plans and _looks_like_plan(section, tables):
             message = f"No work plan was found in {quoted(section.title or 'the work plan')}."
-            yield Diagnostic(code="table-unclaimed", message=message, where=section.where[:1])
+            yield Diagnostic(code="table-unclaimed", part="work_plans", message=message, where=section.where[:1])
 
 
 def _check_status_tables(tables: Sequence[Table], claimed_pages: set[int | None]) -> Iterator[Diagnostic]:
     """Report tables with statuses on pages that gave no RAG row or work plan."""
     for table in tables:
         pages = {citation.page for citation in table.where} or {None}
-        if not claimed_pages.issuperset(pages) and _has_statuses(table) and not _has_traffic_lights(table):
+        if not claimed_pages.issuperset(pages) and _has_statuses(table) and not has_traffic_lights(table):
             header = quoted(" | ".join(table.columns or table.rows[0]))
             message = f"A table with statuses gave no RAG rows: {header}."
             yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
 
 
-def _count_loose_statuses(section: Section) -> int:
-    """The number of colours outside tables and sentences, as left by a table that was not detected.
+def _loose_statuses(section: Section) -> list[SectionBlock]:
+    """The block of each colour outside tables and sentences, as left by a table that was not detected.
 
     Red and green are also names, so they count only if amber occurs too.
     """
-    short = "\n".join(block.text for block in section.blocks if len(block.text) <= MAX_ROW_CHARS)
-    return len(_LOOSE_STATUS.findall(short)) if "Amber" in short or "AMBER" in short else 0
+    short = [block for block in section.blocks if len(block.text) <= MAX_ROW_CHARS]
+    if not any("Amber" in block.text or "AMBER" in block.text for block in short):
+        return []
+    return [block for block in short for _ in _LOOSE_STATUS.findall(block.text)]
 
 
-def _count_labelled_statuses(section: Section, claimed_pages: set[int | None]) -> int:
-    """The number of paragraphs and small tables with a labelled rating, on pages that gave no row."""
+def _labelled_statuses(section: Section, claimed_pages: set[int | None]) -> list[SectionBlock]:
+    """The paragraphs and small tables with a labelled rating, on pages that gave no row."""
     labelled = (block for block in section.blocks if block.table or ":" in block.text)
     rated = (b for b in labelled if (_is_card(b.table) if b.table else _LABELLED_STATUS.search(b.text)))
-    return sum(claimed_pages.isdisjoint({citation.page for citation in block.where} or {None}) for block in rated)
+    return [block for block in rated if claimed_pages.isdisjoint({where.page for where in block.where} or {None})]
 
 
 def _is_card(table: Table) -> bool:
@@ -159,7 +162,7 @@ def _looks_like_plan(section: Section, tables: Sequence[Table]) -> bool:
     return section.kind == "work_plan" or (has_dates and _PLAN_TITLE.search(section.title or "") is not None)
 
 
-def _has_traffic_lights(table: Table) -> bool:
+def has_traffic_lights(table: Table) -> bool:
     """Whether a table has several of red, amber and green. The extractor reports those, because it knows the reason."""
     return len(GRADES.intersection(colour for row in table.colours for colour in row)) > 1
 

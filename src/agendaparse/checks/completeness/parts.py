@@ -1,0 +1,122 @@
+"""Report text that has the marks of a part and is in no record of that part."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.completeness.printed import key_of, lines_of, without_ignored
+from agendaparse.checks.completeness.tables import has_traffic_lights
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import IGNORED_COLUMNS
+from agendaparse.grammar.part_marks import MarkedPart, PartMark, find_marks
+from agendaparse.grammar.text import contains_any
+from agendaparse.models import AgendaPack, Diagnostic, Section, SectionBlock
+
+FRONT_LINES = 40  # at the start of a file, in which a front sheet that was not recognised has its lists
+KEY_CHARS = 30  # of a record's text, by which it is recognised in a line
+
+_OUTCOME = regex.compile(r"(?i)\b(?:resolved|carried|^agreed|^decision:|meeting (?:was )?(?:closed|ended|concluded))")
+_PROBLEMS: dict[MarkedPart, str] = {
+    "membership": "A membership list seems to start at {}, but it gave no members.",
+    "agenda": "An agenda seems to start at {}, but it gave no agenda items.",
+    "minutes": "Minutes seem to start at {}, but they were not read as minutes.",
+    "reports": "A report seems to start at {}, but it was not read as a report.",
+    "rag_tables": "A RAG table seems to start at {}, but it gave no RAG rows.",
+}
+
+
+def check_parts(pack: AgendaPack) -> Iterator[Diagnostic]:
+    """Report the first unclaimed mark of each part in each section."""
+    for section in pack.sections:
+        printed = [(line, block) for block in without_ignored(section.blocks) for line in _lines(block)]
+        lines = [line for line, _ in printed]
+        for part, find_lost in _LOST_MARKS.items():
+            if mark := next(find_lost(pack, section, lines), None):
+                message = _PROBLEMS[part].format(quoted(mark.text))
+                _, block = printed[mark.line]
+                yield Diagnostic(code="part-unclaimed", part=part, message=message, where=block.where[:1])
+
+
+def _lines(block: SectionBlock) -> Iterable[str]:
+    """The lines of a block. A coloured table has its own diagnostics, and a profile may ignore a table's ratings."""
+    if block.table is None:
+        return [block.full_text]
+    if has_traffic_lights(block.table) or any(header in IGNORED_COLUMNS for header in block.table.columns):
+        return []
+    return lines_of([block])
+
+
+def _is_claimed(mark: PartMark, values: Iterable[str | None]) -> bool:
+    """Whether the entries of a mark have the start of one of some records' values."""
+    keys = (key_of(value)[:KEY_CHARS] for value in values)
+    return contains_any(key_of(" ".join(mark.entries)), filter(None, keys))
+
+
+def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Sequence[str]:
+    """The lines that are or may be the front sheet. Lists after the start of minutes or a report belong to those."""
+    if section.kind == "front_sheet":
+        return lines
+    if section is not pack.sections[0]:
+        return []
+    opening = lines[:FRONT_LINES]
+    starts = [mark.line for mark in (*find_marks("minutes", opening), *find_marks("reports", opening))]
+    if starts:
+        return opening[: min(starts)]
+    return [] if section.kind in ("minutes", "appendix") else opening
+
+
+def _lost_membership(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
+    if pack.membership:
+        return
+    listed = pack.minutes[0].attendance if section.kind == "minutes" and pack.minutes else ()
+    for mark in find_marks("membership", _front_lines(pack, section, lines)):
+        if not _is_claimed(mark, (entry.person.name for entry in listed)):
+            yield mark
+
+
+def _lost_agenda(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
+    if not pack.agenda:
+        yield from find_marks("agenda", _front_lines(pack, section, lines))
+
+
+def _lost_minutes(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
+    if section.kind != "minutes" or not pack.minutes:
+        yield from find_marks("minutes", lines)
+
+
+def _lost_reports(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
+    marks = list(find_marks("reports", lines))
+    for mark in marks[1:] if section.kind == "report" else marks[-1:]:
+        if not _is_quoted(pack, section, lines[mark.line :]):
+            yield mark
+
+
+def _is_quoted(pack: AgendaPack, section: Section, rest: Sequence[str]) -> bool:
+    """Whether a report's marks are in a minute that goes on to decide, or in an agenda that goes on to another item.
+
+    An earlier report that is attached as an appendix is not a report either.
+    """
+    if section.kind == "minutes":
+        return any(map(_OUTCOME.search, rest))
+    if section.kind == "front_sheet" and pack.agenda:
+        last = pack.agenda[-1]
+        return any(key_of(line).startswith(key_of(f"{last.number} {last.title}")) for line in rest)
+    return section.kind == "appendix" and bool(pack.reports)
+
+
+def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
+    if section.kind == "work_plan" and pack.work_plans:
+        return
+    for mark in find_marks("rag_tables", lines):
+        if not _is_claimed(mark, (row.title for table in pack.rag_tables for row in table.rows)):
+            yield mark
+
+
+_LOST_MARKS: dict[MarkedPart, Callable[[AgendaPack, Section, Sequence[str]], Iterator[PartMark]]] = {
+    "membership": _lost_membership,
+    "agenda": _lost_agenda,
+    "minutes": _lost_minutes,
+    "reports": _lost_reports,
+    "rag_tables": _lost_rag_tables,
+}

@@ -1,0 +1,220 @@
+"""The plain marks of the five parts of a pack, in lines of text.
+
+A mark is two things that seldom meet by chance, such as an author and a recommendation. The patterns ignore layout and
+accept more wordings than the extractors, so that they can show what those missed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import takewhile
+from typing import Literal, NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR
+from agendaparse.grammar.text import contains_any
+from agendaparse.grouping import group_consecutive
+
+MarkedPart = Literal["membership", "agenda", "minutes", "reports", "rag_tables"]
+
+MIN_ENTRIES = 2  # names or items in a list
+MIN_STATUSES = 3
+LIST_LINES = 6  # from a label or heading, in which its first entries are
+PAPER_LINES = 30  # from the top of a short paper to its first recommendation or decision
+MAX_LABEL_CHARS = 4  # of a bullet or number, with its space
+MAX_ROW_LINES = 3  # from one status to the next
+MAX_ROW_CHARS = 300  # for each status
+
+_AUTHOR_LABEL = (
+    r"(?:(?:report|paper)\ )?(?:authors?|author\(s\)|by|from)|report\ of|(?:lead\ |reporting\ |contact\ )?officer"
+    r"|(?:report\ )?(?:prepared|written|presented|submitted|produced)\ by"
+)
+_RECOMMENDATION_LABEL = (
+    r"(?:officer(?:['’]s)?\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ to\ [^:]{3,50})?"
+    r"|(?:decisions?|actions?)\ (?:required|sought|requested)|proposed\ (?:decision|resolution)"
+)
+_PRESENT_LABEL = r"(?:(?:members|councillors|cllrs|those)\ )?present|attendees|attended|attendance|sederunt"
+_LABEL_END = r"(?:\ ?[:|\t]|\ [-–—]\ |\W*$)"
+_START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "## ", "Section 2: ", "2.1 "
+
+_RUN_IN_LABEL = regex.compile(
+    rf"\ (?=\p{{Lu}})(?=(?i:{_AUTHOR_LABEL}|{_RECOMMENDATION_LABEL}|{_PRESENT_LABEL}|members(?:hip)?):)", regex.VERBOSE
+)
+_MEMBERS = regex.compile(
+    rf"""{_START}(?i:
+        (?:to:?\ )?(?:(?:committee|board|cabinet|council|panel|parish|town|voting)\ )?
+            (?:members(?:hip)?|councillors)(?:\ o[fn]\ [\w ]{{3,50}})?(?:\ \(.{{1,20}}\))?{_LABEL_END}
+      | {CHAIR}{_LABEL_END}                         # Chair: Ann Ash
+      | (?=.{{3,60}}(?:\(|[-–|]\ |\t){CHAIR}\b(?!\ of))  # Ann Ash (Chair)
+    )""",
+    regex.VERBOSE,
+)
+_PRESENT = regex.compile(rf"{_START}(?i:(?:{_PRESENT_LABEL})(?:{_LABEL_END}|\ (?={ANY_TITLE})))", regex.VERBOSE)
+_WORD = r"\p{Lu}[\p{L}'’.-]{0,30}+"
+_NAME = regex.compile(rf"\b(?:{_WORD} ){{1,3}}{_WORD}(?= ?[,;(\[|\t&–-]| and | {ANY_TITLE}|$)|(?<=, | and ){_WORD}")
+_TITLED = regex.compile(rf"(?i){ANY_TITLE}\b")
+_SENTENCE = regex.compile(r"\b\p{Ll}+ \p{Ll}")
+_AGENDA = regex.compile(
+    rf"""{_START}(?i:
+        a\ ?g\ ?e\ ?n\ ?d\ ?a(?:\ items)? | (?:order\ of\ )?business(?:\ to\ be\ \w+)? | items(?:\ for\ \w+)?
+    )\W*$""",
+    regex.VERBOSE,
+)
+_ITEM = regex.compile(r"\W{0,3}(?i:(?:agenda )?item )?\p{Lu}{0,3}\d[\d/.]{0,8}[:)]?\s\W{0,3}(?P<title>\p{Lu}\D{3}.*)")
+_USUAL_ITEM = regex.compile(r"(?i)(?:to \w+ |welcome and )?(?:apologies|declarations? of|minutes|any other business)\b")
+_MINUTES = regex.compile(rf"{_START}(?i:(?:draft |previous |unconfirmed )?minutes?\b(?:.{{0,100}}\d{{4}})?\W*$)")
+_DECISION = regex.compile(r"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?[:–-]|(?:Resolved|was resolved) t)")
+_AUTHOR = regex.compile(
+    rf"""{_START}(?i:
+        (?:{_AUTHOR_LABEL})(?:\ ?[:|\t]|\ [-–—]\ )                                  # Author: Ann Ash
+      | (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\ (?:the\ )?(?-i:\p{{Lu}})   # Report of the Clerk
+      | (?:prepared|written)\ by\b
+      | (?:officer\ |clerk['’]s\ )?report(?:\ \w|\ title)?(?::|\ [-–—])\ \w         # Report: Harbour Plan
+    )""",
+    regex.VERBOSE,
+)
+_RECOMMENDATION = regex.compile(
+    rf"""{_START}(?:
+        (?i:{_RECOMMENDATION_LABEL}){_LABEL_END} | RECOMMEND(?:ED|ATIONS?)\b | Recommendations?\ (?=\p{{Lu}})
+      | (?i:(?:\w+\ ){{1,4}}(?:is|are)\ (?:asked|recommended|requested|invited)\b | (?:we|I)\ recommend\b)
+    )""",
+    regex.VERBOSE,
+)
+_STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
+_STATUS = regex.compile(
+    r"""(?<![\w/]|\brated\ )(?:
+        (?:Red|Amber|Green|RED|AMBER|GREEN|(?=[OA])(?i:o(?:n|ff)\ t(?:rack|arget)|at\ risk))
+            (?![\w/'’]|\ ?=|\ \p{Ll}|\ (?:Belt|Party|Group))
+      | (?<=[\t:|–-]\ ?)(?:red|amber|green|[RAG]|Completed?)(?=\t|\ \||$)
+    )""",
+    regex.VERBOSE,
+)
+_STATUS_HINTS = ("red", "amber", "green", " track", " target", "at risk", "complete", "\t", "|")
+
+
+class PartMark(NamedTuple):
+    """Text that marks a part.
+
+    Attributes:
+        line: The index of the line in which it starts.
+        text: That line, from the start of the mark.
+        entries: What confirms it: names, the titles of items, a decision, a recommendation, or lines with a status.
+    """
+
+    line: int
+    text: str
+    entries: Sequence[str]
+
+
+def find_marks(part: MarkedPart, lines: Iterable[str]) -> Iterator[PartMark]:
+    """The marks of one part, in order. Tabs or bars separate the cells of a row, and empty lines are ignored."""
+    numbered = [(index, text) for index, line in enumerate(lines) for text in _split_at_labels(line.strip()) if text]
+    for mark in _FINDERS[part]([text for _, text in numbered]):
+        yield mark._replace(line=numbered[mark.line][0])
+
+
+def _split_at_labels(line: str) -> list[str]:
+    """Separate lines that ran together: "Harbour Plan Author: Ann Ash"."""
+    return _RUN_IN_LABEL.split(line) if ": " in line else [line]
+
+
+def _names_in(line: str) -> list[str]:
+    """The names in a line of a list. A sentence that only mentions names has none."""
+    start = line[:MAX_ROW_CHARS]
+    names = [name for name in _NAME.findall(start) if " " not in name or _TITLED.match(name) or name_shaped(name)]
+    is_list = bool(names) and not _SENTENCE.search(start.partition(names[0])[0]) and " " in names[0]
+    return names if is_list else []
+
+
+def _lists_of_people(label: regex.Pattern[str], lines: Sequence[str]) -> Iterator[PartMark]:
+    """A label with names beside it, or below it and perhaps a subheading."""
+    for index, line in enumerate(lines):
+        if found := label.match(line):
+            listed = [_names_in(text) for text in (line[found.end() :], *lines[index + 1 : index + LIST_LINES])]
+            first = next((at for at, names in enumerate(listed[:3]) if names), 0)
+            names = [name for names in takewhile(bool, listed[first:]) for name in names]
+            if len(names) >= MIN_ENTRIES:
+                yield PartMark(index, line, names)
+
+
+def _membership_marks(lines: Sequence[str]) -> Iterator[PartMark]:
+    """A label or a chair with names: "Members: Ann Ash, Bo Elm"."""
+    return _lists_of_people(_MEMBERS, lines)
+
+
+def _agenda_marks(lines: Sequence[str]) -> Iterator[PartMark]:
+    """The heading "Agenda", or an item such as "1. Apologies", with a list of items."""
+    for index, line in enumerate(lines):
+        item = _ITEM.match(line)
+        if _AGENDA.match(line) or (item and _USUAL_ITEM.match(item["title"])):
+            titles = list(filter(None, map(_item_title, lines[index : index + LIST_LINES])))
+            if len(titles) >= MIN_ENTRIES:
+                yield PartMark(index, line, titles)
+
+
+def _item_title(line: str) -> str | None:
+    if numbered := _ITEM.match(line):
+        return numbered["title"]
+    return line if _USUAL_ITEM.match(line) else None
+
+
+def _minutes_marks(lines: Sequence[str]) -> Iterator[PartMark]:
+    """Those present, or the heading "Minutes" with a decision."""
+    yield from sorted([*_lists_of_people(_PRESENT, lines), *_decisions_under_heading(lines)])
+
+
+def _decisions_under_heading(lines: Sequence[str]) -> Iterator[PartMark]:
+    for index, line in enumerate(lines):
+        if _MINUTES.match(line) and not _ITEM.match(line):
+            decisions = list(filter(_DECISION.search, lines[index : index + PAPER_LINES]))
+            if decisions:
+                yield PartMark(index, line, decisions)
+
+
+def _report_marks(lines: Sequence[str]) -> Iterator[PartMark]:
+    """An author with a recommendation below it. The entries are the line of the recommendation and the next."""
+    author: int | None = None
+    for index, line in enumerate(lines):
+        if _AUTHOR.match(line):
+            author = index
+        elif author is not None and index - author <= PAPER_LINES and _RECOMMENDATION.match(line):
+            yield PartMark(author, lines[author], lines[index : index + 2])
+            author = None
+
+
+def _rag_marks(lines: Sequence[str]) -> Iterator[PartMark]:
+    """Three statuses in neighbouring lines. Red and green may be names, so they need a header such as "Status"."""
+    rated = {index: statuses for index, line in enumerate(lines) if (statuses := _statuses_in(line))}
+    for group in group_consecutive(rated, lambda group, index: index - group[-1] <= MAX_ROW_LINES):
+        first = group[0]
+        rows = [lines[index] for index in group]
+        statuses = [status.lower() for index in group for status in rated[index]]
+        if len(statuses) < MIN_STATUSES or set(statuses) <= {"complete", "completed"} or _is_key(rows):
+            continue
+        is_headed = any(map(_STATUS_HEADER.search, lines[max(first - MAX_ROW_LINES, 0) : first + 1]))
+        if is_headed or (len(set(statuses)) > 1 and not {"amber", "on track"}.isdisjoint(statuses)):
+            yield PartMark(first, lines[first], rows)
+
+
+def _statuses_in(line: str) -> list[str]:
+    """The statuses of a row, or of several rows that ran together. Prose has none."""
+    statuses: list[str] = _STATUS.findall(line) if contains_any(line.lower(), _STATUS_HINTS) else []
+    if "\t" in line or line.endswith("."):  # one row of a table, or a sentence that counts ratings
+        statuses = statuses[:1]
+    return statuses if len(line) <= MAX_ROW_CHARS * len(statuses) else []
+
+
+def _is_key(rows: Sequence[str]) -> bool:
+    """Whether most lines start with another status, which they explain or count: "Red: a month late"."""
+    starts = [found.group() for row in rows if (found := _STATUS.search(row)) and found.start() <= MAX_LABEL_CHARS]
+    return len(set(starts)) == len(starts) > len(rows) / 2
+
+
+_FINDERS: dict[MarkedPart, Callable[[Sequence[str]], Iterator[PartMark]]] = {
+    "membership": _membership_marks,
+    "agenda": _agenda_marks,
+    "minutes": _minutes_marks,
+    "reports": _report_marks,
+    "rag_tables": _rag_marks,
+}
