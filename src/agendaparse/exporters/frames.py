@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+import datetime as dt
+from typing import TYPE_CHECKING, get_args
 
 from agendaparse.archive.open import archive_needed
 from agendaparse.display.cells import flat
+from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.extras import import_pandas
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, RagTable, Source
+from agendaparse.models.rag import MAIN_FIELDS
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -30,24 +33,26 @@ _FIELDS_WITHOUT_TABLE: dict[str, type[Model]] = {
 }
 
 
-def table_frame(pack: AgendaPack, name: str) -> pd.DataFrame:
+def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False) -> pd.DataFrame:
     """See `AgendaPack.to_frame`."""
     pandas = import_pandas()
-    if model := _FIELDS_WITHOUT_TABLE.get(name):
-        value = pack.model_dump(include={name})[name] or ()
-        rows = [map(flat, record.values()) for record in ([value] if isinstance(value, dict) else value)]
-        return pandas.DataFrame(rows, columns=list(model.model_fields))
+    if name in _FIELDS_WITHOUT_TABLE:
+        return _field_frame(pack, name, tidy=tidy)
     with archive_needed():
         import pyarrow as pa
 
         from agendaparse.archive.definitions.schema import TABLES
-        from agendaparse.exporters.rowsets import linked_tables
+        from agendaparse.exporters.rowsets import linked_tables, temporary_tables
     names = {*_TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE, *TABLES}
     if name not in names:
         raise UsageError(
             f"There is no table {name!r}. The names are: {', '.join(sorted(names))}.", remedy="Use one of these."
         )
-    (table,) = linked_tables([pack], [_TABLE_OF_FIELD.get(name, name)]).values()
+    table_name = _TABLE_OF_FIELD.get(name, name)
+    if tidy:
+        with temporary_tables([pack]) as tables:
+            return tables[table_name].to_pandas(tidy=True)
+    table = linked_tables([pack], [table_name])[table_name]
     columns = [
         pa.array(map(flat, column.to_pylist()), pa.string()) if pa.types.is_nested(column.type) else column
         for column in table.columns
@@ -55,7 +60,20 @@ def table_frame(pack: AgendaPack, name: str) -> pd.DataFrame:
     return pa.table(columns, names=table.column_names).to_pandas(types_mapper=pandas.ArrowDtype)
 
 
-def rag_frame(pack: AgendaPack) -> pd.DataFrame:
+def _field_frame(pack: AgendaPack, name: str, *, tidy: bool) -> pd.DataFrame:
+    """The frame of a field that an archive has no table for."""
+    value = pack.model_dump(include={name})[name] or ()
+    records = [value] if isinstance(value, dict) else value
+    fields = _FIELDS_WITHOUT_TABLE[name].model_fields
+    to_cell = readable if tidy else flat
+    frame = import_pandas().DataFrame([map(to_cell, record.values()) for record in records], columns=list(fields))
+    if not tidy:
+        return frame
+    dates = [column for column, field in fields.items() if dt.date in get_args(field.annotation)]
+    return tidy_frame(frame, without=["where", "sha256", "files"], dates=dates)
+
+
+def rag_frame(pack: AgendaPack, *, tidy: bool = False) -> pd.DataFrame:
     """Return the rows of all RAG tables of a pack as one data frame.
 
     The columns are `CONTEXT_COLUMNS`, followed by those of `RagTable.to_frame`. A pack without RAG tables gives an
@@ -64,6 +82,8 @@ def rag_frame(pack: AgendaPack) -> pd.DataFrame:
     Raises:
         ImportError: pandas is not installed.
     """
+    if tidy:
+        return tidy_frame(rag_frame(pack), first=MAIN_FIELDS, dates=["date"])
     frames = []
     meeting = pack.meeting
     for table in pack.rag_tables:

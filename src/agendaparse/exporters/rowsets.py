@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any, Protocol
@@ -13,7 +14,7 @@ from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.people import Aliases
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
 from agendaparse.archive.writing.rows import with_column
@@ -89,6 +90,18 @@ def linked_tables(
     packs: Sequence[AgendaPack], names: Iterable[str], sources: Sequence[str] = (), aliases: Aliases | None = None
 ) -> dict[str, pa.Table]:
     """Read the named tables from a temporary archive of the packs. The other arguments are those of `PackRows`."""
+    with temporary_tables(packs, sources, aliases) as tables:
+        found = {name: tables[name].to_arrow() for name in names}
+    if (files := found.get("files")) is not None:
+        found["files"] = with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
+    return found
+
+
+@contextmanager
+def temporary_tables(
+    packs: Sequence[AgendaPack], sources: Sequence[str] = (), aliases: Aliases | None = None
+) -> Iterator[dict[str, TableReader]]:
+    """Write the packs to a temporary archive, and yield its tables, with the records that are copies of others."""
     distinct = {pack.source.sha256: pack for pack in packs}
     paths = {
         pack.source.sha256: path.encode(errors="replace").decode() for pack, path in zip(packs, sources, strict=False)
@@ -99,10 +112,7 @@ def linked_tables(
         update_links(store, aliases=aliases)
         tables = Tables(load_catalogue(store))
         with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
-        found = {name: tables[with_copies.get(name, name)].to_arrow() for name in names}
-    if (files := found.get("files")) is not None:
-        found["files"] = with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
-    return found
+        yield {name: tables[with_copies.get(name, name)] for name in TABLES}
 
 
 def _stored(store: Store, pack: AgendaPack, path: str | None) -> Row:

@@ -169,21 +169,26 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         return chunks
 
     @checks_types()
-    def to_frame(self, name: str) -> pd.DataFrame:
+    def to_frame(self, name: str, *, tidy: bool = False) -> pd.DataFrame:
         """Return one of the tables that `export` writes, as a flat pandas data frame. Lists are JSON text.
 
         Args:
             name: A field of the pack, such as "membership" or "agenda", or a table, such as "attendance".
+            tidy: Whether to return a frame to read instead: content first, no hashes or internal ids, lists as plain
+                text, and pandas' own types, so that dates compare with text and resample.
 
         Raises:
             UsageError: The name is unknown, or the extra `archive` is not installed.
             ImportError: pandas is not installed.
         """
-        frame: pd.DataFrame = deferred("table_frame")(self, name)
+        frame: pd.DataFrame = deferred("table_frame")(self, name, tidy=tidy)
         return frame
 
-    def rag_frame(self) -> pd.DataFrame:
+    def rag_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Return the rows of all RAG tables as one pandas data frame.
+
+        Args:
+            tidy: Whether to put the content of the rows first, and give the date pandas' own type.
 
         Returns:
             A frame with columns for the meeting, agenda item and table, followed by the fields of `RagRow`.
@@ -191,7 +196,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         Raises:
             ImportError: pandas is not installed.
         """
-        frame: pd.DataFrame = deferred("frame")(self)
+        frame: pd.DataFrame = deferred("frame")(self, tidy=tidy)
         return frame
 
     @checks_types()

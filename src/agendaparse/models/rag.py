@@ -22,6 +22,9 @@ StatusSource = Literal["text", "colour", "icon"]
 Direction = Literal["improving", "stable", "worsening"]
 """Direction of travel."""
 
+MAIN_FIELDS = ("ref", "title", "status", "direction", "target", "actual", "due", "lead", "commentary")
+"""The fields of a row that a tidy frame starts with."""
+
 
 class RagPeriod(Record):
     """The figures and status of a row for one of several periods printed side by side."""
@@ -97,8 +100,11 @@ class RagTable(MarkdownMixin, Record):
         """
         return dict(Counter(row.status for row in self.rows))
 
-    def to_frame(self) -> pd.DataFrame:
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Turn the rows into a pandas data frame.
+
+        Args:
+            tidy: Whether to put the main columns first: reference, title, status, figures and commentary.
 
         Returns:
             One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
@@ -108,6 +114,8 @@ class RagTable(MarkdownMixin, Record):
             ImportError: pandas is not installed.
         """
         fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "where")]
+        if tidy:
+            fields = list(dict.fromkeys([*MAIN_FIELDS, *fields]))
         records = [
             {name: getattr(row, name) for name in fields} | {"page": row.where[0].page if row.where else None}
             for row in self.rows

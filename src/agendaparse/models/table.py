@@ -42,11 +42,14 @@ class Table(MarkdownMixin, Record):
         names = self._column_names()
         return [dict(zip(names, row, strict=False)) for row in self.rows]
 
-    def to_frame(self) -> pd.DataFrame:
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Turn the rows into a pandas data frame, with numeric columns as numbers.
 
         A column is numeric if every cell is a number, empty or a dash. Brackets mean a negative number, and an empty
         cell or a dash is NaN. All other columns keep their text.
+
+        Args:
+            tidy: Accepted as for every other frame. A printed table has no ids, so its frame is always tidy.
 
         Returns:
             A frame with the column names of `to_records`. `frame.attrs["units"]` has the unit of each column for which

@@ -12,6 +12,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.tables import Tables
+from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -92,11 +93,12 @@ class RagHistory(NotebookDisplay):
         pairs = zip(self.points, self.points[1:], strict=False)
         return tuple((before, after) for before, after in pairs if before.status != after.status)
 
-    def to_pandas(self) -> pd.DataFrame:
-        """Return a data frame with one row for each point."""
+    def to_pandas(self, *, tidy: bool = False) -> pd.DataFrame:
+        """Return a data frame with one row for each point. With `tidy`, the dates have pandas' own type."""
         import pandas as pd
 
-        return pd.DataFrame([asdict(point) | {"citation": str(point.citation)} for point in self.points])
+        frame = pd.DataFrame([asdict(point) | {"citation": str(point.citation)} for point in self.points])
+        return tidy_frame(frame, first=["date"], dates=["date"]) if tidy else frame
 
 
 def find_histories(

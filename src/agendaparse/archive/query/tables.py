@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, partial
@@ -19,6 +20,7 @@ from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisi
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
+from agendaparse.archive.query.tidy import tidy_table
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
@@ -102,8 +104,10 @@ class TableReader:
     def where(self, **values: object) -> TableReader:
         """Return a lazy view of the rows that have the given values, such as `status="red"`. None matches null.
 
+        A date may be given as ISO text: `meeting_date="2030-06-04"`.
+
         Raises:
-            UsageError: The table has no such column.
+            UsageError: The table has no such column, or the text for a date is not one.
         """
         narrowed = self
         for column, value in values.items():
@@ -111,6 +115,8 @@ class TableReader:
                 raise UsageError(
                     f"The table {self.name!r} has no column {column!r}.", remedy=f"It has: {', '.join(self.columns)}."
                 )
+            if isinstance(value, str) and pa.types.is_date(self.about.schema.field(column).type):
+                value = _iso_date(column, value)
             field = pc.field(column)
             narrowed = narrowed.filter(field.is_null() if value is None else field == value)
         return narrowed
@@ -129,8 +135,16 @@ class TableReader:
         return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
 
     @checks_types()
-    def to_pandas(self, *columns: str) -> pd.DataFrame:
-        """Read the given columns, or all of them, as an Arrow-backed pandas frame. Missing values are `pandas.NA`."""
+    def to_pandas(self, *columns: str, tidy: bool = False) -> pd.DataFrame:
+        """Read the given columns, or all of them, as an Arrow-backed pandas frame. Missing values are `pandas.NA`.
+
+        Args:
+            *columns: The columns, in the order wanted.
+            tidy: Whether to return a frame to read instead: content first, no hashes or internal ids, and pandas' own
+                types, so that dates compare with text and resample.
+        """
+        if tidy:
+            return tidy_table(self, columns)
         import pandas as pd
 
         frame: pd.DataFrame = self.to_arrow(*columns).to_pandas(types_mapper=pd.ArrowDtype)
@@ -237,6 +251,16 @@ class Tables(Mapping[str, TableReader]):
     def __repr__(self) -> str:
         """Names and sizes."""
         return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
+
+
+def _iso_date(column: str, text: str) -> dt.date:
+    try:
+        return dt.date.fromisoformat(text)
+    except ValueError as error:
+        raise UsageError(
+            f"The column {column!r} holds dates, and {text!r} is not one.",
+            remedy='Give a datetime.date, or text such as "2030-06-04".',
+        ) from error
 
 
 def _files(catalogue: Catalogue) -> dict[str, PackFile]:

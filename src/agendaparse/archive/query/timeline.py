@@ -22,6 +22,7 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.archive.query.tables import Tables
+from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.payments import money_in
@@ -100,11 +101,15 @@ class Timeline(NotebookDisplay):
         shared = (matter for matter, count in counts.items() if matter and count > 1)
         return {matter: number for number, matter in enumerate(shared, 1)}
 
-    def to_pandas(self) -> pd.DataFrame:
-        """Return a data frame with one row for each event."""
+    def to_pandas(self, *, tidy: bool = False) -> pd.DataFrame:
+        """Return a data frame with one row for each event. With `tidy`, it has pandas' own dates and no ids."""
         import pandas as pd
 
-        return pd.DataFrame([asdict(event) | {"citation": str(event.citation)} for event in self.events])
+        frame = pd.DataFrame([asdict(event) | {"citation": str(event.citation)} for event in self.events])
+        if not tidy:
+            return frame
+        content = ["date", "kind", "text", "outcome"]
+        return tidy_frame(frame, first=content, without=["item_id", "matter_id"], dates=["date"])
 
 
 class _Step(NamedTuple):

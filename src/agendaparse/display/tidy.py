@@ -1,0 +1,45 @@
+"""The form of a tidy data frame: content first, lists as text, and pandas' own types."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from agendaparse.extras import import_pandas
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+
+def tidy_frame(
+    frame: pd.DataFrame, *, first: Sequence[str] = (), without: Sequence[str] = (), dates: Sequence[str] = ()
+) -> pd.DataFrame:
+    """Rearrange a frame of Python values.
+
+    Args:
+        frame: The frame, which is not changed.
+        first: The columns that come first. The others keep their order.
+        without: The columns to leave out.
+        dates: The columns to convert to `datetime64`, so that they compare with text and resample.
+    """
+    others = [name for name in frame.columns if name not in first and name not in without]
+    tidy = frame.reindex(columns=[*first, *others])
+    for name in dates:
+        tidy[name] = import_pandas().Series(list(tidy[name]), index=tidy.index, dtype="datetime64[ms]")
+    return tidy
+
+
+def readable(value: object) -> object:
+    """Turn a list of texts or records into one text: `["MBE", "JP"]` gives "MBE; JP".
+
+    A list of numbers stays a list, so that it can be added up, and an empty list gives None.
+    """
+    if isinstance(value, Mapping):
+        return ", ".join(str(readable(field)) for name, field in value.items() if field and name != "where")
+    if not isinstance(value, list | tuple):
+        return value
+    if not value:
+        return None
+    if isinstance(value[0], int | float):
+        return list(value)
+    return "; ".join(str(readable(entry)) for entry in value if entry is not None)
