@@ -31,9 +31,36 @@ def pack() -> AgendaPack:
 def test_a_pack_shows_all_its_parts(pack: AgendaPack) -> None:
     html = shown(pack) or ""
     parts = (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans)
-    assert html.count("<details") == 1 + len(parts) + 2  # the agenda, the papers, the sections and diagnostics
+    assert html.count("<details") == 2 + len(parts) + 2  # members, agenda, papers, sections and diagnostics
     for item in pack.agenda:
         assert item.title.replace("&", "&amp;") in html
+
+
+def test_a_pack_starts_with_what_was_found_and_names_the_kind_of_each_entry(pack: AgendaPack) -> None:
+    html = (shown(pack) or "").partition("</style>")[2]
+    assert html.startswith(
+        f"<div><p>{len(pack.membership)} members, {len(pack.agenda)} agenda items, 1 set of minutes, "
+    )
+    assert "16 RAG rows" in html
+    assert html.count("<summary>Report") == len(pack.reports)
+    assert html.count("<summary>RAG table") == 1
+    assert all(member.person.name in html.partition("<summary>Agenda")[0] for member in pack.membership)
+
+
+def test_an_empty_or_partial_pack_says_what_it_lacks(pack: AgendaPack) -> None:
+    assert "No members, agenda items, minutes, reports or RAG rows were found" in shown(AgendaPack(source=pack.source))
+    assert "only agenda requested" in shown(AgendaPack(source=pack.source, parts=("agenda",)))
+
+
+def test_a_report_shows_its_key_decision_people_and_lead_in() -> None:
+    report = Report(
+        key_decision=False,
+        contact_officers=[{"name": "Edna Firth", "telephone": "Ext. 12"}],
+        portfolio_holders=[{"name": "Ann Ash", "raw": "Ann Ash"}],
+        recommendations=[{"lead_in": "Cabinet is asked to note:", "text": "the plan."}],
+    )
+    for text in ("Key decision", ">No<", "Edna Firth, Ext. 12", "Ann Ash", "asked to note: the plan."):
+        assert text in shown(report)
 
 
 def test_a_part_on_its_own_is_expanded(pack: AgendaPack) -> None:

@@ -4,7 +4,15 @@ from __future__ import annotations
 
 from lxml.html import HtmlElement
 
-from agendaparse.display.parts import DisplayPart, describe_quality, meeting_lines, part_of, parts_of, table_of
+from agendaparse.display.parts import (
+    DisplayPart,
+    describe_contents,
+    describe_quality,
+    meeting_lines,
+    part_of,
+    parts_of,
+    table_of,
+)
 from agendaparse.display.tables import E, collapsible, markup, table
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import Model
@@ -20,7 +28,8 @@ def to_html(value: Model | tuple[Model, ...]) -> str | None:
         parts = [_part(part, opened=part.title == "Agenda") for part in parts_of(value)]
         flagged = value.quality is not None and value.quality.needs_review
         quality = E.p({"class": "flagged" if flagged else "faint"}, describe_quality(value.quality))
-        return markup(E.div(E.h4(committee), E.p({"class": "faint"}, when_and_where), quality, *parts))
+        contents = E.p(describe_contents(value))
+        return markup(E.div(contents, E.h4(committee), E.p({"class": "faint"}, when_and_where), quality, *parts))
     if isinstance(value, tuple) and (grid := table_of(value)):
         return markup(table(grid.heading, grid.rows))
     records = value if isinstance(value, tuple) else (value,)

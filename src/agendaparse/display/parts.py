@@ -15,6 +15,7 @@ from agendaparse.models import (
     AgendaPack,
     Attendance,
     AttendanceStatus,
+    Contact,
     Declaration,
     Diagnostic,
     Member,
@@ -45,6 +46,7 @@ ATTENDED: dict[AttendanceStatus, str] = {
 DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOTED"}
 _WITHOUT_CUE = {"resolved": "Decided", "recommended": "Recommended", "noted": "Noted"}
 _WITHDREW = {True: "withdrew", False: "stayed", None: None}
+_YES_OR_NO = {True: "Yes", False: "No", None: None}
 _MOTIONS = {"original": "Motion", "amendment": "Amendment", "substantive": "Substantive motion"}
 
 
@@ -94,8 +96,26 @@ def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
     return bodies, joined((meeting.date, clock, meeting.venue, extra))
 
 
+def describe_contents(pack: AgendaPack) -> str:
+    """What was found, in one line: "12 members, 9 agenda items, 1 set of minutes, 3 reports, 57 RAG rows"."""
+    counts = (
+        (len(pack.membership), "member", "members"),
+        (len(pack.agenda), "agenda item", "agenda items"),
+        (len(pack.minutes), "set of minutes", "sets of minutes"),
+        (len(pack.reports), "report", "reports"),
+        (sum(len(table.rows) for table in pack.rag_tables), "RAG row", "RAG rows"),
+        (len(pack.work_plans), "work plan", "work plans"),
+    )
+    found = ", ".join(f"{count:,} {singular if count == 1 else plural}" for count, singular, plural in counts if count)
+    if pack.parts is not None:
+        return joined((found, f"only {', '.join(pack.parts)} requested"))
+    return found or "No members, agenda items, minutes, reports or RAG rows were found"
+
+
 def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
     """The parts of a pack, in display order."""
+    if pack.membership:
+        yield DisplayPart("Members", (_members_table(pack.membership),))
     if pack.agenda:
         yield DisplayPart("Agenda", (_agenda_table(pack.agenda),))
     for record in (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans):
@@ -126,7 +146,7 @@ def describe_quality(quality: Quality | None) -> str:
     """Whether a result needs review and why, and its coverage, in one line."""
     if quality is None:
         return "Quality not assessed"
-    verdict = f"Needs review: {', '.join(quality.reasons)}" if quality.needs_review else "No review needed"
+    verdict = f"Needs review: {', '.join(quality.reasons)}" if quality.needs_review else "No warnings"
     return joined((verdict, quality.coverage is not None and f"coverage {quality.coverage:.0%}"))
 
 
@@ -139,7 +159,12 @@ def describe_model(pack: AgendaPack) -> str:
 
 
 def _agenda_title(item: AgendaItem) -> str:
-    return item.title + " (exempt)" * item.exempt + " (withdrawn)" * item.withdrawn
+    title = item.title
+    if item.exempt:
+        title += " (exempt)"
+    if item.withdrawn:
+        title += " (withdrawn)"
+    return title
 
 
 def _diagnostics_part(diagnostics: Sequence[Diagnostic]) -> DisplayPart:
@@ -199,10 +224,21 @@ def _minutes(minutes: Minutes) -> DisplayPart:
 
 @part_of.register
 def _report(report: Report) -> DisplayPart:
-    recommendations = [(f"To {one.to}" if one.to else "Recommended", one.text) for one in report.recommendations]
-    header = [("Item", report.agenda_item), ("By", report.author), ("For", report.committee)]
+    recommendations = [
+        (f"To {recommendation.to}" if recommendation.to else "Recommended", recommendation.full_text)
+        for recommendation in report.recommendations
+    ]
+    header: list[tuple[str, Cell]] = [
+        ("Item", report.agenda_item),
+        ("By", report.author),
+        ("For", report.committee),
+        ("Status", report.status),
+        ("Key decision", _YES_OR_NO[report.key_decision]),
+        ("Portfolio holders", [_person(person) for person in report.portfolio_holders]),
+        ("Contacts", [_contact(contact) for contact in report.contact_officers]),
+    ]
     implications = [(one.kind, one.text) for one in report.implications]
-    title = joined((report.title or "Untitled report", cited(report.where)))
+    title = joined((_titled("Report", report.title), cited(report.where)))
     return DisplayPart(
         title,
         (
@@ -218,7 +254,9 @@ def _printed_table(table: Table) -> DisplayPart:
     rows = [[ColouredCell(colour, text) if colour else text for text, colour in row] for row in cells_of(table)]
     heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
     notes = DisplayTable((), [[table.notes]] if table.notes else [])
-    return DisplayPart(joined((table.title or "Table", cited(table.where))), (DisplayTable(heading, rows), notes))
+    return DisplayPart(
+        joined((_titled("Table", table.title), cited(table.where))), (DisplayTable(heading, rows), notes)
+    )
 
 
 @part_of.register
@@ -230,7 +268,7 @@ def _rag_table(table: RagTable) -> DisplayPart:
         for row in table.rows
     ]  # fmt: skip
     heading = ("ref", "action or measure", "status", "", "due", "commentary", "")
-    title = joined((table.title or "Untitled table", table.period))
+    title = joined((_titled("RAG table", table.title), table.period, cited(table.where)))
     return DisplayPart(title, (DisplayTable((), [counts] if counts else []), DisplayTable(heading, rows, details=True)))
 
 
@@ -238,7 +276,7 @@ def _rag_table(table: RagTable) -> DisplayPart:
 def _work_plan(plan: WorkPlan) -> DisplayPart:
     rows = [(str(entry.date or entry.date_raw or ""), list(entry.items)) for entry in plan.entries]
     as_at = f"as at {plan.as_at}" if plan.as_at else None
-    return DisplayPart(joined((plan.title or "Work plan", as_at)), (DisplayTable(("meeting", "items"), rows),))
+    return DisplayPart(joined((_titled("Work plan", plan.title), as_at)), (DisplayTable(("meeting", "items"), rows),))
 
 
 def table_of(records: Sequence[Model]) -> DisplayTable | None:
@@ -253,8 +291,11 @@ def _agenda_table(items: Sequence[AgendaItem]) -> DisplayTable:
 
 
 def _members_table(members: Sequence[Member]) -> DisplayTable:
-    rows = [(_person(one.person), one.role.replace("_", " "), one.party, cited(one.where)) for one in members]
-    return DisplayTable(("member", "role", "party", ""), rows)
+    rows = [
+        (_person(member.person), member.role.replace("_", " "), member.party, member.ward, cited(member.where))
+        for member in members
+    ]
+    return DisplayTable(("member", "role", "party", "ward", ""), rows)
 
 
 def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
@@ -277,7 +318,8 @@ def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
 
 
 def _recommendations_table(recommendations: Sequence[Recommendation]) -> DisplayTable:
-    return DisplayTable(("to", "recommendation", ""), [(one.to, one.text, cited(one.where)) for one in recommendations])
+    rows = [(entry.to, entry.full_text, cited(entry.where)) for entry in recommendations]
+    return DisplayTable(("to", "recommendation", ""), rows)
 
 
 def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
@@ -357,6 +399,17 @@ def _attendee(entry: Attendance) -> str:
 
 def _person(person: Person) -> str:
     return " ".join((*filter(None, (person.office, person.name)), *person.post_nominals))
+
+
+def _contact(contact: Contact) -> str:
+    return ", ".join(filter(None, (contact.name, contact.role, contact.telephone, contact.email)))
+
+
+def _titled(kind: str, title: str | None) -> str:
+    """A title after the kind of its record, unless it starts with that: "Report: Harbour Plan"."""
+    if not title:
+        return kind
+    return title if f"{title} ".casefold().startswith(f"{kind} ".casefold()) else f"{kind}: {title}"
 
 
 def _long_date(date: dt.date | None) -> str:

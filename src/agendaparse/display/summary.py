@@ -13,28 +13,32 @@ from agendaparse.display.parts import (
     DisplayPart,
     DisplayTable,
     StatusCell,
+    describe_contents,
     describe_model,
     describe_quality,
     meeting_lines,
     parts_of,
 )
 from agendaparse.display.status import COLOURS, DARK
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, Source
 
 MAX_UNWRAPPED_CHARS = 12  # narrower columns (numbers, dates, pages) are not wrapped
 
 
 def print_summary(pack: AgendaPack, console: Console) -> None:
-    """Print a pack's meeting, quality, agenda, papers and diagnostics."""
-    source = pack.source
-    count = source.page_count
-    pages = "" if count is None else f"{count} page{'s' * (count != 1)}, "
-    file_details = f"{pages}text layer: {source.text_layer}, sha256 {source.sha256[:12]}…"
+    """Print what was found in a pack, then its meeting, quality, members, agenda, papers and diagnostics."""
     committee, when_and_where = meeting_lines(pack)
-    quality = Text(describe_quality(pack.quality), style="yellow" if pack.quality and pack.quality.needs_review else "")
-    model = [Text(line)] if (line := describe_model(pack)) else []
-    lines = Group(Text(committee, style="bold"), Text(when_and_where), Text(file_details, style="dim"), quality, *model)
-    console.print(Panel(lines, title=Text(source.name or "document"), title_align="left"))
+    is_flagged = pack.quality is not None and pack.quality.needs_review
+    lines = [
+        Text(describe_contents(pack)),
+        Text(committee, style="bold"),
+        Text(when_and_where),
+        Text(_describe_file(pack.source), style="dim"),
+        Text(describe_quality(pack.quality), style="yellow" if is_flagged else ""),
+    ]
+    if model := describe_model(pack):
+        lines.append(Text(model))
+    console.print(Panel(Group(*lines), title=Text(pack.source.name or "document"), title_align="left"))
     for part in parts_of(pack):
         print_part(part, console)
 
@@ -46,6 +50,13 @@ def print_part(part: DisplayPart, console: Console) -> None:
         if grid.rows and not grid.details:
             console.print(_table(grid))
     console.print()
+
+
+def _describe_file(source: Source) -> str:
+    details = f"text layer: {source.text_layer}, sha256 {source.sha256[:12]}…"
+    if source.page_count is None:
+        return details
+    return f"{source.page_count} {'page' if source.page_count == 1 else 'pages'}, {details}"
 
 
 def _table(grid: DisplayTable) -> Table:
