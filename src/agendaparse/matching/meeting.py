@@ -9,9 +9,10 @@ from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.editions import Edition, MeetingFile, agendas_in_order, in_order
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper, paper_of_file, paper_of_report
-from agendaparse.models import AgendaPack, Minutes
+from agendaparse.models import AgendaPack, Minutes, Section
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
+from agendaparse.models.navigation import SectionIndex
 
 
 @dataclass
@@ -85,13 +86,13 @@ def _papers_in(file: MeetingFile, found: FileMatches) -> Iterator[tuple[str, Pap
             found.records[path] = Match(match.item, ("pack",))
     for index, report in enumerate(pack.reports):
         yield f"reports/{index}", paper_of_report(pack, report)
+    sections = SectionIndex(pack)
     for index, minutes in enumerate(pack.minutes):
         if index not in file.minutes:
-            yield f"minutes/{index}", _paper_of_minutes(pack, minutes)
+            yield f"minutes/{index}", _paper_of_minutes(minutes, sections.section_of(minutes))
 
 
-def _paper_of_minutes(pack: AgendaPack, minutes: Minutes) -> Paper:
-    section = pack.section_of(minutes)
+def _paper_of_minutes(minutes: Minutes, section: Section | None) -> Paper:
     return Paper(number=minutes.agenda_item, minutes=minutes, sections=(section,) if section else ())
 
 

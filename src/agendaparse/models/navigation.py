@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from agendaparse.grouping import group_pairs
 from agendaparse.models.agenda import AgendaItem, full_numbers
 from agendaparse.models.common import MarkdownMixin, Record, Where, number_key
 from agendaparse.models.minutes import Minutes
@@ -81,24 +82,56 @@ def _numbers_under(agenda: Sequence[AgendaItem], item: AgendaItem) -> set[str]:
 
 def section_of(pack: AgendaPack, record: Paper) -> Section | None:
     """Find the section that a record was read from; see `AgendaPack.section_of`."""
-    sections = [section for section in pack.sections if file_of(section) == file_of(record)]
-    page = _page_of(record)
-    if page is not None:
-        sections = [section for section in sections if page in section.pages]
-        if len(sections) < 2:
-            return next(iter(sections), None)
-        parts = (*record.attendance, *record.items) if isinstance(record, Minutes) else (record,)  # minutes cite pages
-        if (where := next((one.where[0] for one in parts if one.where), None)) and where.bbox:
-            return section_at(sections, where)
-        if isinstance(record, Minutes | Report):
+    return SectionIndex(pack).section_of(record)
+
+
+class SectionIndex:
+    """Finds the sections of many records of one pack, without scanning all sections for each."""
+
+    def __init__(self, pack: AgendaPack) -> None:
+        """Index the sections by file and page. The page None has all sections of a file."""
+        self._pack = pack
+        self._sections = group_pairs(
+            ((file_of(section), page), section) for section in pack.sections for page in (None, *section.pages)
+        )
+        self._paired: dict[int, Section] = {}
+
+    def section_of(self, record: Paper) -> Section | None:
+        """Find the section that a record was read from, by its page, its box, its order or its title."""
+        if id(record) in self._paired:
+            return self._paired[id(record)]
+        page = _page_of(record)
+        sections = self._sections[file_of(record), page]
+        if page is not None:
+            if len(sections) < 2:
+                return next(iter(sections), None)
+            if where := _first_box(record):
+                return section_at(sections, where)
+        if not isinstance(record, Minutes | Report):
+            return _best_section(record, sections)
+        if page is not None:
             sections = [section for section in sections if section.first_page == page] or sections
-    if isinstance(record, Minutes | Report):
-        kind, records = ("minutes", pack.minutes) if isinstance(record, Minutes) else ("report", pack.reports)
+        return self._section_in_order(record, sections)
+
+    def _section_in_order(self, record: Minutes | Report, sections: Sequence[Section]) -> Section | None:
+        """The second report of a page, or of a file without pages, is from its second section of that kind."""
+        kind = "minutes" if isinstance(record, Minutes) else "report"
+        records = self._pack.minutes if isinstance(record, Minutes) else self._pack.reports
         sections = [section for section in sections if section.kind == kind]
+        page = _page_of(record)
         siblings = [other for other in records if file_of(other) == file_of(record) and _page_of(other) == page]
-        if len(siblings) == len(sections) and record in siblings:
-            return sections[siblings.index(record)]
-    return _best_section(record, sections)
+        if len(siblings) != len(sections) or record not in siblings:
+            return _best_section(record, sections)
+        if page is None:
+            self._paired.update(zip(map(id, siblings), sections, strict=True))
+        return self._paired.get(id(record)) or sections[siblings.index(record)]
+
+
+def _first_box(record: Paper) -> Where | None:
+    """Where a record starts, if that has a box. Minutes cite whole pages, so their first entry is used."""
+    parts = (*record.attendance, *record.items) if isinstance(record, Minutes) else (record,)
+    where = next((part.where[0] for part in parts if part.where), None)
+    return where if where and where.bbox else None
 
 
 def section_at(sections: Sequence[Section], where: Where) -> Section | None:

@@ -10,7 +10,7 @@ from itertools import pairwise
 from agendaparse.grouping import group_pairs
 from agendaparse.models import AgendaPack, Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.agenda import full_numbers
-from agendaparse.models.navigation import file_of
+from agendaparse.models.navigation import SectionIndex, file_of
 from agendaparse.text.item_starts import TextPosition, agenda_end, item_starts
 
 _AGENDA_KINDS = ("front_sheet", "supplement_letter")
@@ -90,7 +90,7 @@ def pages_of_rows(block: SectionBlock, first: int, end: int) -> tuple[Where, ...
 
 def _by_section(pack: AgendaPack, records: Sequence[Minutes | Report]) -> dict[int, list[int]]:
     """Map the identity of a section to the indexes of the records that were read from it."""
-    sections = map(pack.section_of, records)
+    sections = map(SectionIndex(pack).section_of, records)
     return group_pairs((id(section), index) for index, section in enumerate(sections) if section is not None)
 
 

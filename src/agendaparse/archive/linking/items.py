@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Sequence
+from collections import ChainMap, defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -28,6 +28,7 @@ from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
 
 MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 
+_Identity = tuple[object, ...]
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
 _DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments scheme" or "the refuse contract"
     rf"""(?ix) \b (?<! \b(?: an? | the | of | on | for | not | not\ be | not\ to )\  )
@@ -48,6 +49,14 @@ class ItemLink(NamedTuple):
     evidence: str
 
 
+class _LoadedFile(NamedTuple):
+    """A stored result, the ids of its records, and its warnings about minutes that a saved page cuts short."""
+
+    pack: AgendaPack
+    ids: dict[int, tuple[str, str]]
+    shortened: list[Diagnostic]
+
+
 @dataclass
 class LinkedItems:
     """The result of matching some meetings.
@@ -65,19 +74,21 @@ class LinkedItems:
     published: set[str] = field(default_factory=set)
     files: dict[str, Row] = field(default_factory=dict)
     moves: Moves = field(default_factory=Moves)
+    _last_files: dict[str, _LoadedFile] = field(default_factory=dict)
 
     def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> None:
         """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
         distinct = {_identity(one): one for one in sorted(members, key=lambda one: not one.file.is_duplicate)}
-        packs = {key: pack for key, one in distinct.items() if (pack := load_result(store, one.file)) is not None}
+        files = self._load(store, distinct)
+        packs = {key: file.pack for key, file in files.items()}
         items, matched = match_meeting(
             [_meeting_file(distinct[key], pack) for key, pack in packs.items()], meeting.name
         )
         matches = dict(zip(packs, matched, strict=True))
         loaded = [(member, packs[_identity(member)]) for member in members if _identity(member) in packs]
-        ids = _record_ids(list(packs.values()))
+        ids = ChainMap(*(file.ids for file in files.values()))
         held = {"meeting": None, "not_held": not_held.not_held} if not_held else {"not_held": None}
-        shortened = [one for pack in packs.values() for one in pack.diagnostics if one.code == "page-text-shortened"]
+        shortened = [warning for file in files.values() for warning in file.shortened]
         for position, item in enumerate(items):
             self.items.append(
                 _item_row(meeting, item, position, ids) | held | {"cut_short": _is_cut_short(item, shortened)}
@@ -92,6 +103,19 @@ class LinkedItems:
                 report = _report_of(found.whole, appendices) if member.file.is_appendix else None
                 attached = {"appendix_to": ids[id(report)][0], "item_title": report.title} if report else {}
                 self._add_file(meeting, member, pack, found.whole, attached, is_held=not not_held)
+
+    def _load(self, store: Store, members: Mapping[_Identity, Member]) -> dict[_Identity, _LoadedFile]:
+        """Load the files of a meeting. Those of the last meeting are kept, because a minute book has many meetings."""
+        earlier = self._last_files
+        self._last_files = {}
+        files = {}
+        for key, member in members.items():
+            file_id = member.file.row["id"]
+            file = earlier.pop(file_id, None) or _load_file(store, member.file)
+            if file is not None:
+                files[key] = file
+                self._last_files[file_id] = file
+        return files
 
     def _add_file(
         self, meeting: Meeting, member: Member, pack: AgendaPack, match: Match | None, attached: Row, *, is_held: bool
@@ -115,7 +139,15 @@ def load_result(store: Store, file: StoredFile) -> AgendaPack | None:
         return None
 
 
-def _identity(member: Member) -> tuple[object, ...]:
+def _load_file(store: Store, file: StoredFile) -> _LoadedFile | None:
+    pack = load_result(store, file)
+    if pack is None:
+        return None
+    shortened = [diagnostic for diagnostic in pack.diagnostics if diagnostic.code == "page-text-shortened"]
+    return _LoadedFile(pack, _record_ids(pack), shortened)
+
+
+def _identity(member: Member) -> _Identity:
     """What is the same for a file and its duplicate in a moved folder. They are matched once, and not as rivals."""
     source = member.file.row["source"] or ""
     url = source if source.startswith(("http://", "https://")) else None
@@ -169,18 +201,19 @@ def _report_of(match: Match | None, appendices: set[int]) -> Report | None:
     return next((some[0] for some in (reports, listing, recommending) if len({one.title for one in some}) == 1), None)
 
 
-def _record_ids(packs: Sequence[AgendaPack]) -> dict[int, tuple[str, str]]:
+def _record_ids(pack: AgendaPack) -> dict[int, tuple[str, str]]:
     """The `id` and `pack` of each agenda item, minute and report, by the identity of its model."""
-    ids: dict[int, tuple[str, str]] = {}
-    for pack in packs:
-        sha256 = pack.source.sha256
-        lists = {"agenda": pack.agenda, "reports": pack.reports}
-        for path, records in (lists | {f"minutes/{i}/items": one.items for i, one in enumerate(pack.minutes)}).items():
-            ids |= {id(one): (f"{sha256[:ID_HASH_CHARS]}/{path}/{i}", sha256) for i, one in enumerate(records)}
-    return ids
+    sha256 = pack.source.sha256
+    lists: dict[str, Sequence[object]] = {"agenda": pack.agenda, "reports": pack.reports}
+    lists |= {f"minutes/{index}/items": minutes.items for index, minutes in enumerate(pack.minutes)}
+    return {
+        id(record): (f"{sha256[:ID_HASH_CHARS]}/{path}/{index}", sha256)
+        for path, records in lists.items()
+        for index, record in enumerate(records)
+    }
 
 
-def _item_row(meeting: Meeting, item: Item, position: int, ids: dict[int, tuple[str, str]]) -> Row:
+def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tuple[str, str]]) -> Row:
     name, minute = meeting.name, next(iter(item.minutes), None)
     first = (*item.entries, *item.minutes, *item.reports)[0]
     where = first.where[0] if first.where else None

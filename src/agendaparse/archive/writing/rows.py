@@ -22,6 +22,7 @@ from agendaparse.matching.editions import notice_in
 from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
+from agendaparse.models.navigation import SectionIndex
 
 
 def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> dict[str, list[Row]]:
@@ -38,13 +39,14 @@ def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> d
         entry = under.add("agenda_items", f"agenda/{index}", item, position=index, group_heading=item.group)
         entry.add_text("agenda_item", item.description)
         entry.add_contacts(item.contacts, "contact", "contacts")
+    sections = SectionIndex(pack)
     for index, minutes in enumerate(pack.minutes):
-        _add_minutes(paper, minutes, f"minutes/{index}", (pack.section_of(minutes) or pack).quality)
+        _add_minutes(paper, minutes, f"minutes/{index}", (sections.section_of(minutes) or pack).quality)
     for index, report in enumerate(pack.reports):
         _add_report(_under_item_of(paper, pack, report), report, f"reports/{index}")
     add_rag_rows([_under_item_of(paper, pack, table) for table in pack.rag_tables], pack)
     for index, plan in enumerate(pack.work_plans):
-        _add_work_plan(_under_item_of(paper, pack, pack.section_of(plan)), plan, f"work_plans/{index}")
+        _add_work_plan(_under_item_of(paper, pack, sections.section_of(plan)), plan, f"work_plans/{index}")
     for index, section in enumerate(pack.sections):
         under = _under_item_of(paper, pack, section)
         entry = under.add(
