@@ -1,0 +1,105 @@
+"""A tidy frame has its content first, no hashes or ids, and pandas' own types."""
+
+import datetime as dt
+
+import pandas as pd
+import pytest
+
+from agendaparse import UsageError, parse_text
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.linking import items
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.timeline import Timeline, find_timeline
+from agendaparse.display.tidy import readable
+from agendaparse.exporters.rowsets import temporary_tables
+from tests.conftest import FIXTURES
+from tests.corpus import parsed
+
+
+@pytest.fixture(scope="module")
+def packs():
+    return [parsed(FIXTURES / f"packs/{name}/pack.pdf") for name in ("brackenshire-scrutiny", "otterbrook-licensing")]
+
+
+@pytest.fixture(scope="module")
+def tables(packs):
+    with temporary_tables(packs) as found:
+        yield found
+
+
+@pytest.mark.parametrize("name", TABLES)
+def test_a_table_keeps_its_rows_and_loses_its_ids(packs, tables, name):
+    frame = tables[name].to_pandas(tidy=True)
+    assert len(frame) == len(tables[name])
+    assert not any(isinstance(dtype, pd.ArrowDtype) for dtype in frame.dtypes)
+    ids = [pack.source.sha256[:8] for pack in packs] + [row["id"] for row in tables["meetings"].rows("id")]
+    assert [column for column in frame if any(key in str(list(frame[column])) for key in ids)] == []
+
+
+def test_dates_compare_with_text_and_resample(packs):
+    frame = packs[0].to_frame("decisions", tidy=True)
+    assert list(frame.columns[:2]) == ["title", "text"]
+    assert (frame.meeting_date == "2031-07-01").all()
+    assert frame.resample("YS", on="meeting_date").size().tolist() == [len(frame)]
+
+
+def test_the_other_frames_have_the_same_dates(packs):
+    pack = packs[0]
+    for frame in (pack.to_frame("meeting", tidy=True), pack.rag_frame(tidy=True)):
+        assert set(frame.date == pack.meeting.date.isoformat()) == {True}
+        assert "where" not in frame
+    assert list(pack.rag_tables[0].to_frame(tidy=True).columns[:3]) == ["ref", "title", "status"]
+
+
+def test_a_row_names_its_parent(packs, tables):
+    frame = tables["recommendations"].to_pandas(tidy=True)
+    reports = [report for pack in packs for report in pack.reports]
+    expected = {(report.title, entry.text) for report in reports for entry in report.recommendations}
+    assert set(zip(frame.report, frame.text, strict=True)) == expected
+
+
+def test_columns_that_are_named_are_kept(tables):
+    assert list(tables["decisions"].to_pandas("id", "text", tidy=True)) == ["id", "text"]
+
+
+def test_a_timeline_has_no_ids(tables):
+    frame = find_timeline(Tables(tables["items"].catalogue), tables["items"].rows("id")[0]["id"]).to_pandas(tidy=True)
+    assert (frame.date > "2030-01-01").all()
+    assert "item_id" not in frame
+
+
+def test_an_empty_frame_has_its_types():
+    pack = parse_text("A note.")
+    assert pack.to_frame("decisions", tidy=True).meeting_date.dt.year.empty
+    assert pack.to_frame("meeting", tidy=True).date.dt.year.empty
+    assert pack.rag_frame(tidy=True).date.dt.year.empty
+    assert Timeline(None, None, None, ()).to_pandas(tidy=True).date.dt.year.empty
+
+
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [(["MBE", "JP"], "MBE; JP"), ([], None), ([1.5], [1.5]), ([{"name": "Ash", "role": None, "where": [1]}], "Ash")],
+)
+def test_lists_are_plain_text(value, expected):
+    assert readable(value) == expected
+
+
+def test_where_takes_a_date_as_text(tables):
+    table = tables["decisions"]
+    assert len(table.where(meeting_date="2031-07-01")) == len(table.where(meeting_date=dt.date(2031, 7, 1))) > 0
+    with pytest.raises(UsageError, match="'1/7/2031' is not one"):
+        table.where(meeting_date="1/7/2031")
+
+
+def test_a_minute_book_is_loaded_once_for_all_its_meetings(monkeypatch):
+    minutes = """# Minutes of a meeting of the Pier Committee held on {} May 2031
+Present: Councillors Ash and Elm
+## 1. Letting
+RESOLVED that the pier be let.
+"""
+    loaded = []
+    read_pack = items.read_pack
+    monkeypatch.setattr(items, "read_pack", lambda store, name: loaded.append(name) or read_pack(store, name))
+    frame = parse_text("".join(map(minutes.format, (1, 8, 15)))).to_frame("attendance")
+    assert frame.meeting_date.nunique() == 3
+    assert len(loaded) == 1
