@@ -26,7 +26,7 @@ from agendaparse.grammar.text import words_in
 from agendaparse.grouping import group_by
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.pipeline.stages import run_stages
-from agendaparse.split import Paper
+from agendaparse.split import Paper, infer_printed_pages, rejected_starts
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of
 
 LINE_WIDTH = 110  # characters
@@ -62,6 +62,7 @@ class Roles:
 
     def __init__(self, layout: DocumentLayout) -> None:
         """Parse the document."""
+        self._unsplit = layout
         self._layout, self._labelled, self._pack = run_stages(layout)
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
@@ -93,6 +94,7 @@ class Roles:
         lines = []
         for paper in self._papers(page):
             lines += [self._paper(paper), *(_wrapped("start", text) for text in _describe_start(paper))]
+        lines += [_wrapped("no start", text) for text in self._rejected_starts(page)]
         lines += [_wrapped("readings", text) for text in self._readings(page)]
         for explained in self.on(page):
             role, block = explained.role, explained.block
@@ -159,11 +161,22 @@ class Roles:
         for paper in self._papers(explained.page):
             yield "paper", self._paper(paper)
             yield from (("start", text) for text in _describe_start(paper))
+        yield from (("no start", text) for text in self._rejected_starts(explained.page))
         yield from (("readings", text) for text in self._readings(explained.page))
         pages = {page for page, _ in block.where}
         for diagnostic in self._pack.diagnostics:
             if any(page.page in pages for page in diagnostic.where) and explained.page:
                 yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
+
+    def _rejected_starts(self, page: int | None) -> Iterator[str]:
+        """Say why no paper starts at each likely place on a page."""
+        layout = infer_printed_pages(self._unsplit)
+        items = {printed.number: printed.items for printed in layout.pages}
+        marked = {paper.place for paper in self._labelled.papers} if layout.paged else set()
+        for start in rejected_starts(layout):
+            first = next(blocks_in(items[start.page][start.index :]), None)
+            if first and start.place not in marked and (page in (None, start.page) or not layout.paged):
+                yield f"at {_text(first, 40)}: {start.veto}; {start.reason}"
 
     def _score(self, block: Block) -> Iterator[str]:
         """The probability that a block heads an item of minutes, or the reason why it was ruled out."""

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections.abc import Iterator, Set
+from enum import StrEnum, auto
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
@@ -27,12 +29,89 @@ MAX_TITLE_WORDS = 30  # of a title with the body, the date and the venue
 MIN_SENTENCE_WORDS = 5  # with fewer, a line that ends in a full stop may be a title
 MAX_HEADING_CHARS = 80
 
-MAIN_LABELS = frozenset({"title:", "committee:", "date:", "author:"})
+
+class Feature(StrEnum):
+    """What a line, or a title block, is or has."""
+
+    PROSE = auto()  # an ordinary sentence
+    NUMBER = auto()  # a numbered line
+    TABLE = auto()  # a table that is no form
+    EMPHASIS = auto()  # bold, capitals, centred or a heading
+    AWAITS_VALUE = auto()  # "Subject:" with its value in the next line
+    FIRST_SECTION = auto()  # "Purpose of report"
+    ATTENDANCE = auto()  # "Present: ..."
+    CHAIR = auto()  # "Ann Ash (Chair)"
+    CLOSING = auto()  # "The meeting closed", or a signature
+    END_MATTER = auto()  # "Background papers"
+    KIND_OF_PAPER = auto()  # names minutes, a report or an agenda
+    MINUTES = auto()  # "Minutes of the meeting"
+    FORM = auto()  # "COMMITTEE REPORT", "Agenda Item 5"
+    DECISION_RECORD = auto()  # "Record of Decision"
+    SUPPLEMENT = auto()  # "Supplementary Agenda"
+    APPENDIX = auto()  # "Appendix 1"
+    ENCLOSURE = auto()  # the heading of an appendix or a plan, outside a list of them
+    AGENDA = auto()  # "AGENDA"
+    SUMMONS = auto()  # "You are summoned"
+    CONTACT = auto()  # an e-mail address or a telephone number
+    DATE = auto()  # any date
+    BODY = auto()  # mentions a council or committee
+    ISSUER = auto()  # only names a council or committee
+    NUMBERING_RESTARTS = auto()  # the first number below a title block is 1
+    NUMBERING_CONTINUES = auto()  # it follows the last number above
+
+
+class Labelled(StrEnum):
+    """The field of a label in a line: `AUTHOR` for "Report of:"."""
+
+    AUTHOR = "author:"
+    REPORT_AUTHOR = "report_author:"
+    COMMITTEE = "committee:"
+    DATE = "date:"
+    TITLE = "title:"
+    REFERENCE = "reference:"
+    AGENDA_ITEM = "agenda_item:"
+    STATUS = "status:"
+    PURPOSE = "purpose:"
+    CLASSIFICATION = "classification:"
+    KEY_DECISION = "key_decision:"
+    ALSO_CONSIDERED_BY = "also_considered_by:"
+    PORTFOLIO_HOLDER = "portfolio_holder:"
+    CONTACT = "contact:"
+    EMAIL = "email:"
+    TELEPHONE = "telephone:"
+    JOB_TITLE = "job_title:"
+    WARDS = "wards:"
+    APPENDICES = "appendices:"
+    BACKGROUND_PAPERS = "background_papers:"
+    OTHER = "other:"
+
+
+AnyFeature = Feature | Labelled | dt.date
+Features = frozenset[AnyFeature]
+
+MAIN_LABELS: Features = frozenset({Labelled.TITLE, Labelled.COMMITTEE, Labelled.DATE, Labelled.AUTHOR})
 """The labels that say which paper this is."""
-END_LABELS = frozenset({"contact:", "email:", "telephone:", "job_title:", "appendices:", "background_papers:"})
+END_LABELS: Features = frozenset(
+    {
+        Labelled.CONTACT,
+        Labelled.EMAIL,
+        Labelled.TELEPHONE,
+        Labelled.JOB_TITLE,
+        Labelled.APPENDICES,
+        Labelled.BACKGROUND_PAPERS,
+    }
+)
 """The labels that are at the end of a report at least as often as in its title block."""
 
-_STEMS = ("presen", "attend", "sederunt", "chair", "conven", "report ", "subject")  # of titles that end in a full stop
+_STEMS = (
+    "presen",
+    "attend",
+    "sederunt",
+    Feature.CHAIR,
+    "conven",
+    "report ",
+    "subject",
+)  # of titles that end in a full stop
 _KIND_CUES = frozenset({"minutes title", "decisions title", "report title", "agenda title", "held"})
 _MEETING_SENTENCE = regex.compile(
     r"""
@@ -68,79 +147,87 @@ END_HEADING = regex.compile(
 
 
 @cached(maxsize=4096)
-def line_features(text: str) -> frozenset[str]:
-    """The features of a line without its number. A label gives its field and a colon.
+def line_features(text: str) -> Features:
+    """The features of a line without its number.
 
-    "To: Cabinet, 4 May 2031" gives "committee:", "body", "date" and "2031-05-04". An ordinary sentence gives "prose".
+    "To: Cabinet, 4 May 2031" gives `Labelled.COMMITTEE`, `BODY`, `DATE` and the date itself.
     """
-    line, words = text[:MAX_CHARS], text.count(" ") + 1
+    line = text[:MAX_CHARS]
+    words = text.count(" ") + 1
     is_prose = words > MAX_TITLE_WORDS or (words >= MIN_SENTENCE_WORDS and line.endswith(".") and not line.isupper())
     if is_prose and ":" not in line and not (_MEETING_SENTENCE.match(line) or contains_any(line.lower(), _STEMS)):
-        return frozenset({"prose"})  # most of a paper
+        return frozenset({Feature.PROSE})  # most of a paper
     found = set(_labels(line))
     heading = line.partition(":")[0].strip()
     if len(heading) <= MAX_HEADING_CHARS and _starts_report_text(heading):
-        found.add("first section")
+        found.add(Feature.FIRST_SECTION)
     is_remark = is_prose and line.startswith("Attend") and ":" not in line  # "Attendance was poor."
     if line[:1].isupper() and not is_remark and (starts_present_list(line) or _PRESENT_INSIDE.search(line)):
-        found.add("attendance")
+        found.add(Feature.ATTENDANCE)
     elif _CHAIR_LISTED.search(line):
-        found.add("chair")
-    is_kept = not found <= {"first section", "purpose:"}
+        found.add(Feature.CHAIR)
+    is_kept = not found <= {Feature.FIRST_SECTION, Labelled.PURPOSE}
     if is_prose and not is_kept and not _MEETING_SENTENCE.match(line):
-        return frozenset({*found, "prose"})
+        return frozenset({*found, Feature.PROSE})
     found.update(_title_features(line))
-    return frozenset(found | {"prose"} if is_prose and not is_kept and "kind of paper" not in found else found)
+    return frozenset(
+        found | {Feature.PROSE} if is_prose and not is_kept and Feature.KIND_OF_PAPER not in found else found
+    )
 
 
-def dates_in(features: Set[str]) -> set[str]:
+def dates_in(features: Set[AnyFeature]) -> set[dt.date]:
     """The features that are dates."""
-    return {one for one in features if one[0].isdecimal()}
+    return {feature for feature in features if isinstance(feature, dt.date)}
 
 
-def _labels(line: str) -> Iterator[str]:
+def labels_in(features: Set[AnyFeature]) -> set[AnyFeature]:
+    """The features that are labels."""
+    return {feature for feature in features if isinstance(feature, Labelled)}
+
+
+def _labels(line: str) -> Iterator[AnyFeature]:
     """The label that a line starts with, and those with a colon inside it."""
     first = read_label(line) if line[:1].isupper() and not named_item(line) else None
     if first is not None and (first.marked or not first.value or " " in first.label or first.field == "title"):
-        yield f"{first.field}:"
+        yield Labelled(f"{first.field}:")
         if not first.value:
-            yield "awaits value"
+            yield Feature.AWAITS_VALUE
     line = first.value if first is not None and first.marked else line
     inner = (read_label(f"{label}:") for label, _ in split_labels(line) if label) if ":" in line else ()
-    yield from (f"{label.field}:" for label in inner if label is not None)
+    yield from (Labelled(f"{label.field}:") for label in inner if label is not None)
 
 
 def _starts_report_text(heading: str) -> bool:
     return heading_kind(heading) in ("purpose", "summary", "recommendations") or is_opening_heading(heading)
 
 
-def _title_features(line: str) -> Iterator[str]:
+def _title_features(line: str) -> Iterator[AnyFeature]:
     if counted_page(line) and line.count(" ") < MIN_SENTENCE_WORDS:
         return  # "Page 4 of 4" is the foot of the paper before
     cues = cues_in(line)
     if "closed" in cues or "next meeting" in cues or _CLOSING.match(line):
-        yield "closing"
+        yield Feature.CLOSING
         return
-    is_body, dates = may_name_body(line), find_dates(_MINUTE_NUMBER.sub("", line))
-    yield from (str(found.date) for found in dates[:1])
+    dates = find_dates(_MINUTE_NUMBER.sub("", line))
+    yield from (found.date for found in dates[:1])
     tests = {
-        "end matter": END_HEADING.fullmatch(line) and ":" not in line.rstrip(":"),
-        "kind of paper": not _KIND_CUES.isdisjoint(cues) or _MINUTES.search(line),
-        "minutes": "minutes title" in cues or _MINUTES.search(line),
-        "form": is_generic_title(line)
+        Feature.END_MATTER: END_HEADING.fullmatch(line) and ":" not in line.rstrip(":"),
+        Feature.KIND_OF_PAPER: not _KIND_CUES.isdisjoint(cues) or _MINUTES.search(line),
+        Feature.MINUTES: "minutes title" in cues or _MINUTES.search(line),
+        Feature.FORM: is_generic_title(line)
         or is_release_status(line)
         or named_item(line)
         or (line.isupper() and "report title" in cues),
-        "decision record": names_decision_record(line),
-        "supplement": is_supplement_heading(line),
-        "appendix": heads_appendix(line),
-        "agenda": is_agenda_heading(line),
-        "summons": "summons" in cues,
-        "chair": "members listed" in cues,
-        "contact": _CONTACT.search(line),
-        "date": dates,
-        "body": is_body,
-        "issuer": _is_issuer(line),
+        Feature.DECISION_RECORD: names_decision_record(line),
+        Feature.SUPPLEMENT: is_supplement_heading(line),
+        Feature.APPENDIX: heads_appendix(line),
+        Feature.AGENDA: is_agenda_heading(line),
+        Feature.SUMMONS: "summons" in cues,
+        Feature.CHAIR: "members listed" in cues,
+        Feature.CONTACT: _CONTACT.search(line),
+        Feature.DATE: dates,
+        Feature.BODY: may_name_body(line),
+        Feature.ISSUER: _is_issuer(line),
     }
     yield from (feature for feature, found in tests.items() if found)
 

@@ -14,7 +14,7 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.paper_lines import line_features
+from agendaparse.grammar.paper_lines import Feature, line_features
 from agendaparse.grammar.reports.labels import split_labels
 from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
 from agendaparse.matching import papers as described
@@ -116,4 +116,4 @@ def _by_first_lines(paper: Paper) -> described.Paper | None:
 def _lines(paper: Paper, count: int = TITLE_LINES) -> tuple[str, ...]:
     """The texts at the top of a paper, except its prose and the headings of its sections."""
     texts = (block.text for block in islice(paper.blocks, count) if not block.numeral)
-    return tuple(text for text in texts if line_features(text).isdisjoint({"first section", "prose"}))
+    return tuple(text for text in texts if line_features(text).isdisjoint({Feature.FIRST_SECTION, Feature.PROSE}))

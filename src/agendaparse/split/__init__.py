@@ -19,11 +19,11 @@ from agendaparse.split.cases import cases_in
 from agendaparse.split.paging import infer_printed_pages
 from agendaparse.split.paper import Paper, revise_papers
 from agendaparse.split.papers import Split, first_listed_page, front_paper, split
-from agendaparse.split.sources import unmarked_starts
+from agendaparse.split.sources import rejected_starts, unmarked_starts
 from agendaparse.split.starts import Place, Start
 from agendaparse.split.unpaged import break_pages
 
 __all__ = [
     "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "first_listed_page", "front_paper",
-    "infer_printed_pages", "revise_papers", "split", "unmarked_starts", "whole_paper",
+    "infer_printed_pages", "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper",
 ]  # fmt: skip

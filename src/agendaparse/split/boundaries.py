@@ -1,301 +1,232 @@
-"""Go through the candidates in order, and start a paper at each one whose score is high enough."""
+"""The first pass: go through the candidates in order, and score each by its title block and what is around it.
+
+A page break is evidence and no condition, so without one the lines must show more.
+"""
 
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
-from functools import cached_property
+from collections.abc import Iterator, Sequence
 
 from agendaparse.document import DocumentLayout, PageLayout
-from agendaparse.document.texts import blocks_in, opening_texts
-from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.meetings.closing_words import end_time
-from agendaparse.grammar.meetings.paper_words import has_cue
-from agendaparse.grammar.paper_lines import MAIN_LABELS, dates_in
-from agendaparse.grammar.reports.appendices import heads_appendix
-from agendaparse.grammar.tables.plan_columns import names_plan
-from agendaparse.split.candidates import MAX_LINES, PAGE_LINES, Candidate, Lines, read_candidate, title_blocks
-from agendaparse.split.pages.agenda_pages import last_agenda_page
+from agendaparse.document.texts import opening_texts
+from agendaparse.grammar.paper_lines import (
+    Feature,
+    Labelled,
+)
+from agendaparse.split.page_signals import is_first_page, page_signals
 from agendaparse.split.pages.cases import case_of
 from agendaparse.split.pages.continuity import own_number, page_number_continues, repeats_head, running_text
 from agendaparse.split.pages.first_pages import (
-    appendix_names,
     ends_report,
     has_report_title_block,
-    is_appendix,
     is_distribution_list,
     looks_like_minutes,
     names_report,
 )
-from agendaparse.split.pages.kinds import likely_kinds, page_kind
 from agendaparse.split.pages.last_pages import closes_minutes, ends_paper, is_signature
-from agendaparse.split.pages.minutes_pages import are_minutes, last_minutes_page
-from agendaparse.split.score import THRESHOLD, TITLE_ONLY, is_first_page, page_signals, score, title_signals
-from agendaparse.split.starts import Start
+from agendaparse.split.scan import Boundary, Opening, Scan
+from agendaparse.split.signals import THRESHOLD, TITLE_ONLY, Signal, score
+from agendaparse.split.starts import Start, Veto
+from agendaparse.split.title_signals import title_signals
+from agendaparse.split.vetoes import follows_cover_page, veto_of
 
-COVER_WORDS = 60  # a first page with no more words than this is a cover
 MIN_TITLE_SCORE = 2.5  # of the lines of a candidate, below which its context is not examined
-_OWN_TOP = frozenset({"author:", "first section", "form", "enclosure", "kind of paper", "reference:", "chair"})
-_NAMES_ISSUER = frozenset({"committee:", "author:", "body", "form", "enclosure", "appendix"})
-_OWN_SIGNALS = frozenset({"attendance", "report labels", "author named"})  # that no running head gives
+_NAMES_ISSUER = frozenset(
+    {Labelled.COMMITTEE, Labelled.AUTHOR, Feature.BODY, Feature.FORM, Feature.ENCLOSURE, Feature.APPENDIX}
+)
+_NOT_IN_RUNNING_HEAD = frozenset({Signal.ATTENDANCE, Signal.REPORT_LABELS, Signal.AUTHOR_NAMED})
 
 
-def scored_starts(layout: DocumentLayout) -> list[Start]:
-    """The starts that the text itself shows, without the publisher's marks or the agenda.
+def likely_starts(layout: DocumentLayout) -> list[Start]:
+    """The starts that the text itself suggests, including those that are rejected.
 
     If the papers run on, a page break may fall even inside a title block. The scan is then repeated, to allow for that.
     """
     if not any(page.items for page in layout.pages):
         return []
-    starts = list(_Scan(layout, runs_on=not layout.source.paged).starts())
-    return list(_Scan(layout, runs_on=True).starts()) if layout.paged and papers_run_on(starts) else starts
+    starts = list(_judge(Scan(layout, runs_on=not layout.source.paged)))
+    if layout.paged and papers_run_on([start for start in starts if not start.veto]):
+        return list(_judge(Scan(layout, runs_on=True)))
+    return starts
+
+
+def scored_starts(layout: DocumentLayout) -> list[Start]:
+    """The starts that the text itself shows, without the publisher's marks or the agenda."""
+    return [start for start in likely_starts(layout) if not start.veto]
 
 
 def papers_run_on(starts: Sequence[Start]) -> bool:
     """Whether a third of the papers start in mid-page, as when a text is printed."""
-    return 3 * sum(start.index > 0 for start in starts) >= len(starts) > 0
+    in_mid_page = [start for start in starts if start.index]
+    return 3 * len(in_mid_page) >= len(starts) > 0
 
 
-def _best_readings(candidates: Iterable[Candidate]) -> dict[int, Candidate]:
-    """Of candidates that overlap, keep the one with the most evidence and then the fewest lines, by its first line."""
-
-    def rank(one: Candidate) -> tuple[float, int, int]:
-        signals = set(title_signals(one.features)) - {"display title", "kind of paper named"}  # any line may add these
-        return score(signals), 0 if "attendance" in signals else len(one.features & MAIN_LABELS - {"date:"}), one.first
-
-    best: dict[int, Candidate] = {}
-    taken: set[int] = set()
-    for one in sorted(candidates, key=rank, reverse=True):
-        if taken.isdisjoint(range(one.first, one.end)):
-            best[one.first] = one
-            taken.update(range(one.first, one.end))
-    return best
-
-
-@dataclass
-class _OpenPaper:
-    """The paper that the lines read so far end in: its title block, its first page and its latest application."""
-
-    candidate: Candidate
-    top: PageLayout
-    case: str | None = None
-
-    @cached_property
-    def is_minutes(self) -> bool:
-        return page_kind(self.top) == "minutes" or are_minutes([self.top])
+def _judge(scan: Scan) -> Iterator[Start]:
+    open_paper = Opening(scan, 0)
+    open_case = None
+    for at in range(1, len(scan.lines.items)):
+        if at not in scan.candidates and not scan.is_page_top(at):
+            continue
+        here = Boundary(scan, at, open_paper, open_case)
+        signals = _signals(here)
+        veto = veto_of(here) if score(signals) >= THRESHOLD else Veto.LOW_SCORE
+        if score(signal for signal in signals if signal.weight > 0) >= MIN_TITLE_SCORE:
+            yield Start(here.top.number, "title", index=scan.lines.places[at][1], signals=tuple(signals), veto=veto)
+        if veto is None:
+            open_paper = here
+            open_case = None
+        elif here.starts_page:
+            open_case = case_of(here.top) or open_case
 
 
-class _Scan:
-    """One pass over the candidates of a document."""
+def _signals(here: Boundary) -> list[Signal]:
+    """The signals of a candidate. What would start a paper in mid-page does so at the top of a page too."""
+    signals = _at_page_break(here) if here.scan.is_page_top(here.first) else []
+    if score(signals) < THRESHOLD and here.first in here.scan.candidates and Signal.HEAD_REPEATED not in signals:
+        return _in_text(here) or signals
+    return signals
 
-    def __init__(self, layout: DocumentLayout, *, runs_on: bool) -> None:
-        self._pages, self._paged, self._runs_on = layout.pages, layout.paged, runs_on
-        self._lines = lines = Lines(layout.pages, has_breaks=not runs_on)
-        self._candidates = _best_readings(title_blocks(lines, quick=self._paged and not runs_on))
 
-    @cached_property
-    def _paper(self) -> _OpenPaper:
-        """The open paper, until `starts` replaces it. Most lone papers have no candidate to compare with it."""
-        return _OpenPaper(read_candidate(self._lines, 0), top := self._top(0), case_of(top))
+def _in_text(here: Boundary) -> list[Signal]:
+    """The signals of a candidate without those of a printed page's top."""
+    title = title_signals(here.features)
+    may_be_report = here.open_paper.first or Feature.FIRST_SECTION in here.features  # an agenda lists applications too
+    if Labelled.REFERENCE in here.features and may_be_report and _is_new_case(here, here.before):
+        title.append(Signal.NEW_APPLICATION)
+    if score(title) < MIN_TITLE_SCORE or (here.scan.paged and TITLE_ONLY.issuperset(title)):
+        return []
+    return [*title, *_position(here), *_objections(here, title)]
 
-    def starts(self) -> Iterator[Start]:
-        lines = self._lines
-        for at in (at for at in range(1, len(lines.items)) if at in self._candidates or self._is_page_top(at)):
-            top = self._top(at)
-            is_needed = not page_number_continues(lines.places[at - 1][0], top)  # else only the page's own tests count
-            candidate = self._candidates.get(at) or read_candidate(lines, at, MAX_LINES * is_needed)
-            signals = self._at_page_break(candidate, top) if self._is_page_top(at) else []
-            if score(signals) < THRESHOLD and at in self._candidates and "head repeated" not in signals:
-                signals = self._in_text(candidate, top)  # what would start a paper in mid-page does so here too
-            if score(signals) >= THRESHOLD and not self._belongs_to_open_paper(candidate, top):
-                self._paper = _OpenPaper(candidate, top, case_of(top))
-                yield Start(top.number, "title", index=lines.places[at][1], signals=tuple(signals))
-            elif lines.starts_page(at) and (case := case_of(top)):
-                self._paper.case = case
 
-    def _is_page_top(self, at: int) -> bool:
-        return self._lines.starts_page(at) or (self._paged and self._lines.places[at][1] == 0)
+def _position(here: Boundary) -> Iterator[Signal]:
+    """How likely a paper is to start at such a place in such a document."""
+    yield Signal.MANUAL_PAGE_BREAK if here.follows_manual_break else Signal.NO_PAGE_BREAK
+    if here.scan.paged:
+        yield Signal.PRINTED_PAGE
+    if here.scan.starts_with_agenda:
+        yield Signal.AFTER_AN_AGENDA
+    if here.scan.paged and here.scan.runs_on:
+        yield Signal.PAPERS_RUN_ON
+    if here.open_paper.first and here.open_paper.starts_page and not here.follows_manual_break:
+        yield Signal.PAPERS_START_ON_NEW_PAGES
+    if ends_paper(here.before):
+        yield Signal.PREVIOUS_PAPER_HAS_ENDED
 
-    def _top(self, first: int) -> PageLayout:
-        """The first page of a paper that would start at a line, as far as the next title block."""
-        page = self._lines.places[first][0]
-        is_page = self._is_page_top(first) and (self._paged or first > 0)
-        end = first + (len(page.items) if is_page else PAGE_LINES)
-        later = (self._candidates[at] for at in range(first + 1, end) if at in self._candidates)
-        strong = (one.first for one in later if score(title_signals(one.features)) > THRESHOLD)
-        cut = next((at for at in strong if (first and self._runs_on) or self._lines.has_text(first, at)), end)
-        if not is_page:
-            return self._lines.as_page(first, cut)
-        return page if cut == end else replace(page, items=page.items[: cut - first])
 
-    def _in_text(self, candidate: Candidate, top: PageLayout) -> list[str]:
-        """The signals of a candidate without those of a printed page's top."""
-        signals, opened, lines = title_signals(candidate.features), self._paper.candidate.first, self._lines
-        before = lines.as_page(max(opened, candidate.first - PAGE_LINES), candidate.first)
-        may_be_report = opened or "first section" in candidate.features  # an agenda lists applications too
-        if "reference:" in candidate.features and may_be_report and self._is_new_case(top, before):
-            signals.append("new application")
-        if score(signals) < MIN_TITLE_SCORE or (self._paged and TITLE_ONLY.issuperset(signals)):
+def _objections(here: Boundary, title: list[Signal]) -> Iterator[Signal]:
+    """The signals that a title block is part of the text around it."""
+    if _is_only_heading(here, title):
+        yield Signal.ONLY_A_HEADING
+    if Signal.ATTENDANCE not in title and _is_on_later_page(here):
+        yield Signal.PAGE_NUMBER_CONTINUES
+    if _is_under(here, Feature.END_MATTER):
+        yield Signal.UNDER_A_HEADING_OF_END_MATTER
+    if _is_undated_under_item(here):
+        yield Signal.UNDATED_UNDER_A_NUMBERED_HEADING
+    if Signal.REPORT_LABELS in title and here.features.isdisjoint(_NAMES_ISSUER):
+        yield Signal.NAMES_NO_BODY_OR_AUTHOR
+    if _NOT_IN_RUNNING_HEAD.isdisjoint(title) and _repeats_dated_line(here):
+        yield Signal.RUNNING_HEAD_CONTINUES
+    if here.is_inside_minutes or _interrupts_lone_minutes(here, title):
+        yield Signal.MINUTES_HAVE_NOT_CLOSED
+
+
+def _is_only_heading(here: Boundary, title: list[Signal]) -> bool:
+    """A heading such as "Minutes of the Cabinet of 4 May 2031" or, in minutes, "Report of the Cabinet"."""
+    further = set(title) - TITLE_ONLY
+    if further == {Signal.AUTHOR_NAMED}:
+        return not here.scan.starts_with_agenda or here.is_inside_minutes
+    return not further
+
+
+def _is_on_later_page(here: Boundary) -> bool:
+    """The page is numbered "3" by the open paper, and not by the pack."""
+    return here.scan.paged and (own_number(here.scan.page_of(here.first)) or 0) > 1 and not _has_pack_numbers(here)
+
+
+def _is_under(here: Boundary, feature: Feature) -> bool:
+    return feature in here.scan.lines.features(here.first - 1) and not here.follows_manual_break
+
+
+def _is_undated_under_item(here: Boundary) -> bool:
+    """Labels such as "Report of:" and "Wards:" directly under "5. Fees"."""
+    is_under_item = _is_under(here, Feature.NUMBER) and not here.before.items[-1].text.endswith(".")
+    return is_under_item and here.features.isdisjoint({Feature.DATE, Feature.ENCLOSURE, Feature.MINUTES})
+
+
+def _repeats_dated_line(here: Boundary) -> bool:
+    """The first line is "Cabinet, 4 May 2031", and so was a line about a page above."""
+    is_dated = Feature.DATE in here.scan.lines.features(here.first)
+    return is_dated and here.top.items[0].text in (item.text for item in here.before.items[1:])
+
+
+def _interrupts_lone_minutes(here: Boundary, title: list[Signal]) -> bool:
+    """The document has no agenda, and "The meeting closed" is not just above."""
+    if here.scan.starts_with_agenda or not here.open_paper.is_minutes:
+        return False
+    return (here.scan.paged or Signal.ATTENDANCE not in title) and not closes_minutes(here.before)
+
+
+def _at_page_break(here: Boundary) -> list[Signal]:
+    """The signals of a candidate at the top of a page."""
+    scan = here.scan
+    page = here.top
+    last = scan.page_of(here.first - 1)  # the last page on which a block starts
+    index = bisect_left(scan.pages, page.number, key=lambda other: other.number)
+    if scan.runs_on and here.title_block.end > here.first + len(page.items):
+        return []  # its title block starts further down
+    if case_of(page) is not None:
+        return [Signal.NEW_APPLICATION] if _is_new_case(here, last) or own_number(page) == 1 else []
+    if is_distribution_list(page):
+        return [Signal.DISTRIBUTION_LIST]
+    if Feature.EMPHASIS in here.features and _lacks_furniture(scan.pages, index):
+        return [Signal.PAGE_NUMBERS_AND_RUNNING_HEAD_END]
+    before = scan.pages[index - 1]
+    is_reached = before is last or any(before.number in item.pages for item in last.items)
+    is_padded = not (is_reached or page_number_continues(before, page))
+    return _after_page(here, last if is_padded else before, is_padded=is_padded)
+
+
+def _after_page(here: Boundary, before: PageLayout, *, is_padded: bool) -> list[Signal]:
+    """The signals from comparing a page with the one before. `is_padded` says whether empty pages are between them."""
+    page = here.top
+    if page_number_continues(before, page):
+        if not (looks_like_minutes(page) or (names_report(page) and has_report_title_block(page))):
             return []
-        is_in_pack, is_manual = self._starts_with_agenda, lines.starts_page(candidate.first) and not self._paged
-        is_numbered_on = (own_number(lines.places[candidate.first][0]) or 0) > 1 and not self._has_pack_numbers
-        is_dated_line = "date" in lines.features(candidate.first) and _OWN_SIGNALS.isdisjoint(signals)
-        is_lone_minutes = not is_in_pack and self._paper.is_minutes and (self._paged or "attendance" not in signals)
-        may_quote = not is_in_pack or self._is_quoted(candidate)  # minutes are headed "Report of the Cabinet" too
-        found, above = candidate.features, before.items[-1].text
-        is_under_item = "number" in lines.features(candidate.first - 1) and not (is_manual or above.endswith("."))
-        tests = {
-            "only a heading": set(signals) - TITLE_ONLY <= ({"author named"} if may_quote else set()),
-            "manual page break" if is_manual else "no page break": True,
-            "printed page": self._paged,
-            "after an agenda": is_in_pack,
-            "papers run on": self._paged and self._runs_on,
-            "papers start on new pages": not is_manual and opened and lines.starts_page(opened),
-            "page number continues": self._paged and is_numbered_on and "attendance" not in signals,
-            "under a heading of end matter": "end matter" in lines.features(candidate.first - 1) and not is_manual,
-            "undated, under a numbered heading": is_under_item and found.isdisjoint({"date", "enclosure", "minutes"}),
-            "names no body or author": "report labels" in signals and found.isdisjoint(_NAMES_ISSUER),
-            "running head continues": is_dated_line and top.items[0].text in (one.text for one in before.items[1:]),
-            "previous paper has ended": ends_paper(before),
-            "minutes have not closed": self._is_quoted(candidate) or (is_lone_minutes and not closes_minutes(before)),
-        }
-        return [*signals, *(signal for signal, holds in tests.items() if holds)]
+        if is_padded or _has_pack_numbers(here):
+            is_start = not (ends_report(page) or repeats_head(before, page)) and is_first_page(page, before)
+            return [Signal.FIRST_PAGE_OF_ITS_KIND] if is_start else []
+    signals = page_signals(title_signals(here.features), page, before)
+    if not here.scan.paged:
+        signals = [
+            signal for signal in signals if signal not in (Signal.PAPER_SIZE_CHANGES, Signal.PAPER_SHAPE_CHANGES)
+        ]
+    if score(signals) >= THRESHOLD and follows_cover_page(here):
+        signals.append(Signal.FOLLOWS_ITS_COVER)
+    return signals
 
-    def _at_page_break(self, candidate: Candidate, page: PageLayout) -> list[str]:
-        """The signals of a candidate at the top of a page."""
-        last = self._lines.places[candidate.first - 1][0]  # the last page on which a block starts
-        index = bisect_left(self._pages, page.number, key=lambda one: one.number)
-        before = self._pages[index - 1]
-        if self._runs_on and candidate.end > candidate.first + len(page.items):
-            return []  # its title block starts further down
-        if case_of(page) is not None:
-            return ["new application"] if self._is_new_case(page, last) or own_number(page) == 1 else []
-        if is_distribution_list(page):
-            return ["distribution list"]
-        if "emphasis" in candidate.features and self._lacks_furniture(index):
-            return ["page numbers and running head end"]
-        is_reached = before is last or any(before.number in item.pages for item in last.items)
-        is_padded = not (is_reached or page_number_continues(before, page))
-        before = last if is_padded else before
-        if page_number_continues(before, page):
-            if not (looks_like_minutes(page) or (names_report(page) and has_report_title_block(page))):
-                return []
-            if is_padded or self._has_pack_numbers:
-                is_start = not (ends_report(page) or repeats_head(before, page)) and is_first_page(page, before)
-                return ["first page of its kind"] * is_start
-        signals = page_signals(title_signals(candidate.features), page, before)
-        signals = [one for one in signals if self._paged or not one.startswith("paper s")]  # Word has no sheets
-        return [] if score(signals) >= THRESHOLD and self._follows_cover(candidate, page) else signals
 
-    @cached_property
-    def _starts_with_agenda(self) -> bool:
-        return "front_sheet" in likely_kinds([self._top(0)], first=True) or last_agenda_page(self._pages) is not None
+def _has_pack_numbers(here: Boundary) -> bool:
+    """Whether the page numbers of the open paper are those of the agenda, or continue them."""
+    page = here.scan.page_of(here.open_paper.first)
+    return (page.number == 1 or (own_number(page) or 0) > 1) and here.scan.starts_with_agenda
 
-    @cached_property
-    def _minutes_end(self) -> int:
-        """The last page that is known to belong to the minutes that the document starts with, or 0."""
-        return last_minutes_page(self._pages)
 
-    @property
-    def _has_pack_numbers(self) -> bool:
-        """Whether the page numbers of the open paper are those of the agenda, or continue them."""
-        top = self._lines.places[self._paper.candidate.first][0]
-        return (top.number == 1 or (own_number(top) or 0) > 1) and self._starts_with_agenda
+def _is_new_case(here: Boundary, before: PageLayout) -> bool:
+    """Minutes record many applications, and a report may repeat the facts of its own after its title page."""
+    paper = here.open_paper
+    case = case_of(here.top)
+    open_case = here.open_case or case_of(paper.top)
+    if case is None or (open_case is None and any(case in text for text in opening_texts(paper.top))):
+        return False
+    return case != open_case and not (paper.is_minutes and not closes_minutes(before))
 
-    def _is_new_case(self, top: PageLayout, before: PageLayout) -> bool:
-        """Minutes record many applications, and a report may repeat the facts of its own after its title page."""
-        paper, case = self._paper, case_of(top)
-        if case is None or (paper.case is None and any(case in text for text in opening_texts(paper.top))):
-            return False
-        return case != paper.case and not (paper.is_minutes and not closes_minutes(before))
 
-    def _lacks_furniture(self, index: int) -> bool:
-        """Whether a page lacks the page number and running text of the paper before, which never resume."""
-        page, before = self._pages[index], self._pages[index - 1]
-        if (own_number(before) or 0) < 2 or not running_text(before) or own_number(page) or running_text(page):
-            return False
-        return next(filter(None, map(own_number, self._pages[index + 1 :])), 1) == 1 and not is_signature(page)
-
-    def _belongs_to_open_paper(self, candidate: Candidate, top: PageLayout) -> bool:
-        """Whether a candidate follows a cover, continues a title block, appendix or plan, or is quoted in minutes."""
-        opened, lines, found = self._paper.candidate, self._lines, candidate.features
-        is_agenda = "agenda" in found or ("summons" in found and "attendance" not in found)
-        if is_agenda and not (opened.first or found & {"minutes", "supplement"} or self._paper.is_minutes):
-            return True
-        if lines.starts_page(candidate.first) and lines.starts_page(opened.first) and self._paged:
-            return top.number <= self._minutes_end
-        if candidate.first < opened.end or not lines.has_text(opened.first, candidate.first):
-            return True
-        if "attendance" in found:
-            return self._has_cover(candidate) or self._cites_meeting(candidate)
-        if "enclosure" in found and (names := appendix_names(top)):
-            return names <= appendix_names(self._paper.top) or self._is_quoted(candidate)
-        tests = self._is_quoted, self._has_cover, self._cites_meeting, self._repeats_title
-        is_inner = not self._starts_with_agenda and any(test(candidate) for test in tests)
-        return is_inner or (not lines.starts_page(candidate.first) and self._is_entry(candidate))
-
-    def _has_cover(self, candidate: Candidate) -> bool:
-        """Whether the first paper has only a candidate's date, and no attendance, agenda or text of a report."""
-        cover = {one for at in range(min(candidate.first, PAGE_LINES)) for one in self._lines.features(at)}
-        if self._paper.candidate.first or cover & {"attendance", "agenda", "summons"}:
-            return False
-        is_bare = candidate.first < MAX_LINES // 2 and cover.isdisjoint({"number", "first section", *MAIN_LABELS})
-        return (is_bare or "attendance" in candidate.features) and bool(dates_in(cover & candidate.features))
-
-    def _cites_meeting(self, candidate: Candidate) -> bool:
-        """Whether the open paper goes on past a meeting that is not the next one: it is earlier, or lacks a title."""
-        own, found, at = self._paper.candidate.features, candidate.features, candidate.first
-        is_earlier = any(date < min(dates_in(own), default="") for date in dates_in(found))
-        if "attendance" not in found:
-            return is_earlier and found.isdisjoint(_OWN_TOP) and not self._lines.starts_page(at)
-        goes_on = "numbering continues" in found and not closes_minutes(self._lines.as_page(max(0, at - MAX_LINES), at))
-        may_cite = self._paper.is_minutes or not self._starts_with_agenda
-        return goes_on and may_cite and (is_earlier or "minutes" in own - found)
-
-    def _repeats_title(self, candidate: Candidate) -> bool:
-        """Whether a report prints its title block again, as it may after a summary."""
-        lines, (first, end, _) = self._lines, self._paper.candidate
-        own = {one.text for one in lines.items[first:end]}
-        new = (lines.features(at) for at in range(candidate.first, candidate.end) if lines.items[at].text not in own)
-        return "title:" in candidate.features and all(one - {"emphasis"} == {"first section"} for one in new)
-
-    def _is_entry(self, candidate: Candidate) -> bool:
-        """Whether a candidate is an entry of a plan, or is under the last item of a list, like one further up."""
-        opened, found, lines = self._paper.candidate.first, candidate.features, self._lines
-        is_lone_plan = not (opened or self._starts_with_agenda) and any(names_plan(one.text) for one in lines.items[:2])
-        own_top = {"enclosure", "form", "numbering restarts" if is_lone_plan else "first section"}
-        if found.isdisjoint(own_top) and (is_lone_plan or page_kind(self._paper.top) == "work_plan"):
-            return True
-        above = map(self._candidates.get, range(max(opened + 1, candidate.first - PAGE_LINES), candidate.first))
-        listed = (one.features for one in above if one and "numbering continues" in one.features)
-        shape = found - dates_in(found) - {"numbering restarts"}  # that may be the numbering of the next paper
-        return bool(lines.number(candidate.first - 1)) and any(shape <= one for one in listed)
-
-    def _is_quoted(self, candidate: Candidate) -> bool:
-        """Whether the open paper is minutes that close after a candidate, before any other minutes start."""
-        if "attendance" in candidate.features or not self._paper.is_minutes:
-            return False
-        close = next((at for at in self._closes if at >= self._paper.candidate.end), 0)
-        between = filter(None, map(self._candidates.get, range(candidate.first, close)))
-        return close > candidate.first and not any("attendance" in title_signals(one.features) for one in between)
-
-    @cached_property
-    def _closes(self) -> list[int]:
-        return [at for at, item in enumerate(self._lines.items) if has_cue(item.text, "closed") and end_time(item.text)]
-
-    def _follows_cover(self, candidate: Candidate, page: PageLayout) -> bool:
-        """Whether a page that looks like a start only repeats its paper's heading, or follows its cover."""
-        if has_report_title_block(page) or looks_like_minutes(page) or "attendance" in candidate.features:
-            return False
-        first, top = self._paper.top, opening_texts(page)[:1]
-        if top == opening_texts(first)[:1] and any(map(find_dates, top)):
-            return True  # a running head that layout left in the text
-        names, own_names = appendix_names(page), appendix_names(first)
-        if names and own_names:
-            return names <= own_names and is_appendix([first], None)
-        if any(map(heads_appendix, opening_texts(page)[:3])) or "kind of paper" in candidate.features:
-            return False
-        is_next = candidate.first == self._paper.candidate.first + len(first.items)
-        is_short = is_next and sum(block.word_count for block in blocks_in(first.items)) <= COVER_WORDS
-        return is_short and (first.number == 1 or is_appendix([first], None))
+def _lacks_furniture(pages: Sequence[PageLayout], index: int) -> bool:
+    """Whether a page lacks the page number and running text of the paper before, which never resume."""
+    before, page = pages[index - 1 : index + 1]
+    if (own_number(before) or 0) < 2 or not running_text(before) or own_number(page) or running_text(page):
+        return False
+    later_numbers = (own_number(pages[at]) for at in range(index + 1, len(pages)))
+    return next(filter(None, later_numbers), 1) == 1 and not is_signature(page)

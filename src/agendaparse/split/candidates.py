@@ -13,7 +13,17 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_council_name, may_name_body
 from agendaparse.grammar.names.parse import is_person_name
-from agendaparse.grammar.paper_lines import END_LABELS, MAIN_LABELS, dates_in, line_features
+from agendaparse.grammar.paper_lines import (
+    END_LABELS,
+    MAIN_LABELS,
+    AnyFeature,
+    Feature,
+    Features,
+    Labelled,
+    dates_in,
+    labels_in,
+    line_features,
+)
 from agendaparse.grammar.reports.appendices import APPENDIX, heads_appendix, lists_appendices
 from agendaparse.grammar.reports.label_features import REPORT_OPENING
 from agendaparse.grammar.reports.title_lines import line_kind
@@ -30,11 +40,33 @@ MAX_TITLE_CHARS = 1500  # of all the lines of a title block
 MAX_NOTES = 2  # sentences inside a title block
 PAGE_LINES = 40  # about a page, in a source without pages
 
-_TEXT = frozenset({"prose", "number", "table"})  # the features of the text of a paper, and below, of its title block
-_OWN_LINES = MAIN_LABELS | {"issuer", "minutes", "form", "appendix", "supplement", "decision record", "agenda_item:"}
-_FIRST_LINES = _OWN_LINES | {"date", "body", "reference:"}  # from which one is read
-_TITLE = frozenset({"issuer", "minutes", "form", "title:", "committee:", "reference:", "date"})  # that identify a paper
-_NOT_IN_CELLS = frozenset({"prose", "closing", "awaits value", "appendix", "end matter", "agenda"})
+_TEXT = frozenset({Feature.PROSE, Feature.NUMBER, Feature.TABLE})
+# The lines that only a title block has, and those from which one is read
+_OWN_LINES = MAIN_LABELS | {
+    Feature.ISSUER,
+    Feature.MINUTES,
+    Feature.FORM,
+    Feature.APPENDIX,
+    Feature.SUPPLEMENT,
+    Feature.DECISION_RECORD,
+    Labelled.AGENDA_ITEM,
+}
+_FIRST_LINES = _OWN_LINES | {Feature.DATE, Feature.BODY, Labelled.REFERENCE}
+# What identifies a paper
+_TITLE = frozenset(
+    {
+        Feature.ISSUER,
+        Feature.MINUTES,
+        Feature.FORM,
+        Labelled.TITLE,
+        Labelled.COMMITTEE,
+        Labelled.REFERENCE,
+        Feature.DATE,
+    }
+)
+_NOT_IN_CELLS = frozenset(
+    {Feature.PROSE, Feature.CLOSING, Feature.AWAITS_VALUE, Feature.APPENDIX, Feature.END_MATTER, Feature.AGENDA}
+)
 _TITLE_WORD = regex.compile(
     rf"\b(?:(?:19|20)\d\d|minutes?|report|{APPENDIX}|schedule|plan|programme|agenda)\b|:", regex.I
 )
@@ -51,7 +83,7 @@ class Candidate(NamedTuple):
 
     first: int
     end: int
-    features: frozenset[str]
+    features: Features
 
 
 class Lines:
@@ -62,7 +94,7 @@ class Lines:
         self.items = [item for page in pages for item in page.items]
         self.places = [(page, index) for page in pages for index in range(len(page.items))]
         self._has_breaks = has_breaks
-        self._features: dict[int, frozenset[str]] = {}
+        self._features: dict[int, Features] = {}
 
     def starts_page(self, at: int) -> bool:
         """Whether a line is at the top of the document, or after a page break that counts."""
@@ -70,40 +102,35 @@ class Lines:
 
     def has_text(self, first: int, end: int) -> bool:
         """Whether some lines are more than a title block. A document may have one note above its title."""
-        if end - first > 2 * MAX_LINES or sum(len(one.text) for one in self.items[first:end]) > MAX_TITLE_CHARS:
+        if end - first > 2 * MAX_LINES or sum(len(item.text) for item in self.items[first:end]) > MAX_TITLE_CHARS:
             return True
-        found = [one for at in range(first, end) for one in self.features(at) & _TEXT]
-        return "table" in found or len(found) > (first == 0) or _follows_table(self, end)
+        found = [feature for at in range(first, end) for feature in self.features(at) & _TEXT]
+        allowed_notes = 1 if first == 0 else 0
+        return Feature.TABLE in found or len(found) > allowed_notes or _follows_table(self, end)
 
     def as_page(self, first: int, end: int) -> PageLayout:
         """Some lines as a page of their own, for the tests of a paper's first and last page."""
         page = self.places[first][0]
         return PageLayout(page.number, page.width, page.height, self.items[first:end])
 
-    def features(self, at: int) -> frozenset[str]:
+    def features(self, at: int) -> Features:
         """The features of a block, or of the first cells of a table. There are none outside the document."""
         if at not in self._features:
             self._features[at] = frozenset(self._read(at) if 0 <= at < len(self.items) else ())
         return self._features[at]
 
-    def _read(self, at: int) -> Iterator[str]:
+    def _read(self, at: int) -> Iterator[AnyFeature]:
         item = self.items[at]
         if isinstance(item, Table):
-            cells = {one for block in islice(blocks_in([item]), MAX_LINES) for one in line_features(block.text)}
-            is_list = is_register(item) or item.width > MAX_FORM_COLUMNS or _same_header(self.items[at - 1 : at], item)
-            is_list = is_list or sum(row[0].text.rstrip(".").isdecimal() for row in item.rows[:TITLE_LINES] if row) > 2
-            needed = _OWN_LINES if len(item.rows) <= NEARBY_LINES else MAIN_LABELS | {"reference:"}
-            is_form = "attendance" in cells or (not is_list and not cells.isdisjoint(needed))
-            yield from cells - _NOT_IN_CELLS if is_form else ["table"]
+            yield from _table_features(item, self.items[at - 1 : at])
         elif self.number(at) is not None or (item.numeral and item.numeral.isalpha()):
-            yield "number"
+            yield Feature.NUMBER
             if (heading := item.lead or item.text).count(" ") < 2 * TITLE_LINES:
-                yield from line_features(heading) & {"first section", "end matter", "attendance"}
+                yield from line_features(heading) & {Feature.FIRST_SECTION, Feature.END_MATTER, Feature.ATTENDANCE}
         else:
-            found = line_features(item.full_text) if ":" in item.text or not item.bullet else frozenset()
-            yield from found if not item.bullet or found & MAIN_LABELS or "attendance" in found else ["prose"]
+            yield from _bullet_features(item) if item.bullet else line_features(item.full_text)
             if item.emphasised or item.centred:
-                yield "emphasis"
+                yield Feature.EMPHASIS
 
     def number(self, at: int) -> int | None:
         """The number of the section that a numbered line is in: 3 for "3.2"."""
@@ -114,153 +141,223 @@ class Lines:
         return None if is_day else parse_int(item.numeral.split(".")[0])
 
 
-def _same_header(before: Sequence[Item], table: Table) -> bool:
-    return any(isinstance(one, Table) and header_row(one) == header_row(table) for one in before)
+def _bullet_features(block: Block) -> Set[AnyFeature]:
+    """A bulleted line is text, unless it has a main label or lists those present: "- Subject: Fees"."""
+    found = line_features(block.full_text) if ":" in block.text else frozenset()
+    return found if found & MAIN_LABELS or Feature.ATTENDANCE in found else {Feature.PROSE}
+
+
+def _table_features(table: Table, before: Sequence[Item]) -> Set[AnyFeature]:
+    """The features of the first cells of a form, such as "Subject | Fees". Any other table is only a table."""
+    cells = {feature for block in islice(blocks_in([table]), MAX_LINES) for feature in line_features(block.text)}
+    needed = _OWN_LINES if len(table.rows) <= NEARBY_LINES else MAIN_LABELS | {Labelled.REFERENCE}
+    is_form = Feature.ATTENDANCE in cells or not (cells.isdisjoint(needed) or _is_list(table, before))
+    return cells - _NOT_IN_CELLS if is_form else {Feature.TABLE}
+
+
+def _is_list(table: Table, before: Sequence[Item]) -> bool:
+    """Whether a table has column headers, many columns or numbered rows, or continues the table before it."""
+    if is_register(table) or table.width > MAX_FORM_COLUMNS:
+        return True
+    numbered = [row for row in table.rows[:TITLE_LINES] if row and row[0].text.rstrip(".").isdecimal()]
+    return len(numbered) > 2 or any(
+        isinstance(item, Table) and header_row(item) == header_row(table) for item in before
+    )
 
 
 def title_blocks(lines: Lines, *, quick: bool) -> Iterator[Candidate]:
     """Each reading of some lines as a title block. They overlap where it is unclear with which line one starts."""
     for at in _lines_to_read(lines, quick):
-        line, is_enclosure = lines.features(at), not quick and _heads_enclosure(lines, at)
+        line = lines.features(at)
+        is_enclosure = not quick and _heads_enclosure(lines, at)
         if is_enclosure or (line.isdisjoint(_TEXT) and line & _FIRST_LINES):
             found = read_candidate(lines, at)
             whole = found if _follows_table(lines, at) else read_candidate(lines, _top_of(lines, found))
-            features = whole.features | (found.features - {"emphasis"}) | ({"enclosure"} if is_enclosure else set())
+            features = (
+                whole.features
+                | (found.features - {Feature.EMPHASIS})
+                | ({Feature.ENCLOSURE} if is_enclosure else set())
+            )
             yield Candidate(whole.first, max(whole.end, found.end), features)
 
 
 def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
     """A cheap first test. If `quick`, a start needs labels, those present or a report's first heading below it."""
     found: set[int] = set()
-    for at, item in islice(enumerate(lines.items), TITLE_LINES * quick, None):  # after the title of the document
+    first = TITLE_LINES if quick else 0  # after the title of the document
+    for at, item in islice(enumerate(lines.items), first, None):
         texts = [item.text] if isinstance(item, Block) else [cell.text for cell in item.cells[:TITLE_LINES]]
-        if any(REPORT_OPENING.match(one) or starts_present_list(one) for one in texts):
+        if any(REPORT_OPENING.match(text) or starts_present_list(text) for text in texts):
             found.add(at)
             for above in range(at - 1, max(at - MAX_LINES, -1), -1):
                 if above in found or lines.starts_page(above + 1) or lines.features(above) & _TEXT:
                     break
                 found.add(above)
-        elif not quick and any(_TITLE_WORD.search(one) or may_name_body(one) for one in texts):
+        elif not quick and any(_TITLE_WORD.search(text) or may_name_body(text) for text in texts):
             found.add(at)
     return sorted(found)
 
 
 def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidate:
     """Read a title block down to the list of those present, or to the text. It may have notes between its lines."""
-    found: set[str] = set()
-    end, notes = first + 1, 0
+    found: set[AnyFeature] = set()
+    end = first + 1
+    notes = 0
     for at in range(first, min(first + limit, len(lines.items))):
         line = lines.features(at)
         is_cut = at > first and (lines.starts_page(at) or _follows_table(lines, at))
         if is_cut or _shows_other_paper(line, found, notes):
             break
-        is_value = at > first and "awaits value" in lines.features(at - 1) and "first section" not in found
-        is_note = not line.isdisjoint({"prose", "closing"}) and not is_value
-        if line & {"number", "table"} or (is_note and (at == first or notes == MAX_NOTES)):
-            found |= line & {"first section", "attendance"} if notes < MAX_NOTES else set()
+        is_value = at > first and Feature.AWAITS_VALUE in lines.features(at - 1) and Feature.FIRST_SECTION not in found
+        is_note = not line.isdisjoint({Feature.PROSE, Feature.CLOSING}) and not is_value
+        if line & {Feature.NUMBER, Feature.TABLE} or (is_note and (at == first or notes == MAX_NOTES)):
+            found |= line & {Feature.FIRST_SECTION, Feature.ATTENDANCE} if notes < MAX_NOTES else set()
             break
         if not notes and (at - first < TITLE_LINES or is_value or line & MAIN_LABELS):
-            kept = _as_title_line(lines, at, found) - ({"emphasis"} if at > first else set())
+            kept = _as_title_line(lines, at, found) - ({Feature.EMPHASIS} if at > first else set())
         else:
             kept = _as_later_line(line, found, notes)
-        found, notes, end = found | kept, notes + is_note, at + 1 if kept and not is_note else end
-        if "attendance" in line or (notes and "first section" in found and not lines.features(at + 1) & MAIN_LABELS):
+        found |= kept
+        if is_note:
+            notes += 1
+        elif kept:
+            end = at + 1
+        if Feature.ATTENDANCE in line or (
+            notes and Feature.FIRST_SECTION in found and not lines.features(at + 1) & MAIN_LABELS
+        ):
             break
     found.update(_numbering(lines, first, end))
-    if {"minutes", "date", "numbering restarts"} <= found:  # those present may be listed under the first item
-        found.update("attendance" for one in lines.items[end : end + NUMBER_LINES] if starts_present_list(one.text))
+    if {
+        Feature.MINUTES,
+        Feature.DATE,
+        Feature.NUMBERING_RESTARTS,
+    } <= found:  # those present may be listed under the first item
+        found.update(
+            Feature.ATTENDANCE for item in lines.items[end : end + NUMBER_LINES] if starts_present_list(item.text)
+        )
     return Candidate(first, end, frozenset(found))
 
 
-def _shows_other_paper(line: Set[str], above: Set[str], notes: int) -> bool:
+def _shows_other_paper(line: Set[AnyFeature], above: Set[AnyFeature], notes: int) -> bool:
     """Whether a line shows that those above it are the end of a paper: it is their contact, or a new title."""
-    if notes and ("title:" in line & above or ("emphasis" in line and line & {"issuer", "minutes", "form"})):
+    if notes and (
+        Labelled.TITLE in line & above
+        or (Feature.EMPHASIS in line and line & {Feature.ISSUER, Feature.MINUTES, Feature.FORM})
+    ):
         return True
-    return "contact" in line and above.isdisjoint(_TITLE)
+    return Feature.CONTACT in line and above.isdisjoint(_TITLE)
 
 
-def _as_title_line(lines: Lines, at: int, above: Set[str]) -> set[str]:
+def _as_title_line(lines: Lines, at: int, above: Set[AnyFeature]) -> set[AnyFeature]:
     """What one of the first lines adds to a title block. The date may be in a sentence under the body's name."""
     line = set(lines.features(at))
-    if "prose" in line and "body" in above and "first section" not in above | line and find_dates(lines.items[at].text):
-        line.add("date")
-    if "first section" in line:
-        line.discard("emphasis")
-    return line - {"end matter"} if len(above & MAIN_LABELS) > 1 else line
+    if (
+        Feature.PROSE in line
+        and Feature.BODY in above
+        and Feature.FIRST_SECTION not in above | line
+        and find_dates(lines.items[at].text)
+    ):
+        line.add(Feature.DATE)
+    if Feature.FIRST_SECTION in line:
+        line.discard(Feature.EMPHASIS)
+    return line - {Feature.END_MATTER} if len(above & MAIN_LABELS) > 1 else line
 
 
-def _as_later_line(line: Set[str], above: Set[str], notes: int) -> set[str]:
+def _as_later_line(line: Set[AnyFeature], above: Set[AnyFeature], notes: int) -> set[AnyFeature]:
     """What a line further down adds. Any text has dates and names of bodies, so these do not count."""
     if notes and above.isdisjoint(_TITLE):
         return set()
-    wanted = {"attendance", "agenda", "summons", "supplement"} | (set() if notes else {"first section"})
-    wanted |= {"chair"} if not notes or "minutes" in above else set()
-    return {one for one in line if one.endswith(":") or one in wanted}
+    wanted = {Feature.ATTENDANCE, Feature.AGENDA, Feature.SUMMONS, Feature.SUPPLEMENT} | (
+        set() if notes else {Feature.FIRST_SECTION}
+    )
+    wanted |= {Feature.CHAIR} if not notes or Feature.MINUTES in above else set()
+    return labels_in(line).union(line & wanted)
 
 
-def _numbering(lines: Lines, first: int, end: int) -> Iterator[str]:
+def _numbering(lines: Lines, first: int, end: int) -> Iterator[AnyFeature]:
     """How the first number after a title block follows the last one before it."""
     following = next(filter(None, map(lines.number, range(end, min(end + NUMBER_LINES, len(lines.items))))), None)
     if following == 1:
-        yield "numbering restarts"
+        yield Feature.NUMBERING_RESTARTS
     elif following is not None:
         previous = next(filter(None, map(lines.number, range(first - 1, max(first - PAGE_LINES, -1), -1))), None)
-        yield from ["numbering continues"] * (previous in (following, following - 1))
+        if previous in (following, following - 1):
+            yield Feature.NUMBERING_CONTINUES
 
 
 def _top_of(lines: Lines, candidate: Candidate) -> int:
     """The first of the lines above a title block that belong to it: its letterhead, its title and further labels."""
-    top, known = candidate.first, candidate.features
+    top = candidate.first
+    known = candidate.features
     page_top = next(filter(lines.starts_page, range(top, top - MAX_LINES // 2, -1)), None)
-    if page_top is not None and not any(lines.features(at) & (_TEXT | {"closing"}) for at in range(page_top, top)):
+    if page_top is not None and not any(
+        lines.features(at) & (_TEXT | {Feature.CLOSING}) for at in range(page_top, top)
+    ):
         return page_top
     for at in range(top - 1, top - MAX_LINES, -1):
-        line, above = lines.features(at), lines.features(at - 1)
-        is_value = "awaits value" in above and above & (MAIN_LABELS - known)
+        line = lines.features(at)
+        above = lines.features(at - 1)
+        is_value = Feature.AWAITS_VALUE in above and above & (MAIN_LABELS - known)
         if lines.starts_page(at + 1) or top - at > TITLE_LINES or (_ends_paper(line, known) and not is_value):
             break
-        names_meeting = {"body", "date"} <= line and known.isdisjoint({"date:", "attendance"})
-        is_label = lines.items[at].text.count(" ") == 1 and above & _TEXT and "end matter" not in above  # "Appendix 1"
-        if names_meeting or (line & _OWN_LINES and ("appendix" not in line or is_label or _heads_enclosure(lines, at))):
-            top, known = at, known | line
-    heads_page = not lines.starts_page(top) and lines.places[top - 1][1] == 0 and "emphasis" in lines.features(top - 1)
+        names_meeting = {Feature.BODY, Feature.DATE} <= line and known.isdisjoint({Labelled.DATE, Feature.ATTENDANCE})
+        is_label = (
+            lines.items[at].text.count(" ") == 1 and above & _TEXT and Feature.END_MATTER not in above
+        )  # "Appendix 1"
+        if names_meeting or (
+            line & _OWN_LINES and (Feature.APPENDIX not in line or is_label or _heads_enclosure(lines, at))
+        ):
+            top = at
+            known |= line
+    heads_page = (
+        not lines.starts_page(top) and lines.places[top - 1][1] == 0 and Feature.EMPHASIS in lines.features(top - 1)
+    )
     may_be_title = heads_page or _lacks_title(lines, Candidate(top, candidate.end, known))
-    return top - (may_be_title and _is_title(lines, top - 1, known))
+    return top - 1 if may_be_title and _is_title(lines, top - 1, known) else top
 
 
-def _ends_paper(line: Set[str], below: Set[str]) -> bool:
+def _ends_paper(line: Set[AnyFeature], below: Set[AnyFeature]) -> bool:
     """Whether a line is of the paper before a title block: its text, its contact, its date or its running foot."""
-    is_minutes = not below.isdisjoint({"attendance", "chair", "minutes"})
-    if line & _TEXT or line & {"closing", "end matter", "attendance"} or line & MAIN_LABELS & below:
+    is_minutes = not below.isdisjoint({Feature.ATTENDANCE, Feature.CHAIR, Feature.MINUTES})
+    if line & _TEXT or line & {Feature.CLOSING, Feature.END_MATTER, Feature.ATTENDANCE} or line & MAIN_LABELS & below:
         return True
-    if "minutes" in line and (not is_minutes or ("minutes" in below and line.isdisjoint({"emphasis", "body"}))):
+    if Feature.MINUTES in line and (
+        not is_minutes or (Feature.MINUTES in below and line.isdisjoint({Feature.EMPHASIS, Feature.BODY}))
+    ):
         return True
-    has_other_date = "date" in below and dates_in(line - below)
-    if has_other_date and "emphasis" not in line and ("date:" in below or "body" not in line):
+    has_other_date = Feature.DATE in below and dates_in(line - below)
+    if has_other_date and Feature.EMPHASIS not in line and (Labelled.DATE in below or Feature.BODY not in line):
         return True
-    return not is_minutes and not line.isdisjoint(END_LABELS | {"contact"})
+    return not is_minutes and not line.isdisjoint(END_LABELS | {Feature.CONTACT})
 
 
 def _lacks_title(lines: Lines, candidate: Candidate) -> bool:
     """Whether a title block has no subject yet or, for minutes, no body. The council's name is always its top."""
     first, end, found = candidate
-    if lines.starts_page(first) or "appendix" in lines.features(first) or is_council_name(lines.items[first].text):
+    if (
+        lines.starts_page(first)
+        or Feature.APPENDIX in lines.features(first)
+        or is_council_name(lines.items[first].text)
+    ):
         return False
-    if "attendance" in found:
-        return found.isdisjoint({"issuer", "minutes"})
-    top = (lines.features(at) - {"body"} for at in range(first, min(end, first + NEARBY_LINES)))
-    return found.isdisjoint({"title:", "minutes"}) and frozenset({"emphasis"}) not in top
+    if Feature.ATTENDANCE in found:
+        return found.isdisjoint({Feature.ISSUER, Feature.MINUTES})
+    top = (lines.features(at) - {Feature.BODY} for at in range(first, min(end, first + NEARBY_LINES)))
+    return found.isdisjoint({Labelled.TITLE, Feature.MINUTES}) and frozenset({Feature.EMPHASIS}) not in top
 
 
-def _is_title(lines: Lines, at: int, below: Set[str]) -> bool:
+def _is_title(lines: Lines, at: int, below: Set[AnyFeature]) -> bool:
     """Whether a line looks like the title of the lines below it, and not like a signature."""
-    text, line = lines.items[at].text, lines.features(at)
-    if _ends_paper(line, below) or "first section" in line or any(one.endswith(":") for one in line):
+    text = lines.items[at].text
+    line = lines.features(at)
+    if _ends_paper(line, below) or Feature.FIRST_SECTION in line or labels_in(line):
         return False
     if line_kind(text) == "subject" and not is_person_name(text):
-        return "emphasis" in line or ("emphasis" not in below and text[:1].isupper() and not text.endswith("."))
-    is_signed = line_kind(text) == "date" or any(is_person_name(one.text) for one in lines.items[at - 1 : at + 1])
-    return "emphasis" in line and (not is_signed or "author:" in lines.features(at + 1))
+        return Feature.EMPHASIS in line or (
+            Feature.EMPHASIS not in below and text[:1].isupper() and not text.endswith(".")
+        )
+    is_signed = line_kind(text) == "date" or any(is_person_name(other.text) for other in lines.items[at - 1 : at + 1])
+    return Feature.EMPHASIS in line and (not is_signed or Labelled.AUTHOR in lines.features(at + 1))
 
 
 def _follows_table(lines: Lines, at: int) -> bool:
@@ -271,12 +368,15 @@ def _follows_table(lines: Lines, at: int) -> bool:
 def _heads_enclosure(lines: Lines, at: int) -> bool:
     """Whether a line is the heading of an appendix or a work plan, and not an entry in a list of them."""
     item = lines.items[at]
-    if isinstance(item, Table) or item.label is not None or not item.emphasised or "prose" in lines.features(at):
+    if isinstance(item, Table) or item.label is not None or not item.emphasised or Feature.PROSE in lines.features(at):
         return False
-    above, below = lines.items[max(0, at - NEARBY_LINES) : at], lines.items[at + 1 : at + 1 + NUMBER_LINES]
+    above = lines.items[max(0, at - NEARBY_LINES) : at]
+    below = lines.items[at + 1 : at + 1 + NUMBER_LINES]
     if not heads_appendix(item.text):
-        entries = (isinstance(one, Table) or "title:" in lines.features(n) for n, one in enumerate(below[:2], at + 1))
+        entries = (
+            isinstance(other, Table) or Labelled.TITLE in lines.features(n) for n, other in enumerate(below[:2], at + 1)
+        )
         return names_plan(item.text) and any(entries)
-    is_listed = any(lists_appendices(one.text) for one in (item, *above[-1:]))
+    is_listed = any(lists_appendices(other.text) for other in (item, *above[-1:]))
     has_neighbour = any(heads_appendix(other.text.lstrip("• ")) for other in (*above, *below[:NEARBY_LINES]))
     return not is_listed and not has_neighbour and any(" " in other.text for other in below)

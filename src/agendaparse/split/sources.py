@@ -12,7 +12,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.split.agenda_starts import with_agenda
 from agendaparse.split.bookmarks import corrected_bookmarks
-from agendaparse.split.boundaries import scored_starts
+from agendaparse.split.boundaries import likely_starts, scored_starts
 from agendaparse.split.candidates import Lines
 from agendaparse.split.pages.first_pages import (
     appendix_names,
@@ -21,6 +21,7 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
     starts_with_appendix_heading,
 )
+from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
 
 
@@ -31,6 +32,11 @@ def unmarked_starts(layout: DocumentLayout) -> list[Start]:
     bookmarks = _bookmarks(layout)
     is_marked = _are_complete(bookmarks, layout.pages)
     return list(_unmarked_minutes(layout, bookmarks)) if is_marked else scored_starts(layout)
+
+
+def rejected_starts(layout: DocumentLayout) -> list[Start]:
+    """The likely starts that a rule or a low score rejects, for `inspect`."""
+    return [start for start in likely_starts(layout) if start.veto]
 
 
 def find_starts(
@@ -146,7 +152,7 @@ def _unmarked_minutes(layout: DocumentLayout, bookmarks: Sequence[Start]) -> Ite
             later = {page.number for page in run[1:] if any(map(starts_present_list, opening_texts(page)))}
             tops = {p.number for p in run if p.number in later and (heads_further_minutes(p) or looks_like_minutes(p))}
             for start in scored_starts(replace(layout, pages=run)) if later else ():
-                if "attendance" in start.signals if start.index else start.page in tops:
+                if Signal.ATTENDANCE in start.signals if start.index else start.page in tops:
                     yield start
 
 
@@ -163,4 +169,4 @@ def _unmarked_appendices(pages: Sequence[PageLayout], bookmarks: Sequence[Start]
         for before, page in pairwise(run):
             if starts_with_appendix_heading(page, before) and not appendix_names(page) <= seen:
                 seen |= appendix_names(page)
-                yield Start(page.number, "title", child=True, signals=("heading of an enclosure",))
+                yield Start(page.number, "title", child=True, signals=(Signal.HEADING_OF_AN_ENCLOSURE,))

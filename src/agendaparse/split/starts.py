@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from enum import StrEnum
 from typing import Literal
 
 from agendaparse.document import Block, DocumentLayout, OutlineEntry, PageLayout
@@ -12,7 +13,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
 from agendaparse.split.paging import Paging
-from agendaparse.split.score import THRESHOLD, WEIGHTS, score
+from agendaparse.split.signals import THRESHOLD, Signal, score
 
 Place = tuple[int, int]
 """A PDF page, and the index of a block or table on it."""
@@ -39,6 +40,19 @@ _REASONS = {
 }
 
 
+class Veto(StrEnum):
+    """Why a likely start is rejected."""
+
+    LOW_SCORE = "the evidence is too weak"
+    AGENDA_OF_FRONT_SHEET = "it is the agenda of the front sheet above"
+    INSIDE_TITLE_BLOCK = "it continues the title block above"
+    INSIDE_MINUTES = "the minutes above close further on"
+    AFTER_COVER = "the lines above are its cover"
+    CITED_MEETING = "the paper above only cites this meeting"
+    REPEATED_TITLE = "it repeats the title of the paper above"
+    ENTRY = "it is an entry of a plan or an agenda"
+
+
 @dataclass(frozen=True, slots=True)
 class Start:
     """The place where a paper starts, according to one source.
@@ -51,6 +65,7 @@ class Start:
         child: Whether it is a later paper of its item.
         index: The number of blocks and tables above it on its page.
         signals: What it was scored on, if its source is `title`.
+        veto: Why it is rejected, or None.
     """
 
     page: int
@@ -59,7 +74,8 @@ class Start:
     title: str | None = None
     child: bool = False
     index: int = 0
-    signals: tuple[str, ...] = ()
+    signals: tuple[Signal, ...] = ()
+    veto: Veto | None = None
 
     @property
     def place(self) -> Place:
@@ -69,7 +85,7 @@ class Start:
     @property
     def reason(self) -> str:
         """Its source in words, or its score with the weight of each signal."""
-        terms = ", ".join(f"{signal} {WEIGHTS[signal]:+g}" for signal in self.signals)
+        terms = ", ".join(f"{signal.text} {signal.weight:+g}" for signal in self.signals)
         return _REASONS.get(self.source) or f"score {score(self.signals):g}, and {THRESHOLD:g} is needed ({terms})"
 
 
