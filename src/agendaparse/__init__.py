@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.errors import (
     AgendaParseError,
+    AgendaParseWarning,
     DamagedError,
     DownloadTimeoutError,
     EncryptedError,
@@ -29,6 +30,13 @@ if TYPE_CHECKING:
     from agendaparse.batch import run_batch
     from agendaparse.display.evidence import show_evidence
     from agendaparse.display.review import review
+    from agendaparse.extract import (
+        extract_agenda,
+        extract_membership,
+        extract_minutes,
+        extract_rag_tables,
+        extract_reports,
+    )
     from agendaparse.models import (
         Action,
         AgendaItem,
@@ -88,6 +96,7 @@ __all__ = [
     "AgendaItem",
     "AgendaPack",
     "AgendaParseError",
+    "AgendaParseWarning",
     "Application",
     "Attendance",
     "BackgroundPaper",
@@ -143,6 +152,11 @@ __all__ = [
     "WorkPlanEntry",
     "__version__",
     "check",
+    "extract_agenda",
+    "extract_membership",
+    "extract_minutes",
+    "extract_rag_tables",
+    "extract_reports",
     "open_archive",
     "parse",
     "parse_text",
@@ -156,6 +170,11 @@ if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import 
 _FUNCTION_MODULES = {
     "Profile": "agendaparse.profiles",
     "check": "agendaparse.triage",
+    "extract_agenda": "agendaparse.extract",
+    "extract_membership": "agendaparse.extract",
+    "extract_minutes": "agendaparse.extract",
+    "extract_rag_tables": "agendaparse.extract",
+    "extract_reports": "agendaparse.extract",
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
     "parse_text": "agendaparse.api",

@@ -10,7 +10,10 @@ import errno
 import os
 from dataclasses import dataclass
 from sys import platform
-from typing import ClassVar, Final
+from typing import TYPE_CHECKING, ClassVar, Final
+
+if TYPE_CHECKING:
+    from agendaparse.models import Diagnostic
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +110,19 @@ class AgendaParseError(Exception):
         super().__init__(message)
         self.remedy = remedy or _BY_NUMBER[self.exit_code].remedy
         self.add_note(f"What to do: {self.remedy}")
+
+
+class AgendaParseWarning(UserWarning):
+    """The records that an `extract_` function returned may be wrong or incomplete.
+
+    Attributes:
+        diagnostic: The diagnostic that `parse` would list, with its code and page.
+    """
+
+    def __init__(self, message: str, diagnostic: Diagnostic | None = None) -> None:
+        """Create the warning."""
+        super().__init__(message)
+        self.diagnostic = diagnostic
 
 
 class UsageError(AgendaParseError):

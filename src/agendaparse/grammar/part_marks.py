@@ -92,6 +92,17 @@ _STATUS = regex.compile(
 )
 _STATUS_HINTS = ("red", "amber", "green", " track", " target", "at risk", "complete", "\t", "|")
 
+# Marks that are enough by themselves in a fragment, because other writing seldom has them.
+_FORMAL_DECISION = regex.compile(
+    r"""\b(?: RESOLVED | AGREED | (?:Resolved|Agreed|^Decision)(?:\ ?[:–-]|\ t)
+      | (?i:it\ was|committee|council|members)\ (?:resolved|agreed)\ t | [Ss]econded(?:\ by|:) )""",
+    regex.VERBOSE,
+)
+_FORMAL_RECOMMENDATION = regex.compile(
+    rf"{_START}(?:(?i:{_RECOMMENDATION_LABEL}){_LABEL_END}|RECOMMEND(?:ED|ATIONS?)\b)", regex.VERBOSE
+)
+_MEMBERS_HEADER = regex.compile(r"(?i)\W{0,3}(?:name|member|councillor)s? ?[|\t].{0,40}\b(?:party|ward|role|group)\b")
+
 
 class PartMark(NamedTuple):
     """Text that marks a part.
@@ -218,3 +229,36 @@ _FINDERS: dict[MarkedPart, Callable[[Sequence[str]], Iterator[PartMark]]] = {
     "reports": _report_marks,
     "rag_tables": _rag_marks,
 }
+
+
+def may_be_fragment(part: MarkedPart, lines: Sequence[str]) -> bool:
+    """Whether a few lines can be the part that a caller says they are. Half a mark is enough for that."""
+    if any(find_marks(part, lines)):
+        return True
+    lines = [text for line in lines for text in _split_at_labels(line.strip()) if text]
+    if part == "membership":
+        return any(map(_MEMBERS_HEADER.match, lines[:1])) or _is_mostly(lines, _lists_members)
+    if part == "agenda":
+        return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines)
+    if part == "minutes":
+        return any(_FORMAL_DECISION.search(line) or _PRESENT.match(line) for line in lines)
+    return part == "reports" and any(map(_FORMAL_RECOMMENDATION.match, lines))
+
+
+def _is_mostly(lines: Sequence[str], test: Callable[[str], object]) -> bool:
+    """Whether at least half of the lines pass a test."""
+    passed = [line for line in lines if test(line)]
+    return bool(passed) and len(passed) >= len(lines) / 2
+
+
+def _is_list_of_titles(lines: Sequence[str]) -> bool:
+    """Whether lines are numbered titles, perhaps with text under them. Numbered sentences are steps or paragraphs."""
+    titles = [item["title"] for item in map(_ITEM.match, lines) if item]
+    if not titles or not any(map(_ITEM.match, lines[:2])):
+        return False
+    return _is_mostly(titles, lambda title: title.startswith("To ") or not title.endswith("."))
+
+
+def _lists_members(line: str) -> bool:
+    """Whether a line is a label for members, or names councillors and is not a sentence: "Cllr Ash, Cllr Elm"."""
+    return bool(_MEMBERS.match(line)) or any(map(_TITLED.match, _names_in(line)))

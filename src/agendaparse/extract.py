@@ -1,0 +1,183 @@
+"""One function for each of the five parts of a pack. They all call `parse`, so there is one pipeline."""
+
+from __future__ import annotations
+
+import os
+import warnings
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack
+
+from agendaparse.api import Progress, parse
+from agendaparse.arguments import checks_types
+from agendaparse.corrections import Corrections
+from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
+from agendaparse.grammar.part_marks import MarkedPart
+from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
+from agendaparse.pipeline.single_part import fragment_kind, warnings_about
+from agendaparse.profiles import Profile, ProfileLike, as_profile
+from agendaparse.readers import Engine, Form, Ocr, Source, SourceLike, Tables, open_source
+
+if TYPE_CHECKING:
+    from agendaparse.model_reader.reader import ModelReader
+    from agendaparse.model_reader.settings import ModelFunction
+
+Sources = SourceLike | Sequence[SourceLike]
+
+_CALLER = 4  # the stack level of the user's call: above `_parse_for`, the public function and its type check
+_MAX_QUOTED_CHARS = 200
+
+
+class ExtractOptions(TypedDict, total=False):
+    """The options of the `extract_` functions. They are those of `parse`, without `parts`."""
+
+    password: str | None
+    engine: Engine
+    ocr: Ocr
+    pages: range | None
+    progress: Progress | None
+    form: Form | None
+    tables: Tables
+    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None
+    profile: ProfileLike | None
+    model: str | ModelFunction | ModelReader | None
+    model_url: str | None
+    answers: str | os.PathLike[str] | None
+    model_for: Literal["all", "flagged"]
+    send_exempt: bool
+    max_requests: int | None
+    concurrent_requests: int | None
+
+
+@checks_types("source")
+def extract_membership(
+    source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
+) -> tuple[Member, ...]:
+    """Return the members of the committee with their roles, as in `AgendaPack.membership`.
+
+    Args:
+        source: A path, bytes, a binary file or a list of them, as for `parse`.
+        text: A string in place of `source`. It may be a fragment, such as "Cllr Ash (Chair), Cllr Elm".
+        **options: Those of `parse`, such as `pages` and `profile`.
+
+    Warns:
+        AgendaParseWarning: A member may be wrong or missing.
+    """
+    return _parse_for("membership", source, text, options).membership
+
+
+@checks_types("source")
+def extract_agenda(
+    source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
+) -> tuple[AgendaItem, ...]:
+    """Return the items of the agenda, as in `AgendaPack.agenda`.
+
+    Args:
+        source: A path, bytes, a binary file or a list of them, as for `parse`.
+        text: A string in place of `source`. It may be a fragment, such as three numbered lines.
+        **options: Those of `parse`, such as `pages` and `profile`.
+
+    Warns:
+        AgendaParseWarning: An item may be wrong or missing.
+    """
+    return _parse_for("agenda", source, text, options).agenda
+
+
+@checks_types("source")
+def extract_minutes(
+    source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
+) -> tuple[Minutes, ...]:
+    """Return each set of minutes with its attendance, items and decisions, as in `AgendaPack.minutes`.
+
+    Args:
+        source: A path, bytes, a binary file or a list of them, as for `parse`.
+        text: A string in place of `source`. It may be a fragment, such as one item with its resolution.
+        **options: Those of `parse`, such as `pages` and `profile`.
+
+    Warns:
+        AgendaParseWarning: Part of the minutes may be wrong or missing.
+    """
+    return _parse_for("minutes", source, text, options).minutes
+
+
+@checks_types("source")
+def extract_reports(
+    source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
+) -> tuple[Report, ...]:
+    """Return each officer report with its title block and recommendations, as in `AgendaPack.reports`.
+
+    Args:
+        source: A path, bytes, a binary file or a list of them, as for `parse`.
+        text: A string in place of `source`. It may be a fragment, such as a title and a recommendation.
+        **options: Those of `parse`, such as `pages` and `profile`.
+
+    Warns:
+        AgendaParseWarning: A report or one of its fields may be wrong or missing.
+    """
+    return _parse_for("reports", source, text, options).reports
+
+
+@checks_types("source")
+def extract_rag_tables(
+    source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
+) -> tuple[RagTable, ...]:
+    """Return each red/amber/green table with its rows, as in `AgendaPack.rag_tables`.
+
+    Args:
+        source: A path, bytes, a binary file or a list of them, as for `parse`.
+        text: A string in place of `source`. It may be a fragment, such as a table typed with bars or tabs.
+        **options: Those of `parse`, such as `pages` and `profile`.
+
+    Warns:
+        AgendaParseWarning: A table, row or status may be wrong or missing.
+    """
+    return _parse_for("rag_tables", source, text, options).rag_tables
+
+
+def _parse_for(part: MarkedPart, source: Sources | None, text: str | None, options: ExtractOptions) -> AgendaPack:
+    """Parse a document in which the caller expects a part, and issue the warnings about that part."""
+    function = f"extract_{part}"
+    if unknown := sorted(options.keys() - ExtractOptions.__optional_keys__):
+        raise TypeError(f"{function}() got an unexpected keyword argument {unknown[0]!r}")
+    opened = _open(function, source, text)
+    pack = parse(opened, **options)
+    if kind := fragment_kind(pack, part):
+        profile = as_profile(options.get("profile") or Profile())
+        if profile.kind is None:
+            options["profile"] = profile.model_copy(update={"kind": kind})
+            fragment = parse(opened, **options)
+            pack = fragment if getattr(fragment, part) else pack
+    for diagnostic in warnings_about(pack, part):
+        warnings.warn(AgendaParseWarning(_describe(diagnostic, pack), diagnostic), stacklevel=_CALLER)
+    return pack
+
+
+def _open(function: str, source: Sources | None, text: str | None) -> Any:
+    """The input in a form that `parse` can read twice, which a stream is not."""
+    if source is None and text is not None:
+        return text.encode(errors="replace")
+    if source is None or text is not None:
+        raise UsageError(
+            f"{function}() takes either a file or text=.",
+            remedy=f'Call {function}("pack.pdf") or {function}(text=string).',
+        )
+    if isinstance(source, list | tuple):
+        return [_open_file(function, file) for file in source]
+    return _open_file(function, source)
+
+
+def _open_file(function: str, file: Any) -> Source:
+    if isinstance(file, str) and not os.path.lexists(file):
+        shown = file if len(file) <= _MAX_QUOTED_CHARS else f"{file[:_MAX_QUOTED_CHARS]}…"
+        raise SourceError(
+            f"There is no file {shown!r}. For text, use text=.",
+            remedy=f"Call {function}(text=string), or check the path.",
+        )
+    return open_source(file)
+
+
+def _describe(diagnostic: Diagnostic, pack: AgendaPack) -> str:
+    """A diagnostic in one line. It names the file, because Python shows the same text only once."""
+    where = next(iter(diagnostic.where), None)
+    file = where.file if where and where.file else pack.source.name
+    page = f"PDF page {where.page}" if where and where.page else None
+    return f"{diagnostic.message} ({', '.join(filter(None, (diagnostic.code, file, page)))})"

@@ -1,0 +1,118 @@
+"""The five `extract_` functions."""
+
+import inspect
+import io
+import pickle
+
+import pytest
+
+import agendaparse
+from agendaparse import AgendaParseWarning, SourceError, UsageError, extract_agenda, extract_membership, extract_minutes
+from agendaparse.extract import ExtractOptions
+from agendaparse.models import Diagnostic
+from agendaparse.pipeline.single_part import warnings_about
+from tests.conftest import FIXTURES
+from tests.corpus import parsed
+
+pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
+without_warnings = pytest.mark.filterwarnings("ignore::agendaparse.AgendaParseWarning")
+
+PARTS = ("membership", "agenda", "minutes", "reports", "rag_tables")
+PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
+AGENDA = "1. Harbour Plan\n2. Ferry Fares\n3. Budget"
+MINUTE = "12. Budget\nResolved: That the budget be approved."
+
+
+def extract(part, *source, **options):
+    return getattr(agendaparse, f"extract_{part}")(*source, **options)
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_a_whole_pack_gives_what_parse_gives(part):
+    assert extract(part, PACK) == getattr(parsed(PACK), part) != ()
+
+
+def test_the_options_are_those_of_parse():
+    assert set(ExtractOptions.__annotations__) == set(inspect.signature(agendaparse.parse).parameters) - {
+        "source",
+        "parts",
+    }
+    with pytest.raises(TypeError, match=r"extract_agenda.*'parts'"):
+        extract_agenda(text=AGENDA, parts="minutes")
+
+
+@pytest.mark.parametrize(
+    "text", ["Cllr Ash (Chair), Cllr Elm", "Councillors Ash (Chair) and Elm", "- Cllr Ash (Chair)\n- Cllr Elm"]
+)
+def test_members_need_no_heading(text):
+    members = extract_membership(text=text)
+    assert [(member.person.name, member.role) for member in members] == [("Ash", "chair"), ("Elm", "member")]
+
+
+def test_numbered_lines_are_an_agenda_also_from_a_stream_or_a_list():
+    data = AGENDA.encode()
+    for items in (extract_agenda(text=AGENDA), extract_agenda(io.BytesIO(data)), extract_agenda([io.BytesIO(data)])):
+        assert [f"{item.number}. {item.title}" for item in items] == AGENDA.splitlines()
+
+
+def test_a_title_and_a_recommendation_are_a_report():
+    (report,) = extract("reports", text="Harbour Plan\nRecommendation: That the plan be adopted.")
+    assert (report.title, report.recommendations[0].text) == ("Harbour Plan", "That the plan be adopted.")
+
+
+def test_a_profile_applies_to_a_fragment():
+    members = extract_membership(text="Councillors Ann Ash and Bo Elm", profile={"ignore": {"people": ["Bo Elm"]}})
+    assert [member.person.name for member in members] == ["Ann Ash"]
+
+
+@without_warnings
+@pytest.mark.parametrize("part", PARTS)
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Pancakes\n1. Mix the flour and eggs.\n2. Heat the pan.\n3. Fry for two minutes.",
+        "Cllr Ash opened the fete on Saturday with Cllr Elm.",
+        "The problem with the printer was resolved to our satisfaction.",
+        "A good hotel.\nI recommend the soup.",
+        f"Present: Cllr Ash (Chair), Cllr Elm\n{MINUTE}\n13. Parks\nResolved: That they close.",
+    ],
+)
+def test_other_text_gives_no_more_than_parse(part, text):
+    assert extract(part, text=text) == getattr(agendaparse.parse_text(text), part)
+
+
+def test_a_warning_has_its_diagnostic_and_points_at_the_call():
+    with pytest.warns(AgendaParseWarning, match="date.*field-missing") as caught:
+        (minutes,) = extract_minutes(text=MINUTE)
+    assert minutes.decisions()[0].text == "That the budget be approved."
+    assert caught[0].filename == __file__
+    assert pickle.loads(pickle.dumps(caught[0].message)).diagnostic.code == "field-missing"
+
+
+@pytest.mark.parametrize(
+    ("code", "page", "parts"),
+    [
+        ("page-unreadable", 1, PARTS),
+        ("status-missing", 11, ("rag_tables",)),
+        ("table-uncertain", 11, ("rag_tables",)),
+        ("section-uncertain", 7, ("reports",)),
+        ("paper-missing", 1, ("minutes", "reports")),
+    ],
+)
+def test_a_warning_goes_to_the_parts_that_it_concerns(code, page, parts):
+    diagnostic = Diagnostic(code=code, message="A fault.", where=[{"page": page}])
+    pack = parsed(PACK).model_copy(update={"diagnostics": (diagnostic,)})
+    assert tuple(part for part in PARTS if warnings_about(pack, part)) == parts
+
+
+@pytest.mark.parametrize("text", ["Cllr Ash (Chair), Cllr Elm", AGENDA, AGENDA * 1000, "a\0b"], ids=len)
+def test_text_in_place_of_a_path_is_an_error_that_names_the_argument(text):
+    with pytest.raises(SourceError, match="text=") as caught:
+        extract_agenda(text)
+    assert len(str(caught.value)) < 300
+
+
+@pytest.mark.parametrize("arguments", [{}, {"source": PACK, "text": AGENDA}, {"text": b"bytes"}])
+def test_there_is_either_a_source_or_a_string(arguments):
+    with pytest.raises(UsageError, match="text"):
+        extract_agenda(**arguments)
