@@ -28,19 +28,22 @@ def blocks_of(runs: Iterable[Run], page: int) -> list[Block]:
     return blocks_from_lines(lines_of(runs, page), page)
 
 
-def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] = ()) -> list[Block]:
+def blocks_from_lines(
+    lines: Sequence[Line], page: int, column: Sequence[Line] = (), *, is_page: bool = False
+) -> list[Block]:
     """Group lines into paragraphs, from top to bottom and from left to right.
 
     Args:
         lines: The lines, from the top down.
         page: The PDF page they are on.
         column: Other lines between the same margins, which show where the right margin is.
+        is_page: Whether the lines had the width of the page, and not only of a column or cell.
     """
     if len(lines) == 1 and len(lines[0].segments) == 1 and lines[0].segments[0].text:  # most cells of tables
         return [make_block(lines)]
     paragraphs: list[OpenParagraph] = []
     still_open: list[OpenParagraph] = []
-    for line, margins in _with_margins(lines, column):
+    for line, margins in _with_margins(lines, column, is_page):
         started: list[OpenParagraph] = []  # on this line
         for candidate in _candidates(line, still_open, margins):
             paragraph = None if candidate.label else continued_paragraph(candidate, still_open, started, margins)
@@ -54,11 +57,11 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
     return [_finish(paragraph, page) for paragraph in _in_reading_order(paragraphs)]
 
 
-def _with_margins(lines: Sequence[Line], column: Sequence[Line]) -> Iterator[tuple[Line, Margins]]:
+def _with_margins(lines: Sequence[Line], column: Sequence[Line], is_page: bool) -> Iterator[tuple[Line, Margins]]:
     """Each line with its margins. Plain text without form feeds is one long page, whose margins change."""
     is_text = bool(lines) and is_on_grid(lines[0].segments[0])
     for own, nearby in margin_windows([line.text for line in lines]) if is_text else [(slice(None), slice(None))]:
-        margins = Margins([*lines[nearby], *column])
+        margins = Margins([*lines[nearby], *column], is_page=is_page)
         yield from zip(join_tabbed_prose(lines[own], margins), repeat(margins))
 
 

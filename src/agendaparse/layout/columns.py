@@ -59,13 +59,13 @@ def find_columns(lines: Sequence[Line]) -> list[Band]:
     return [Band(list(lines), [])]
 
 
-def blocks_in_columns(columns: Sequence[Band], page: int) -> list[Block]:
-    """The blocks of a page's bands, in reading order."""
+def blocks_in_columns(columns: Sequence[Band], page: int, *, is_page: bool = True) -> list[Block]:
+    """The blocks of the bands of a page, or else of its right column, in reading order."""
     blocks: list[Block] = []
     for band in columns:
-        blocks.extend(blocks_from_lines(band.left, page))
+        blocks.extend(blocks_from_lines(band.left, page, is_page=is_page and not band.right))
         if band.right:
-            blocks.extend(blocks_in_columns(find_columns(band.right), page))
+            blocks.extend(blocks_in_columns(find_columns(band.right), page, is_page=False))
     return blocks
 
 

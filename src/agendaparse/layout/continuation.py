@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from agendaparse.document import Run, Segment
 from agendaparse.grammar.line_breaks import Break, is_house_number, is_wrapped_number, judge_break, needs_next_word
 from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
-from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
 from agendaparse.layout.breaks import next_word_fitted
@@ -24,8 +24,11 @@ from agendaparse.layout.plain_text import is_manual_break, is_on_grid
 MAX_ROW_LABEL_WORDS = 4
 MIN_PROSE_WORDS = 8  # on a line
 
-_FIELD_LABEL = re.compile(r"[A-Z][\w'’/]*(?: [\w'’/()&]+){0,3}:(?: |$)")  # "Wards affected: "
+_FIELD_LABEL = re.compile(r"[A-Z][\w'’/]*(?: [\w'’/()&]+){0,3}:-?(?: |$)")  # "Wards affected: "
 _NAME_START = re.compile(r"[A-Z]\S* [^\W\da-z]")  # two capitalised words
+_NUMBERED_TITLE = re.compile(r"(?:[A-Z]{1,5}[./]?)?\d{1,4}/\d{1,4}\.? [A-Z]")  # "93/25 Grants", "D41/23 Grants"
+_SENTENCE_START = re.compile(r"(?:An?|The|There|This|It|We|You) [a-z]")
+_CAPITALS = re.compile(r"[A-Z][A-Z ]{4,}[A-Z]\b")  # longer than most abbreviations
 _ENDS_IN_DASH = re.compile(
     r"""[^\W_][-\u00ad\u2010\u2011]$    # "sub-"
       | [^:]\s[-\u2013\u2014]$          # "Pages 5 -", but not "as follows: -"
@@ -276,12 +279,44 @@ def _was_wrapped(line: NextSegment, paragraph: OpenParagraph, margins: Margins) 
         changes_case = last.text.isupper() and " " in last.text and not segment.text.isupper()  # "CASE FILE / Held at"
         if further_apart or changes_case:
             return False
+    if _is_typed_line(line, paragraph, margins):
+        return False
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
         return not is_manual_break(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO)
     right = margins.right if _has_no_column(line, paragraph, margins) else _right_margin(line, paragraph, margins)
     return not is_manual_break(last, segment, right)
+
+
+def _is_typed_line(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
+    """Whether the author ended a line although it is among the longest: "Present: Ann Ash, Bo Elm / Apologies: ...".
+
+    The longest lines show the margin only if a sentence wraps there. Otherwise the words at the break decide.
+    """
+    segment = line.segment
+    last = paragraph.segments[-1]
+    if segment.text[:1].islower() or ends_with_space(last) or not _is_standalone(line, paragraph):
+        return False
+    is_next_entry = _starts_alike(paragraph.segments[0].text, segment.text)
+    if not (is_next_entry or (margins.is_unwrapped and _same_edge(segment.box.x0, margins.left))):
+        return False
+    verdict = judge_break(last.text, segment.text)
+    if verdict is not Break.UNKNOWN or segment.text.startswith(("(", "&")):
+        return verdict is Break.END and not ends_in_abbreviation(last.text)
+    return is_next_entry or margins.had_room(last, segment) or _starts_afresh(last.text, segment.text)
+
+
+def _starts_alike(first: str, text: str) -> bool:
+    """Whether two lines both start with the label of a field, or both with a number such as "93/25"."""
+    return any(start.match(text) and start.match(first) for start in (_FIELD_LABEL, _NUMBERED_TITLE))
+
+
+def _starts_afresh(above: str, text: str) -> bool:
+    """Whether a line starts as a field, an item, a sentence or a heading in capitals does."""
+    if _FIELD_LABEL.match(text) or _SENTENCE_START.match(text) or _NUMBERED_TITLE.match(text):
+        return True
+    return _CAPITALS.match(text) is not None and not above.rpartition(" ")[2].isupper()
 
 
 def _was_wrapped_in_print(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:

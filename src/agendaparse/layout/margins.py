@@ -7,6 +7,8 @@ from statistics import median_low
 
 from agendaparse.document import Line, Segment
 from agendaparse.layout.block_builder import LINE_END_MARKS
+from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.layout.labels import split_label
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tolerances import (
     ALIGNED_PT,
@@ -14,6 +16,8 @@ from agendaparse.layout.tolerances import (
     FULL_LINE_SHARE,
     LEADING_SLACK,
     MAX_LEADING_EM,
+    MIN_PAGE_TEXT_CHARS,
+    MIN_PAGE_TEXT_PT,
     SHORT_LINE_SHARE,
 )
 
@@ -31,14 +35,17 @@ class Margins:
         max_leading: The widest line spacing within a paragraph, in ems.
         usual_leading: The spacing of most paragraphs; equal to `max_leading` if too few lines show it.
         keeps_trailing_spaces: Whether each wrapped line ends in the space it was broken at, as in Word's PDFs.
+        is_unwrapped: Whether they are a page on which no sentence wraps, so that `right` need not be its margin.
     """
 
     __slots__ = (
         "_continued_edges",
         "_ids_follow_paragraphs",
+        "_most_chars",
         "_right_by_edge",
         "_right_by_size",
         "_wrapped_ends",
+        "is_unwrapped",
         "keeps_trailing_spaces",
         "left",
         "max_leading",
@@ -46,7 +53,7 @@ class Margins:
         "usual_leading",
     )
 
-    def __init__(self, lines: Sequence[Line]) -> None:
+    def __init__(self, lines: Sequence[Line], *, is_page: bool = False) -> None:
         """Measure lines, which are in order from the top down."""
         self.left = min([line.segments[0].box.x0 for line in lines], default=0.0)
         self.right = max([0.0, *[line.segments[-1].box.x1 for line in lines]])
@@ -68,6 +75,15 @@ class Margins:
         self._ids_follow_paragraphs = bool(same_id) and all(same_id)
         self._measure_leading(wraps)
         self._measure_line_ends([above for above, _ in wraps if not is_on_grid(above)])
+        self.is_unwrapped = is_page and not any(self._shows_margin(*wrap) for wrap in wraps)
+        self._most_chars = max([0, *[len(line.segments[0].text) for line in lines]]) if self.is_unwrapped else 0
+
+    def had_room(self, last: Segment, segment: Segment) -> bool:
+        """Whether the next word fitted on a line of an unwrapped page, however narrow its margins may be."""
+        if not is_on_grid(last):
+            return next_word_fitted(last, segment, self.left + MIN_PAGE_TEXT_PT)
+        longer = f"{last.text} {segment.text.partition(' ')[0]}"
+        return len(longer) < max(MIN_PAGE_TEXT_CHARS, FULL_LINE_SHARE * self._most_chars)
 
     def right_of(self, x0: float, size: int | None = None) -> float:
         """The right margin of the lines that start at `x0`, in one font size or in all; 0 if there are none."""
@@ -105,6 +121,10 @@ class Margins:
         The ids remain when the structure tree is dropped, as it is when papers are merged into a pack.
         """
         return self._ids_follow_paragraphs and last.runs[-1].mcid != segment.runs[0].mcid
+
+    def _shows_margin(self, above: Segment, below: Segment) -> bool:
+        """Whether a line in lower case continues a full line, and is not a point of a list such as "a) ..."."""
+        return above.box.x1 > FULL_LINE_SHARE * self.right and split_label(below.text)[0] is None
 
     def _record_extent(self, segment: Segment) -> None:
         edge, x1 = _edge(segment.box.x0), segment.box.x1
