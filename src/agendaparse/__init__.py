@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from agendaparse.api import parse, parse_text
     from agendaparse.archive.open import open_archive
     from agendaparse.archive.reader import Archive
-    from agendaparse.batch import run_batch
+    from agendaparse.batch import remove_papers, run_batch
     from agendaparse.display.evidence import show_evidence
     from agendaparse.display.review import review
     from agendaparse.extract import (
@@ -160,6 +160,7 @@ __all__ = [
     "open_archive",
     "parse",
     "parse_text",
+    "remove_papers",
     "review",
     "run_batch",
     "show_evidence",
@@ -178,6 +179,7 @@ _FUNCTION_MODULES = {
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
     "parse_text": "agendaparse.api",
+    "remove_papers": "agendaparse.batch",
     "review": "agendaparse.display.review",
     "run_batch": "agendaparse.batch",
     "show_evidence": "agendaparse.display.evidence",

@@ -1,4 +1,4 @@
-"""Parse many files into one archive, in parallel and resumably."""
+"""Parse many files into one archive, in parallel and resumably, and take papers out again."""
 
 from __future__ import annotations
 
@@ -20,13 +20,14 @@ if TYPE_CHECKING:
     from agendaparse.batch.engines import Engine
     from agendaparse.batch.model import ModelSetup, WaitingFiles
     from agendaparse.batch.progress import Progress
+    from agendaparse.batch.removal import Removal
     from agendaparse.batch.run import Summary
     from agendaparse.corrections import Corrections
     from agendaparse.model_reader.asking import Usage
     from agendaparse.model_reader.settings import ModelSettings
     from agendaparse.profiles import Profile, ProfileLike
 
-__all__ = ["run_batch"]
+__all__ = ["remove_papers", "run_batch"]
 
 PARSER = "agendaparse.api:parse"
 
@@ -101,7 +102,7 @@ def run_batch(
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.readers.scan.availability import INSTALL, ocr_missing
     _check_helpers(engine, progress)
-    names = [os.fspath(source) for source in ([sources] if isinstance(sources, str | os.PathLike) else sources)]
+    names = _as_names(sources)
     loaded, settings = _load_profile(profile), settings_of(model_options)
     if ocr and engine == "local" and (missing := ocr_missing()):
         raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)
@@ -121,8 +122,9 @@ def run_batch(
             _count_files(reporter, names, listed)
             empty: list[str] = []
             run = BatchRun(
-                replace(setup, model=model), running_engine, reporter, chunk=chunk or FILES_PER_CHUNK, waiting=waiting
-            )
+                replace(setup, model=model), running_engine, reporter, chunk=chunk or FILES_PER_CHUNK, waiting=waiting,
+                sources=[*names, *listed],
+            )  # fmt: skip
             summary = run.execute(
                 reporter.passing(_find_tracking_empty(names, listed, timeout, empty)), redo=redo, retry=retry,
                 reset_corrections=reset_corrections,
@@ -135,6 +137,47 @@ def run_batch(
     finally:
         if running_engine is not engine:
             running_engine.close()
+
+
+@checks_types()
+def remove_papers(
+    archive: str | os.PathLike[str],
+    files: str | os.PathLike[str] | Sequence[str | os.PathLike[str]],
+    *,
+    dry_run: bool = False,
+    storage: Mapping[str, Any] | None = None,
+) -> Removal:
+    """Delete papers from an archive, with their identical copies, earlier versions, corrections and model answers.
+
+    The source files are not touched, so `run_batch` would add them again. After an interruption, repeat the call.
+    An `Archive` that is open must be opened again.
+
+    Args:
+        archive: Folder or URL of the archive.
+        files: The path, URL or name of a paper, or a list of them. Twelve or more characters of `files.pack` name one
+            version of a paper, without the earlier ones.
+        dry_run: Only return what would be deleted.
+        storage: Storage options for the archive's fsspec filesystem, such as credentials.
+
+    Returns:
+        What was deleted.
+
+    Raises:
+        UsageError: A name fits no paper or several, or another run is writing to the archive. Nothing is deleted.
+        SourceError: The archive cannot be read or written.
+    """
+    with archive_needed():
+        from agendaparse.archive.storage.folder import open_store
+        from agendaparse.batch.removal import carry_out, plan_removal
+    store = open_store(archive, **(storage or {}))
+    removal = plan_removal(store, _as_names(files))
+    if not dry_run:
+        carry_out(store, removal)
+    return removal
+
+
+def _as_names(paths: str | os.PathLike[str] | Sequence[str | os.PathLike[str]]) -> list[str]:
+    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
 
 
 def _check_helpers(engine: object, progress: object) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 from collections import Counter, deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
@@ -22,6 +21,7 @@ from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import CORRECTED, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
+from agendaparse.batch.locations import is_gone, outermost
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
@@ -104,7 +104,7 @@ class Planner:
         for row in self.known.originals_of(self._duplicates):
             duplicate = self._duplicates[row["pack"]]
             self.reassigned += self.known.of_other_council.pop(row["source"], [])
-            if _is_gone(row["source"]):
+            if is_gone(row["source"]):
                 self.moved[row["id"]] = duplicate.id
             if not self.known.has(row["id"]):
                 stored = Job(row["id"], row["source"], row["name"], row["pack"], row["size"], row["modified"])
@@ -124,7 +124,7 @@ class Planner:
     def _supersede_failure(self, file: FoundFile) -> None:
         """Note the earlier failures of a file that has been read, and of the zip file and folders that it is in."""
         if unread := self.known.unread:
-            outer = _outermost(file.source)
+            outer = outermost(file.source)
             folders = (outer[:end] for slash in re.finditer("/", outer) for end in slash.span())
             self.superseded += [unread.pop(source) for source in (file.source, outer, *folders) if source in unread]
 
@@ -169,16 +169,6 @@ class Planner:
 
 def _job(file: FoundFile, sha: str) -> Job:
     return Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
-
-
-def _is_gone(source: str) -> bool:
-    """Whether a local file, or the local zip file that it was in, no longer exists."""
-    path = _outermost(source)
-    return "://" not in path and not os.path.lexists(path)
-
-
-def _outermost(source: str) -> str:
-    return source.partition("::")[2] if source.startswith("zip://") else source
 
 
 class KnownFiles:

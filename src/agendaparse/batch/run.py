@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 import threading
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -26,8 +26,10 @@ from agendaparse.archive.storage.manifest import (
 )
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
+from agendaparse.batch.locations import MissingPapers
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
+from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
 from agendaparse.checks.profile_entries import UnmatchedEntries
@@ -73,6 +75,8 @@ class Summary:
         conflicts: Names of the archive's files whose editions of a paper differ, where nothing says which is current.
         not_held: How many of the archive's meetings were cancelled or moved.
         councils: How many councils the archive has papers of.
+        gone: Locations of the papers that are no longer in the folders that the run was given. The archive keeps them.
+        partly_removed: Locations of the papers whose removal was interrupted, and must be repeated.
     """
 
     parsed: int = 0
@@ -97,6 +101,8 @@ class Summary:
     conflicts: tuple[str, ...] = ()
     not_held: int = 0
     councils: int = 0
+    gone: tuple[str, ...] = ()
+    partly_removed: tuple[str, ...] = ()
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -142,8 +148,13 @@ class BatchRun:
         *,
         chunk: int = FILES_PER_CHUNK,
         waiting: WaitingFiles[Any] | None = None,
+        sources: Sequence[str] = (),
     ) -> None:
-        """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need."""
+        """Prepare a run that commits `chunk` files at a time. `waiting` gets the answers that files need.
+
+        The summary names the papers that have gone from the folders among the `sources`.
+        """
+        self._missing = MissingPapers(sources)
         self._waiting = waiting
         self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
         self._summary, self._unmatched = Summary(), UnmatchedEntries()
@@ -191,7 +202,7 @@ class BatchRun:
             staged = {} if redo or retry else read_staged(store)
             plan = Planner(known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds)
             try:
-                self._run_jobs(plan(found))
+                self._run_jobs(plan(self._missing.watch(found)))
                 while self._retries and not self._stop.is_set():
                     self._retry_killed()
                     self._run_jobs(iter(()))  # those that now wait for answers
@@ -201,16 +212,22 @@ class BatchRun:
             self._update_stored_files(plan)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
-                linked = load_catalogue(store)
-                self._summary.without_council = many_without_council(linked)
-                self._summary.councils = count_councils(linked)
-                self._summary.conflicts = tuple(files_in_conflict(linked))
-                self._summary.not_held = meetings_not_held(linked)
+                self._summarise_archive(load_catalogue(store))
                 self._summary.unmatched_entries = () if plan.skipped else self._unmatched.entries
                 delete_unread(catalogue)
                 end_run(store)
             self._summary.interrupted = self._stop.is_set()
         return self._summary
+
+    def _summarise_archive(self, catalogue: Catalogue) -> None:
+        """Fill in the parts of the summary that are about the whole archive."""
+        summary = self._summary
+        summary.without_council = many_without_council(catalogue)
+        summary.councils = count_councils(catalogue)
+        summary.conflicts = tuple(files_in_conflict(catalogue))
+        summary.not_held = meetings_not_held(catalogue)
+        summary.gone = self._missing.of(catalogue)
+        summary.partly_removed = tuple(sorted({file.source for file in unfinished_removals(catalogue.store)}))
 
     def _update_stored_files(self, plan: Planner) -> None:
         """Make the changes to `files` that need no parse."""

@@ -15,7 +15,7 @@ from typing import Annotated
 import typer
 
 from agendaparse import __version__
-from agendaparse.cli import archive, batch, check, explain, inspect, parse, review, search, timeline
+from agendaparse.cli import archive, batch, check, explain, inspect, parse, remove, review, search, timeline
 from agendaparse.cli.shell import ON_WINDOWS, LiteralGroup, PathCommand
 from agendaparse.version import PARSER_VERSION
 
@@ -75,7 +75,7 @@ def main(
 
 
 for command in (
-    parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, check.check,
+    parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, remove.remove, check.check,
     archive.query, search.search, timeline.timeline, archive.export, explain.schema, explain.explain,
 ):  # fmt: skip
     app.command(cls=PathCommand)(command)

@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from agendaparse.batch.run import Summary
 
 _NAMES_SHOWN = 4
+_GONE_SHOWN = 50
 
 
 @with_model_options
@@ -76,8 +77,11 @@ def batch(
       agendaparse batch packs/ --out archive --engine dask --cluster tcp://10.0.0.1:8786
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
-        from agendaparse.archive.inputs.sources import decode_list
+        from agendaparse.archive.open import archive_needed
         from agendaparse.batch import run_batch
+
+        with archive_needed():
+            from agendaparse.archive.inputs.sources import decode_list
 
         lines = decode_list(sys.stdin.buffer.read()) if "-" in sources else []
         summary = run_batch(
@@ -103,6 +107,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         f"{sum(summary.failed.values())} failed{reasons}; {summary.pages} pages; {summary.links} links"
     )
     yield from _lines_on_stored_files(summary, council)
+    yield from _lines_on_removals(summary, archive)
     yield from usage_lines(summary.model) if summary.model else ()
     if summary.left:
         kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
@@ -158,6 +163,19 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
             f"The council of {summary.without_council} papers is not known, so they are not linked to their meetings "
             f"or people. {advice}; nothing is parsed again."
         )
+
+
+def _lines_on_removals(summary: Summary, archive: str) -> Iterator[str]:
+    """Name the papers that the user may want to take out of the archive."""
+    command = f"agendaparse remove {quote(archive)}"
+    if summary.gone:
+        yield f"Gone from the folder, but still in the archive: {_counted(len(summary.gone), 'paper')}."
+        yield from (f"  {source}" for source in summary.gone[:_GONE_SHOWN])
+        if len(summary.gone) > _GONE_SHOWN:
+            yield "  … (`run_batch` returns them all as `gone`)"
+        yield f"To take one out, run: {command} FILE"
+    if summary.partly_removed:
+        yield f"Warning: a removal was interrupted. To finish it, run: {command} {quote(*summary.partly_removed)}"
 
 
 def _counted(number: int, noun: str) -> str:

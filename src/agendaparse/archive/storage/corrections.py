@@ -33,10 +33,16 @@ def update_corrections(
     """
     changed = {pack: _without_changes(pack) for pack in removed} | dict(given)
     for pack, saved in changed.items():
-        name, data = f"{_FOLDER}/{pack}.json", saved.model_dump_json(indent=1).encode()
+        name = corrections_name(pack)
+        data = saved.model_dump_json(indent=1).encode()
         if not store.exists(name) or store.read(name) != data:
             store.write(name, data, flush=True)
     return {pack: changed.get(pack) or _read(store, pack) for pack in papers_with_corrections(store)}
+
+
+def corrections_name(pack: str) -> str:
+    """Name of the stored corrections of a paper."""
+    return f"{_FOLDER}/{pack}.json"
 
 
 def papers_with_corrections(store: Store) -> list[str]:
@@ -54,7 +60,7 @@ def _without_changes(pack: str) -> Corrections:
 def _read(store: Store, pack: str) -> Corrections:
     from agendaparse.corrections import Corrections
 
-    name = f"{_FOLDER}/{pack}.json"
+    name = corrections_name(pack)
     try:
         return Corrections.model_validate_json(store.read(name))
     except ValueError as error:

@@ -104,11 +104,11 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
         write_chunk(store, new_chunk(), [row | columns for row in rows], [chunk], run)
 
 
-def remove_files(store: Store, files: Collection[str], run: str | None = None) -> None:
-    """Remove rows that have no records from `files`, by id. `run` is the run's token, from `lock.locked`."""
+def remove_files(store: Store, files: Collection[str], run: str | None = None, *, packs: Collection[str] = ()) -> None:
+    """Remove rows of `files` by id, and the records of their `packs`. `run` is the token from `lock.locked`."""
     for chunk in select_files(load_catalogue(store), is_in("id", files)):
         parts: Parts = {}
-        _carry_over(store, chunk, parts, (), files)
+        _carry_over(store, chunk, parts, packs, files)
         commit_tables(store, new_chunk(), parts, [chunk], run)
 
 

@@ -40,6 +40,19 @@ def index_path(store: Store) -> Path:
     local = store.local
     if local is not None and os.access(local, os.W_OK) and _is_writable(local / "cache" / _NAME):
         return local / "cache" / _NAME
+    return _in_user_cache(store)
+
+
+def remove_indexes(store: Store) -> None:
+    """Delete the indexes that any version made of an archive, in its folder and in the user's cache folder."""
+    for name in store.names("cache"):
+        store.remove(name)
+    cached = _in_user_cache(store)
+    for path in cached.parent.glob(cached.name.replace(_NAME, "*")):
+        path.unlink(missing_ok=True)
+
+
+def _in_user_cache(store: Store) -> Path:
     home = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     name = hashlib.sha256(store.url.encode()).hexdigest()[:16]
     return home / "agendaparse" / f"{name}-{_NAME}"

@@ -1,0 +1,226 @@
+"""Take papers out of an archive, with everything that quotes them.
+
+The files to remove are noted in a journal before anything is deleted. Each later step can be repeated, so a removal
+that was killed is finished by giving the same names again.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from agendaparse.archive.removal import remove_rows
+from agendaparse.archive.storage.corrections import corrections_name
+from agendaparse.archive.storage.folder import Store, staged_name
+from agendaparse.archive.storage.lock import locked
+from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.batch.jobs import ANSWERS_FOLDER
+from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
+from agendaparse.batch.work import read_staged
+from agendaparse.errors import SourceError, UsageError
+from agendaparse.grouping import group_by
+
+MIN_HASH_CHARS: Final = 12  # that can stand for a file
+_HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")
+_JOURNAL: Final = "removing.json"
+
+
+@dataclass(frozen=True, slots=True)
+class Removal:
+    """What a removal deletes. Each file has the `source`, `name` and `pack` of its row in the table `files`.
+
+    Attributes:
+        papers: The files that were named.
+        copies: Other files with the same content.
+        earlier_versions: The files that they were saved over.
+        corrections: The stored corrections of all these, as paths in the archive.
+        answers: The requests to a language model about them, and its answers, as such paths.
+        kept: Files that have the content of an earlier version under another name. They are not deleted.
+    """
+
+    papers: tuple[ArchivedFile, ...]
+    copies: tuple[ArchivedFile, ...]
+    earlier_versions: tuple[ArchivedFile, ...]
+    corrections: tuple[str, ...]
+    answers: tuple[str, ...]
+    kept: tuple[ArchivedFile, ...]
+
+    @property
+    def files(self) -> tuple[ArchivedFile, ...]:
+        """The papers, their copies and their earlier versions."""
+        return (*self.papers, *self.copies, *self.earlier_versions)
+
+
+def plan_removal(store: Store, names: Sequence[str]) -> Removal:
+    """Work out what the removal of some papers would delete.
+
+    Raises:
+        UsageError: A name fits no paper, or several.
+    """
+    if not names:
+        raise UsageError("No paper was named.", remedy="Give the path, name or hash of each paper to remove.")
+    files = _known_files(store)
+    latest = latest_files(files)
+    by_hash: list[ArchivedFile] = []
+    by_location: list[ArchivedFile] = []
+    for name in names:
+        if found := _at_location(name, latest):
+            by_location.append(_only_paper(name, found))
+        else:
+            by_hash.append(_only_paper(name, _with_hash(name, files)))
+    papers = dict.fromkeys(by_location + by_hash)
+    named = _contents(papers)
+    others = [file for file in latest if file.content not in named]
+    earlier, kept = _earlier_versions(_contents(by_location), files, others)
+    return Removal(
+        papers=tuple(papers),
+        copies=tuple(file for file in files if file.content in named and file not in papers),
+        earlier_versions=tuple(file for file in files if file.content in earlier and file.content not in named),
+        corrections=_corrections_of(store, named | earlier),
+        answers=_named_after(store, ANSWERS_FOLDER, named | earlier),
+        kept=tuple(kept),
+    )
+
+
+def carry_out(store: Store, removal: Removal) -> None:
+    """Delete the papers of a plan.
+
+    Raises:
+        UsageError: Another run is writing to the archive.
+        SourceError: The archive cannot be written.
+    """
+    from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import for a run
+
+    contents = _contents(removal.files)
+    with locked(store) as run:
+        files = [file for file in _known_files(store) if file.content in contents]  # a run may have added a copy
+        unfinished = [file for file in unfinished_removals(store) if file.content not in contents]
+        _write_journal(store, unfinished + files)
+        try:
+            for file in files:
+                store.remove(staged_name(file.id))
+            remove_rows(store, contents, [file.id for file in files], run)
+            for name in _stored_for(store, contents):
+                store.remove(name)
+            remove_indexes(store)
+        except OSError as error:
+            raise SourceError.for_writing(error.filename or store.url, error) from error
+        _write_journal(store, unfinished)
+
+
+def unfinished_removals(store: Store) -> list[ArchivedFile]:
+    """Return the files whose removal was interrupted."""
+    if not store.exists(_JOURNAL):
+        return []
+    return [ArchivedFile(**file) for file in json.loads(store.read(_JOURNAL))]
+
+
+def _write_journal(store: Store, files: Sequence[ArchivedFile]) -> None:
+    if files:
+        store.write(_JOURNAL, json.dumps([file._asdict() for file in files]).encode(), flush=True)
+    else:
+        store.remove(_JOURNAL)
+
+
+def _known_files(store: Store) -> list[ArchivedFile]:
+    """The files in the tables, and those that an interrupted run or removal left outside them."""
+    staged = [
+        ArchivedFile(done.job.id, done.job.pack, done.job.source, done.job.name, done.status, time.time())
+        for done in read_staged(store).values()
+    ]
+    by_id = {file.id: file for file in (*staged, *unfinished_removals(store), *archived_files(load_catalogue(store)))}
+    return sorted(by_id.values(), key=lambda file: (file.source, file.added))
+
+
+def _contents(files: Iterable[ArchivedFile]) -> set[str]:
+    return {file.content for file in files}
+
+
+def _at_location(name: str, files: Sequence[ArchivedFile]) -> list[ArchivedFile]:
+    """The file with a path or URL, or else those whose paths end with it, such as "june/minutes.pdf"."""
+    location = location_of(name)
+    if exact := [file for file in files if file.source == location]:
+        return exact
+    ending = "/" + name.replace("\\", "/")
+    return [
+        file
+        for file in files
+        if name and (file.name == name or file.source.partition("::")[0].replace("\\", "/").endswith(ending))
+    ]
+
+
+def _with_hash(name: str, files: Sequence[ArchivedFile]) -> list[ArchivedFile]:
+    return [file for file in files if file.content.startswith(name)] if _HASH.fullmatch(name) else []
+
+
+def _only_paper(name: str, found: Sequence[ArchivedFile]) -> ArchivedFile:
+    """The paper that a name stands for. Identical copies are one paper."""
+    if not found:
+        raise UsageError(
+            f"The archive has no paper {name!r}, so nothing was removed.",
+            remedy='To list its papers, run: agendaparse query ARCHIVE "select source, pack from files"',
+        )
+    if len(_contents(found)) > 1:
+        raise UsageError(
+            f"The name {name!r} fits several papers, so nothing was removed.",
+            remedy=f"Give one of these paths: {', '.join(sorted(file.source for file in found))}",
+        )
+    return min(found, key=lambda file: file.status == "duplicate")
+
+
+def _earlier_versions(
+    contents: Collection[str], files: Sequence[ArchivedFile], others: Sequence[ArchivedFile]
+) -> tuple[set[str], list[ArchivedFile]]:
+    """Find the contents that some others were saved over, wherever that was.
+
+    One that is among the `others`, the latest files at other locations, is a paper in its own right: "download.pdf"
+    may have held many papers, each renamed before the next.
+
+    Returns:
+        The contents to delete, and the files of those that stay.
+    """
+    by_content = group_by(files, lambda file: file.content)
+    by_source = group_by(files, lambda file: file.source)
+    current = group_by(others, lambda file: file.content)
+    earlier: set[str] = set()
+    kept: list[ArchivedFile] = []
+    pending = sorted(contents)
+    visited = set(contents)
+    while pending:
+        copies = by_content[pending.pop()]
+        replaced = (old for new in copies for old in by_source[new.source] if old.added < new.added or not old.pack)
+        for content in sorted(_contents(replaced) - visited):
+            visited.add(content)
+            if elsewhere := [file for file in current[content] if not _was_moved(file)]:
+                kept += elsewhere
+            else:
+                earlier.add(content)
+                pending.append(content)
+    return earlier, kept
+
+
+def _was_moved(file: ArchivedFile) -> bool:
+    return file.status == "duplicate" and is_gone(file.source)
+
+
+def _stored_for(store: Store, packs: Collection[str]) -> list[str]:
+    """The files that each belong to one of some papers: JSON from any parser version, corrections and answers."""
+    folders = {ANSWERS_FOLDER, *(f"packs/{pack[:2]}" for pack in packs)}
+    named = [name for folder in sorted(folders) for name in _named_after(store, folder, packs)]
+    return [*named, *_corrections_of(store, packs)]
+
+
+def _corrections_of(store: Store, packs: Collection[str]) -> tuple[str, ...]:
+    return tuple(filter(store.exists, map(corrections_name, sorted(packs))))
+
+
+def _named_after(store: Store, folder: str, packs: Collection[str]) -> tuple[str, ...]:
+    """The files in a folder whose names start with the hash of one of some papers."""
+    from agendaparse.model_reader.requests import HASH_CHARS  # a run without a model does not import the model reader
+
+    prefixes = tuple(f"{folder}/{pack[:HASH_CHARS]}" for pack in packs)
+    return tuple(name for name in store.names(folder) if name.startswith(prefixes))

@@ -1,0 +1,74 @@
+"""The `agendaparse remove` command."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from agendaparse.cli.archive import ArchiveArgument
+from agendaparse.cli.output import exit_codes
+from agendaparse.display.console import escape_controls
+
+if TYPE_CHECKING:
+    from agendaparse.batch.removal import Removal
+
+
+def remove(
+    archive: ArchiveArgument,
+    files: Annotated[
+        list[str], typer.Argument(metavar="FILE", help="The path, URL, name or hash of each paper to remove.")
+    ],
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Delete without asking.")] = False,
+) -> None:
+    """Take papers out of an archive for good.
+
+    This deletes their text, with their identical copies, earlier versions, corrections and model answers. It lists
+    these and asks first. The source files are not touched. If it is interrupted, run the same command again.
+
+    \b
+    Examples:
+      agendaparse remove archive packs/june/appendix-b.pdf
+      agendaparse remove archive appendix-b.pdf appendix-c.pdf --yes
+    """  # noqa: D301 (click needs the \b character itself)
+    with exit_codes():
+        from agendaparse.archive.open import archive_needed
+
+        with archive_needed():
+            from agendaparse.archive.storage.folder import open_store
+            from agendaparse.batch.removal import carry_out, plan_removal
+
+        store = open_store(archive)
+        removal = plan_removal(store, files)
+        for line in _describe(removal):
+            typer.echo(escape_controls(line))
+        if not yes and not _is_confirmed():
+            typer.echo("Nothing was removed. To delete without a question, add --yes.", err=True)
+            raise typer.Exit(1)
+        carry_out(store, removal)
+        typer.echo("Removed. No source file was touched: while one is in its folder, `batch` would add it again.")
+
+
+def _is_confirmed() -> bool:
+    try:
+        return typer.confirm("Delete these? This cannot be undone.")
+    except typer.Abort:  # Ctrl-C, or no input
+        typer.echo()
+        return False
+
+
+def _describe(removal: Removal) -> Iterator[str]:
+    from agendaparse.batch.removal import MIN_HASH_CHARS
+
+    yield "To be deleted from the archive:"
+    kinds = {"paper": removal.papers, "identical copy": removal.copies, "earlier version": removal.earlier_versions}
+    for kind, files in kinds.items():
+        for file in files:
+            yield f"  {kind}: {file.source} ({file.content[:MIN_HASH_CHARS]})"
+    for name in removal.corrections:
+        yield f"  corrections: {name}"
+    if removal.answers:
+        yield f"  model requests and answers: {len(removal.answers)}"
+    for file in removal.kept:
+        yield f"An earlier version stays, because it is also {file.source}. Name that too to remove it."

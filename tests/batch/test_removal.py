@@ -1,0 +1,253 @@
+"""`agendaparse remove`, and the papers that `batch` finds to have gone."""
+
+import shutil
+import zipfile
+from itertools import count
+
+import pyarrow.parquet as pq
+import pytest
+
+import agendaparse
+from agendaparse import UsageError, remove_papers
+from agendaparse.archive.query.search import index_file
+from agendaparse.archive.storage import lock
+from agendaparse.archive.storage.folder import Store, decompress, open_store
+from agendaparse.batch.jobs import Job, Setup
+from agendaparse.batch.progress import Progress
+from agendaparse.batch.work import parse_job
+from agendaparse.corrections import Change, Corrections
+from tests.archive.linking.test_editions import add, rows_of
+from tests.batch.archives import assert_same, content
+from tests.cli.commands import run
+from tests.matching.papers import agenda, minutes, report
+
+SECRET = "quoxford"
+DECISIONS = {"Pier Repairs": "the pier be repaired", "Lido Fees": "the fees be frozen"}
+DRAFT = minutes(DECISIONS, top="DRAFT")
+WITHDRAWN = minutes(DECISIONS | {"Tenancy of Mr Quoxford": "Mr Quoxford be evicted"}).replace("Bo Elm", "Bo Quoxford")
+OTHER = minutes({"Pier Repairs": "the tender be let"}, day=18)
+MEETINGS = {
+    "/a/agenda.md": agenda("Pier Repairs and Painting", "Lido Fees"),
+    "/a/pier.md": report("Pier Repairs", "the pier be repaired for £900").replace("# Elmbury District Council", ""),
+    "/a/lido.md": report("Lido Fees", "the fee be £4"),
+    "/a/lido-copy.md": report("Lido Fees", "the fee be £5"),
+    "/a/draft.md": DRAFT,
+    "/a/minutes.md": WITHDRAWN,
+    "/b/minutes.md": OTHER,
+    "/c/agenda.md": agenda("Pier Repairs", day=25),
+    "/c/cancelled.md": agenda(day=25, top="This meeting has been cancelled"),
+}
+
+
+def every_file(folder):
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def folders_with_secret(archive):
+    """Read every file, and return the top-level folders in which one has the secret."""
+    found = set()
+    for path, data in every_file(archive).items():
+        if path.suffix == ".parquet":
+            data = str(pq.ParquetFile(path).read().to_pylist()).encode()
+        elif path.suffix == ".zst":
+            data = decompress(data)
+        if SECRET.encode() in data.lower():
+            found.add(path.relative_to(archive).parts[0])
+    return found
+
+
+def hits(archive, words):
+    with agendaparse.open_archive(archive) as opened:
+        return len(opened.search(words))
+
+
+@pytest.fixture
+def archive(tmp_path):
+    return tmp_path / "archive"
+
+
+@pytest.fixture
+def papers(tmp_path):
+    (tmp_path / "papers").mkdir()
+    return tmp_path / "papers"
+
+
+@pytest.fixture
+def batch(papers, archive, engine):
+    def write_and_run(texts=None, sources=papers, **options):
+        for name, text in (texts or {}).items():
+            (papers / name).parent.mkdir(exist_ok=True)
+            (papers / name).write_text(text, "utf8")
+        return agendaparse.run_batch(sources, archive, engine=engine, ocr=False, progress=Progress(), **options)
+
+    return write_and_run
+
+
+def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
+    batch({"june.md": WITHDRAWN.replace("evicted", "warned"), "draft.md": DRAFT, "other.md": OTHER}, version="0.1")
+    batch({"june.md": WITHDRAWN, "same.md": WITHDRAWN}, version="0.1")
+    sha256 = agendaparse.parse(papers / "june.md").source.sha256
+    change = Change(action="add", path="agenda", value={"title": "Quoxford"})
+    (tmp_path / "saved.json").write_text(Corrections(sha256=sha256, changes=[change]).model_dump_json(), "utf8")
+    batch(corrections=tmp_path / "saved.json", model="manual")
+    assert hits(archive, SECRET)
+    (archive / "cache" / "search-1.sqlite").write_text(SECRET, "utf8")
+    (archive / "packs" / ".draft-1").write_text(SECRET, "utf8")
+    assert folders_with_secret(archive) == {"answers", "cache", "corrections", "packs", "tables"}
+    sources = every_file(papers)
+
+    result = run("remove", archive, papers / "june.md", input="y\n")
+
+    listed, _, afterwards = result.output.partition("Delete these?")
+    for line in (f"identical copy: {papers / 'same.md'}", "earlier version:", "corrections:", "answers: 1"):
+        assert line in listed
+    assert "`batch` would add it again" in afterwards
+    assert not folders_with_secret(archive)
+    assert every_file(papers) == sources
+    assert len(list(archive.glob("answers/*"))) == 2
+    assert rows_of(archive, "select distinct file from decisions") == ["draft.md", "other.md"]
+    assert hits(archive, "frozen")
+    assert batch().parsed == 1
+
+
+@pytest.mark.parametrize("source", MEETINGS)
+def test_the_archive_is_as_if_it_never_had_the_paper(source, archive, tmp_path):
+    add(archive, MEETINGS)
+    remove_papers(archive, source.removeprefix("/"))
+    add(tmp_path / "without", {other: text for other, text in MEETINGS.items() if other != source})
+    assert_same(archive, tmp_path / "without")
+
+
+def test_the_last_paper_leaves_an_empty_archive(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    remote = f"memory://{tmp_path.name}"
+    add(remote, {"/june.md": WITHDRAWN})
+    assert hits(remote, SECRET)
+    index = index_file.index_path(open_store(remote))
+    assert index.exists()
+    remove_papers(remote, "june.md")
+    assert not any(content(remote).values())
+    assert not index.exists()
+
+
+def test_nothing_changes_without_one_paper_for_each_name_and_consent(archive):
+    add(archive, MEETINGS)
+    before = every_file(archive)
+    for name, message in {"july.md": "no paper", "": "no paper", "ier.md": "no paper", "minutes.md": "several"}.items():
+        result = run("remove", archive, "draft.md", name, "--yes")
+        assert (result.exit_code, message in result.output) == (2, True)
+    for answer in ("n\n", "\n", ""):
+        result = run("remove", archive, "draft.md", input=answer)
+        assert (result.exit_code, "Nothing was removed" in result.output) == (1, True)
+    assert [file.source for file in remove_papers(archive, "draft.md", dry_run=True).files] == ["/a/draft.md"]
+    with pytest.raises(UsageError, match="No paper was named"):
+        remove_papers(archive, [])
+    assert every_file(archive) == before
+    with lock.locked(open_store(archive)), pytest.raises(UsageError, match="Another run"):
+        remove_papers(archive, "draft.md")
+
+
+def test_a_hash_removes_only_the_version_that_was_saved_over(batch, archive):
+    batch({"june.md": WITHDRAWN})
+    batch({"june.md": DRAFT})
+    (earlier,) = remove_papers(archive, "june.md", dry_run=True).earlier_versions
+    remove_papers(archive, earlier.pack[:12])
+    assert not folders_with_secret(archive)
+    assert batch().skipped == 1
+
+
+def test_earlier_versions_are_followed_through_a_move_but_other_papers_stay(batch, archive, papers):
+    batch({"download.md": OTHER})
+    batch({"download.md": WITHDRAWN, "other.md": OTHER})
+    (papers / "download.md").rename(papers / "june.md")
+    batch()
+    batch({"june.md": DRAFT})
+    assert [file.name for file in remove_papers(archive, "june.md").kept] == ["other.md"]
+    assert not folders_with_secret(archive)
+    assert rows_of(archive, "select text from resolutions") == ["that the tender be let."]
+
+
+def test_a_paper_that_a_killed_run_did_not_commit(archive, papers):
+    (papers / "june.md").write_text(WITHDRAWN, "utf8")
+    parse_job(Job("0", str(papers / "june.md"), "june.md", None), Setup(open_store(archive, create=True), "1"))
+    assert folders_with_secret(archive) == {"packs"}
+    remove_papers(archive, "june.md")
+    assert not folders_with_secret(archive)
+    assert not list(archive.glob("staging/*"))
+
+
+class Killed(BaseException):
+    pass
+
+
+def after_each_change(monkeypatch, call):
+    """Call a function with the name of each file that an archive has written or deleted."""
+
+    def watched(change):
+        def change_and_call(store, name, *data, **options):
+            change(store, name, *data, **options)
+            call(name)
+
+        return change_and_call
+
+    monkeypatch.setattr(Store, "write", watched(Store.write))
+    monkeypatch.setattr(Store, "remove", watched(Store.remove))
+
+
+def test_a_removal_that_is_killed_at_any_point_can_be_repeated(archive, tmp_path, monkeypatch):
+    monkeypatch.setattr(lock, "_TAKEOVER_SECONDS", 0)
+    add(archive, {source: MEETINGS[source] for source in ("/a/agenda.md", "/a/draft.md")} | {"/a/june.md": WITHDRAWN})
+    assert hits(archive, SECRET)
+    states = []
+    steps = count()
+
+    def keep_state(name):
+        is_like_the_last = name.startswith("tables/") and not name.startswith("tables/files/")
+        if (archive / "removing.json").exists() and not is_like_the_last:
+            states.append(shutil.copytree(archive, tmp_path / str(next(steps)), ignore=shutil.ignore_patterns("lock")))
+
+    with monkeypatch.context() as patch:
+        after_each_change(patch, keep_state)
+        remove_papers(archive, "june.md")
+    assert len(states) > 15
+    for state in states:
+        with agendaparse.open_archive(state) as opened:
+            sizes = {name: len(table) for name, table in opened.tables.items()}
+            assert sizes["agenda_items"] == 3
+            assert len(opened.tables.decisions.named("text", "frozen")) >= 1
+        remove_papers(state, "june.md")
+        assert not folders_with_secret(state)
+        assert_same(state, archive)
+
+
+@pytest.mark.usefixtures("shared_workers")
+def test_batch_names_an_interrupted_removal(batch, archive, papers, monkeypatch):
+    def kill(name):
+        if name.startswith("manifests/"):
+            raise Killed
+
+    batch({"june.md": WITHDRAWN})
+    monkeypatch.setattr(lock, "_TAKEOVER_SECONDS", 0)
+    with monkeypatch.context() as patch:
+        after_each_change(patch, kill)
+        with pytest.raises(Killed):
+            remove_papers(archive, "june.md")
+    assert "a removal was interrupted" in run("batch", papers, "--out", archive, "--no-ocr").output
+
+
+@pytest.mark.usefixtures("shared_workers")
+def test_batch_names_the_papers_that_have_gone_and_keeps_them(batch, archive, papers):
+    with zipfile.ZipFile(papers / "old.zip", "w") as packed:
+        packed.writestr("zipped.md", agenda("Pier"))
+    assert not batch({"a/june.md": WITHDRAWN, "a/draft.md": DRAFT, "ab/other.md": OTHER, "README.md": "Notes"}).gone
+    (papers / "a/draft.md").rename(papers / "a/moved.md")
+    for name in ("a/june.md", "ab/other.md", "README.md", "old.zip"):
+        (papers / name).unlink()
+    assert batch(sources=papers / "a").gone == (str(papers / "a/june.md"),)
+    output = run("batch", papers, "--out", archive, "--no-ocr").output
+    assert all(words in output for words in ("archive: 3 papers", "other.md", "zipped.md", "agendaparse remove"))
+    assert hits(archive, SECRET)
+    remove_papers(archive, batch().gone)
+    assert not batch().gone
+    shutil.rmtree(papers)
+    assert not batch().gone  # a folder that cannot be read may only be unmounted
