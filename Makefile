@@ -7,7 +7,7 @@ BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pd
 AGENDAPARSE_PAPERS ?= ../shared
 export AGENDAPARSE_PAPERS
 PYTEST = $(BIN)/pytest -n auto --dist worksteal
-NEEDS_MORE = real_papers or cluster or s3 or browser
+NEEDS_MORE = extended or real_papers or cluster or s3 or browser
 WINDOWS ?= build/windows
 WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/cli tests/exporters tests/models tests/archive/inputs \
 	tests/batch/test_supervisor.py tests/readers/test_read.py

@@ -1,0 +1,28 @@
+"""The plain packs give all five parts, in every format. A failure prints each miss."""
+
+import pytest
+
+from tests.conftest import FIXTURES
+from tools.scoring import plain
+from tools.scoring.plain_forms import FORMS
+
+TARGETS = "--min-facts 0.96 --min-clean 0.70 --max-silent 0.01"
+
+
+def score(options):
+    return plain.main([str(FIXTURES / "plain"), "--show", *options.split()])
+
+
+def test_a_sample_of_the_packs():
+    assert score(f"--every 20 {TARGETS}") == 0
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("form", FORMS)
+def test_all_packs(form):
+    assert score(f"--forms {form} {TARGETS}") == 0
+
+
+@pytest.mark.extended
+def test_each_part_alone():
+    assert score("--parts --min-facts 0.96") == 0
